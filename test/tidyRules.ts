@@ -7,8 +7,17 @@ type Rule = (path: string, text: string) => readonly string[];
 const arrows: Readonly<Record<string, readonly string[]>> = {
   'src/protocol': [],
   'src/broker': ['src/protocol'],
-  'src/server': ['src/protocol', 'src/compression', 'src/broker', 'src/naming', 'src/text'],
+  'src/server': [
+    'src/protocol',
+    'src/compression',
+    'src/broker',
+    'src/naming',
+    'src/text',
+    'src/registry',
+    'src/schema',
+  ],
   'src/cli': [
+    'src/schema',
     'src/server',
     'src/client',
     'src/connection',
@@ -19,16 +28,18 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
   ],
   'src/host': [],
   'src/package': ['src/host'],
-  'src/client': ['src/protocol', 'src/compression', 'src/messages'],
+  'src/client': ['src/protocol', 'src/compression', 'src/messages', 'src/schema'],
   'src/connection': ['src/client', 'src/text'],
-  'src/messages': ['src/kafkaFile'],
+  'src/messages': ['src/kafkaFile', 'src/schema'],
   'src/compression': ['src/protocol'],
   'src/naming': ['src/kafkaFile'],
   'src/lint': ['src/naming', 'src/text'],
-  'src/kafkaFile': [],
+  'src/kafkaFile': ['src/schema'],
+  'src/registry': ['src/schema'],
   'src/schema': [],
   'src/text': [],
   'src/ui': [
+    'src/schema',
     'src/host',
     'src/client',
     'src/connection',
@@ -83,7 +94,15 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
   ],
 ];
 
-const pure = ['src/protocol', 'src/broker', 'src/naming', 'src/kafkaFile', 'src/messages', 'src/schema'];
+const pure = [
+  'src/protocol',
+  'src/broker',
+  'src/naming',
+  'src/kafkaFile',
+  'src/messages',
+  'src/schema',
+  'src/registry',
+];
 
 const maxFileLines = 400;
 const maxFunctionLines = 70;

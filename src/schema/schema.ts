@@ -41,3 +41,10 @@ export interface SchemaReference {
 
 /** Strangers' schemas and values end here, with a reason. */
 export const limits = { depth: 100, items: 1_000_000, nodes: 2_000_000 } as const;
+
+/** A schema as text, with all that it refers to, directly or not. */
+export interface SchemaSource {
+  readonly kind: SchemaKind;
+  readonly text: string;
+  readonly references: readonly SchemaReference[];
+}
