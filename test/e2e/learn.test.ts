@@ -36,6 +36,16 @@ describe('the lessons', function () {
     await recordEnd(bench, this.currentTest);
   });
 
+  afterEach(async function leaveNoBrokerDown() {
+    if (this.currentTest?.state === 'passed') return;
+    // The next try would kill a second one, and no lesson after it would have a majority.
+    await page.keyboard.press('Escape');
+    for (const id of [1, 2, 3]) {
+      if (await page.getByRole('treeitem', { name: `Broker ${id} · killed` }).isVisible())
+        await startBroker(page, id);
+    }
+  });
+
   it('start the cluster with the first lesson', async () => {
     await learn.getByText('Lessons run on the embedded cluster of this window.').waitFor();
     await assertAccessible(learn, 'the list of lessons');
@@ -175,6 +185,7 @@ describe('the lessons', function () {
 
   /** The page passes over a press that comes right behind the last one. */
   async function click(button: Locator): Promise<void> {
+    await button.waitFor();
     await page.waitForTimeout(450);
     await button.click();
   }

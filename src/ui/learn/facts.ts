@@ -16,12 +16,18 @@ export function endsOf({ reading }: Facts): ReadonlyMap<number, number> {
 }
 
 /** How many messages each partition got since the step was opened; those that got none are left out. */
-export function arrivedIn({ before, now }: Run): readonly { partition: number; count: number }[] {
-  const earlier = endsOf(before);
-  return [...endsOf(now)]
-    .map(([partition, end]) => ({ partition, count: end - (earlier.get(partition) ?? 0) }))
+export function arrivedIn(run: Run): readonly { partition: number; count: number }[] {
+  return [...endsOf(run.now)]
+    .map(([partition, end]) => ({ partition, count: end - endAtOpening(run, partition) }))
     .filter(({ count }) => count > 0)
     .toSorted((one, other) => one.partition - other.partition);
+}
+
+/** A partition without a leader has no known end offset: another look has to tell it. One that the lesson has made began empty. */
+function endAtOpening({ start, before, looks }: Run, partition: number): number {
+  const isNew = partition >= partitionsOf(start).length;
+  const ends = (isNew ? [before] : [before, start, ...looks]).map((look) => endsOf(look).get(partition));
+  return ends.find((end) => end !== undefined) ?? 0;
 }
 
 export function sum(numbers: Iterable<number>): number {

@@ -11,7 +11,7 @@ import { partitions } from '../../../../src/ui/learn/lessons/partitions.ts';
 import { resuming } from '../../../../src/ui/learn/lessons/resuming.ts';
 import { sharing } from '../../../../src/ui/learn/lessons/sharing.ts';
 import { english } from '../editor/localizer.ts';
-import { checkOf, runOf } from './classFacts.ts';
+import { checkOf, factsOf, runOf } from './classFacts.ts';
 
 const killed = (nodeId: number, at: number) =>
   ({ type: 'drill', at, request: { type: 'killNode', nodeId } }) as const;
@@ -39,6 +39,20 @@ describe('Checks of the lessons', () => {
       checkOf(lesson, 2, arrived(10, 7, 0)),
       'seen: New messages: 5 in partition 0, 7 in partition 1.',
     );
+  });
+
+  it('take no old messages for new ones where a leader was away when the step opened', () => {
+    const start = factsOf({ ends: [4, 5, 6] });
+    const check = (...ends: readonly number[]) =>
+      checkOf(leader(english), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
+    assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
+    assert.match(check(4, 5, 7), /^seen: Yes/);
+  });
+
+  it('count from the first end offset that is known, and from 0 in a new topic', () => {
+    const run = runOf([{ ends: [] }, { ends: [4, 5, 6] }]);
+    assert.match(checkOf(partitions(english), 2, run), /0 of 12/);
+    assert.match(checkOf(partitions(english), 2, { ...run, start: factsOf({ leaders: [] }) }), /^seen/);
   });
 
   it('look at keys, whoever has written them', () => {
