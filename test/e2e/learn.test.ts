@@ -32,11 +32,8 @@ describe('the lessons', function () {
     await bench?.close();
   });
 
-  afterEach(async function takePicture() {
+  afterEach(async function takePictureAndStartBrokers() {
     await recordEnd(bench, this.currentTest);
-  });
-
-  afterEach(async function leaveNoBrokerDown() {
     if (this.currentTest?.state === 'passed') return;
     // The next try would kill a second one, and no lesson after it would have a majority.
     await page.keyboard.press('Escape');

@@ -10,7 +10,7 @@ export function partitionsOf({ reading }: Facts): readonly PartitionInfo[] {
 }
 
 /** End offsets by partition, of those whose leader could say. */
-export function endsOf({ reading }: Facts): ReadonlyMap<number, number> {
+function endsOf({ reading }: Facts): ReadonlyMap<number, number> {
   const own = reading.offsets.filter(({ topic }) => topic === learnTopic);
   return new Map(own.map(({ partition, high }) => [partition, high]));
 }

@@ -1,6 +1,6 @@
 /** Lesson 3: lag grows while messages arrive faster than they are read. */
 import type { Localizer } from '../../../connection/localizer.ts';
-import { endsOf, groupOf, lagOf, lookBefore, sum } from '../facts.ts';
+import { arrivedIn, groupOf, lagOf, lookBefore, sum } from '../facts.ts';
 import { type Act, type Check, type Lesson, learnGroup, learnTopic, type Step } from '../lesson.ts';
 
 const slowRate = 10;
@@ -33,7 +33,7 @@ function traffic(l10n: Localizer): Step {
     act: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.letArrive() }),
     check: (run): Check => {
       const earlier = lookBefore(run, span);
-      const grown = earlier === undefined ? 0 : sum(endsOf(run.now).values()) - sum(endsOf(earlier).values());
+      const grown = sum(arrivedIn({ ...run, before: earlier ?? run.now }).map(({ count }) => count));
       const perSecond = earlier === undefined ? 0 : (grown * 1_000) / (run.now.at - earlier.at);
       return perSecond < leastPerSecond
         ? {
