@@ -1,0 +1,156 @@
+/**
+ * `.eddy/schemas.json`: which schema a team has chosen for the keys and values of its topics. The file may come with a
+ * stranger's repository, so it is only data, and what it names is read inside its folder.
+ */
+import { readFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { type JsonNode, memberOf, parseJson, plainValue } from '../../schema/exactJson.ts';
+import type { Side } from '../../schema/wire.ts';
+
+export const choicesPath = '.eddy/schemas.json';
+
+/** Without `file` and `subject`, the schema is the one that each message names. */
+export interface WrittenChoice {
+  readonly file?: string;
+  /** With `file`: where that is registered. Without: the schema to use. */
+  readonly subject?: string;
+  /** Of the subject; the latest when absent. */
+  readonly version?: number;
+  /** Full name of a Protobuf message. */
+  readonly message?: string;
+  /** What stands before the body; detected when absent. `none` by itself turns decoding off. */
+  readonly frame?: 'none' | 'confluent' | 'glue';
+}
+
+/** All paths are absolute. */
+export interface SchemaChoice extends WrittenChoice {
+  /** No file is read outside it. */
+  readonly root?: string;
+  readonly protoPaths?: readonly string[];
+}
+
+export interface TopicChoice extends SchemaChoice {
+  /** `*` stands for any characters. */
+  readonly topic: string;
+  readonly side: Side;
+}
+
+export interface TopicChoices {
+  readonly choices: readonly TopicChoice[];
+  /** Where imports of `.proto` files are looked for; absolute. */
+  readonly protoPaths: readonly string[];
+  /** What was left out, and why. Each begins with file and line. */
+  readonly problems: readonly string[];
+}
+
+export const noChoices: TopicChoices = { choices: [], protoPaths: [], problems: [] };
+
+/** The topic's own entry, else the first pattern that matches. */
+export function choiceFor({ choices }: TopicChoices, topic: string, side: Side): TopicChoice | undefined {
+  const ofSide = choices.filter((choice) => choice.side === side);
+  return ofSide.find((one) => one.topic === topic) ?? ofSide.find((one) => matches(one.topic, topic));
+}
+
+/** Of these folders, in their order. A folder need not have the file. Never rejects. */
+export async function readTopicChoices(roots: readonly string[]): Promise<TopicChoices> {
+  const all = await Promise.all(roots.map(choicesIn));
+  return {
+    choices: all.flatMap(({ choices }) => choices),
+    protoPaths: all.flatMap(({ protoPaths }) => protoPaths),
+    problems: all.flatMap(({ problems }) => problems),
+  };
+}
+
+/** @param root the folder that has `.eddy` */
+export function parseTopicChoices(text: string, root: string): TopicChoices {
+  const problems: string[] = [];
+  const refuse: Refuse = ({ start }, message) => {
+    if (problems.length < mostProblems) {
+      problems.push(`${choicesPath}:${text.slice(0, start).split('\n').length}: ${message}`);
+    }
+    return [];
+  };
+  const { node, problem } = parseJson(text.trim() === '' ? '{}' : text);
+  if (problem !== undefined) refuse(problem, problem.message);
+  else if (node.type !== 'object') refuse(node, 'Expected an object with "topics".');
+  const listed = (name: string): readonly JsonNode[] => {
+    const list = node && memberOf(node, name);
+    if (list === undefined) return [];
+    return list.type === 'array' ? list.items : refuse(list, `"${name}" must be a list.`);
+  };
+  const protoPaths = listed('protoPaths').flatMap((path) =>
+    path.type === 'string' ? [resolve(root, path.value)] : refuse(path, 'Expected the path of a folder.'),
+  );
+  const choices = listed('topics')
+    .flatMap((entry) => choicesOfEntry(entry, refuse))
+    .map((one) => ({ ...one, ...(one.file && { file: resolve(root, one.file) }), root, protoPaths }));
+  return { choices, protoPaths, problems };
+}
+
+const mostProblems = 10;
+
+type Refuse = (place: { readonly start: number }, message: string) => readonly never[];
+
+async function choicesIn(root: string): Promise<TopicChoices> {
+  try {
+    return parseTopicChoices(new TextDecoder().decode(await readFile(join(root, choicesPath))), root);
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    const isMissing = code === 'ENOENT' || code === 'ENOTDIR';
+    return isMissing ? noChoices : { ...noChoices, problems: [`${choicesPath}: ${message}`] };
+  }
+}
+
+function choicesOfEntry(entry: JsonNode, refuse: Refuse): readonly TopicChoice[] {
+  const topic = memberOf(entry, 'topic');
+  if (entry.type !== 'object' || topic?.type !== 'string') {
+    return refuse(entry, 'Expected an object with a "topic".');
+  }
+  return entry.members.flatMap(({ name, value }) => {
+    const side = name.value;
+    if (side === 'topic') return [];
+    if (side !== 'key' && side !== 'value') return refuse(name, `Expected "key" or "value", not "${side}".`);
+    return writtenChoice(value, refuse).map((choice) => ({ ...choice, topic: topic.value, side }));
+  });
+}
+
+const isText = (node: JsonNode): boolean => node.type === 'string' && node.value !== '';
+
+/** What each property must be. */
+const properties = new Map<string, readonly [fits: (node: JsonNode) => boolean, expected: string]>([
+  ['file', [isText, 'the path of a schema file']],
+  ['subject', [isText, 'the name of a subject']],
+  ['version', [(node) => node.type === 'number' && /^[1-9]\d{0,8}$/.test(node.text), 'a number from 1']],
+  ['message', [isText, 'the full name of a message']],
+  [
+    'frame',
+    [(node) => node.type === 'string' && /^(none|confluent|glue)$/.test(node.value), 'none, confluent, or glue'],
+  ],
+]);
+
+function writtenChoice(node: JsonNode, refuse: Refuse): readonly WrittenChoice[] {
+  if (node.type === 'string' && node.value !== '') return [{ file: node.value }];
+  if (node.type !== 'object') return refuse(node, 'Expected the path of a schema file, or an object.');
+  for (const { name, value } of node.members) {
+    const [fits, expected] = properties.get(name.value) ?? [];
+    if (fits === undefined) {
+      return refuse(name, `Expected one of ${[...properties.keys()].join(', ')}, not "${name.value}".`);
+    }
+    if (!fits(value)) return refuse(value, `"${name.value}" must be ${expected}.`);
+  }
+  return [plainValue(node) as WrittenChoice];
+}
+
+/** By search: as a regular expression, many stars would take exponential time. */
+function matches(pattern: string, topic: string): boolean {
+  const [first = '', ...others] = pattern.split('*');
+  const last = others.pop();
+  if (last === undefined || !topic.startsWith(first)) return false;
+  let at = first.length;
+  for (const part of others) {
+    const found = topic.indexOf(part, at);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return topic.slice(at).endsWith(last);
+}
