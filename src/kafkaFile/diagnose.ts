@@ -89,7 +89,6 @@ function producerProblems(
     ...problemsOfPlan(planProducer(block, functions)).filter(({ code }) => code !== 'interval'),
     ...duplicates(block.properties),
     ...headerProblems(propertyOf(block, 'headers')?.value),
-    ...reservedLine(block),
     ...strayLines(block),
     ...valueProblems(block),
   ];
@@ -108,8 +107,6 @@ function problemsOfPlan(planned: Plan<unknown>): readonly Problem[] {
   return 'plan' in planned ? planned.warnings : planned.problems;
 }
 
-const reservedProperties = ['value-schema', 'key-schema'];
-
 function consumerProperty(property: Property): readonly Problem[] {
   const { name, colon } = property;
   if (colon === undefined) {
@@ -119,9 +116,6 @@ function consumerProperty(property: Property): readonly Problem[] {
   }
   if (name.text === '') {
     return [problem('property-name', 'error', property, 'Write the name of a property before ":".')];
-  }
-  if (reservedProperties.includes(name.text)) {
-    return [reserved(name)];
   }
   return consumerProperties.some((known) => known === name.text)
     ? []
@@ -141,18 +135,6 @@ function fixOf({ text, start, end }: Text): Pick<Problem, 'fix'> {
   const newText = named === undefined ? meant : `${meant}:`;
   const span = { start, end: named === undefined ? end : start + named.end };
   return { fix: { ...span, newText, title: 'Change to {0}', values: [newText] } };
-}
-
-/** `value-schema:` of a producer starts the value, as any unknown name does. */
-function reservedLine({ value }: ProducerBlock): readonly Problem[] {
-  const name = value === undefined ? undefined : /^(value-schema|key-schema):/.exec(value.text)?.[1];
-  if (value === undefined || name === undefined) return [];
-  return [reserved({ text: name, start: value.start, end: value.start + name.length + 1 })];
-}
-
-function reserved(name: Text): Problem {
-  const template = '"{0}" is reserved for schemas, which are not supported yet.';
-  return problem('property-reserved', 'warning', name, template, name.text);
 }
 
 function duplicates(properties: readonly Property[]): readonly Problem[] {

@@ -2,6 +2,9 @@
  * Formats of keys and values: `string(base64)`, `long` … Text to bytes and back. Numbers are big-endian,
  * as Kafka's own serializers write them.
  */
+import { formatOfKind, readOrigin } from '../schema/origin.ts';
+import type { Schema } from '../schema/schema.ts';
+import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
 import { problem, type Read, shortened } from './syntax.ts';
 
 const formatNames = ['string', 'double', 'float', 'integer', 'long', 'short'] as const;
@@ -12,8 +15,12 @@ export type Encoding = (typeof encodings)[number];
 export type Format =
   | { readonly name: 'string'; readonly encoding: Encoding }
   | { readonly name: 'double' | 'float' | 'integer' | 'long' | 'short' }
+  | SchemaFormat
   /** Consumers only: not shown. */
   | { readonly name: 'none' };
+
+/** Makes the bytes of a schema format, with their frame. */
+export type Encoder = Pick<Schema, 'encode'>;
 
 export const plainText: Format = { name: 'string', encoding: 'utf8' };
 
@@ -37,17 +44,28 @@ export function readFormat(text: string, forConsumer: boolean): Read<Format> {
         return { value: { name } };
       }
       break;
-    // Announced by "Tools for Apache Kafka": names to keep free.
     case 'avro':
-    case 'protobuf': {
-      const template = 'Format "{0}" requires a schema registry, which is not supported yet.';
-      return { problem: problem('format', 'error', span, template, name) };
-    }
+      return readSchemaFormat(text, 'AVRO');
+    case 'protobuf':
+      return readSchemaFormat(text, 'PROTOBUF');
+    case 'json-schema':
+      return readSchemaFormat(text, 'JSON');
   }
-  const known = [...(forConsumer ? ['none'] : []), ...formatNames].join(', ');
-  return {
-    problem: problem('format', 'error', span, 'Unknown format "{0}". Use one of: {1}.', name, known),
-  };
+  const known = [...(forConsumer ? ['none'] : []), ...formatNames, ...Object.values(formatOfKind)].join(', ');
+  return { problem: problem('format', 'error', span, 'Unknown format "{0}". Use one of: {1}.', name, known) };
+}
+
+/** The format with the schema that `key-schema:` or `value-schema:` names. Problems point into that text. */
+export function withSchema(format: Format, text: string): Read<Format> {
+  if (text === '') return { value: format };
+  if (format.name === 'schema' && format.origin.type !== 'file') {
+    return { value: { ...format, origin: readOrigin(text) } };
+  }
+  const template =
+    format.name === 'schema'
+      ? 'The format already names a schema file. Remove that file or "{0}".'
+      : 'Schema "{0}" requires the format avro, protobuf, or json-schema.';
+  return { problem: problem('schema', 'error', { start: 0, end: text.length }, template, text) };
 }
 
 function readEncoding(text: string, argument: string): Read<Format> {
@@ -62,8 +80,10 @@ function readEncoding(text: string, argument: string): Read<Format> {
 }
 
 /** The bytes of a text in a format; the problem says why the text cannot be written so. */
-export function encode(text: string, format: Format): Read<Uint8Array> {
+export function encode(text: string, format: Format, encoder?: Encoder): Read<Uint8Array> {
   switch (format.name) {
+    case 'schema':
+      return encoder === undefined ? unwritable(text, formatOfKind[format.kind]) : encodeJson(text, encoder);
     case 'string':
       return encodeText(text, format.encoding);
     case 'double':
@@ -79,6 +99,21 @@ export function encode(text: string, format: Format): Read<Uint8Array> {
     case 'none':
       return { value: Buffer.alloc(0) };
   }
+}
+
+function encodeJson(text: string, encoder: Encoder): Read<Uint8Array> {
+  const encoded = encoder.encode(text);
+  if (encoded.problems === undefined) return { value: encoded.bytes };
+  const first = encoded.problems[0] ?? { start: 0, end: text.length, message: '' };
+  return {
+    problem: problem(
+      'schema-value',
+      'error',
+      first,
+      'The message does not match its schema. {0}',
+      first.message,
+    ),
+  };
 }
 
 function encodeText(written: string, encoding: Encoding): Read<Uint8Array> {
@@ -144,6 +179,9 @@ function unwritable(text: string, what: string): Read<Uint8Array> {
 export function decode(bytes: Uint8Array, format: Format): Read<string> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   switch (format.name) {
+    // What its schema has not decoded stays hex.
+    case 'schema':
+      return { value: buffer.toString('hex') };
     case 'string':
       return { value: buffer.toString(format.encoding) };
     case 'double':

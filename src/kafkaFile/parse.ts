@@ -16,8 +16,9 @@ import type {
   Text,
 } from './syntax.ts';
 
-export const producerProperties = ['topic', 'key', 'headers', 'key-format', 'value-format', 'every'] as const;
-export const consumerProperties = ['topic', 'from', 'key-format', 'value-format', 'partitions'] as const;
+const formatProperties = ['key-format', 'value-format', 'key-schema', 'value-schema'] as const;
+export const producerProperties = ['topic', 'key', 'headers', ...formatProperties, 'every'] as const;
+export const consumerProperties = ['topic', 'from', ...formatProperties, 'partitions'] as const;
 
 /** With the parse of an earlier text, blocks that an edit has not touched are the same objects again. */
 export function parseKafkaFile(text: string, before?: KafkaFile): KafkaFile {

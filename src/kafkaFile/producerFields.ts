@@ -13,6 +13,8 @@ export interface ProducerFields {
   readonly headers: readonly HeaderField[];
   readonly keyFormat: Text | undefined;
   readonly valueFormat: Text | undefined;
+  readonly keySchema: Text | undefined;
+  readonly valueSchema: Text | undefined;
   readonly partition: Text | undefined;
   readonly timestamp: Text | undefined;
   readonly acks: Text | undefined;
@@ -51,6 +53,8 @@ export function fieldsOf(block: ProducerBlock, report: Report): ProducerFields {
     ],
     keyFormat: property('key-format'),
     valueFormat: property('value-format'),
+    keySchema: property('key-schema'),
+    valueSchema: property('value-schema'),
     partition: pragma('partition'),
     timestamp: pragma('timestamp'),
     acks: pragma('acks'),

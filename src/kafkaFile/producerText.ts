@@ -21,6 +21,9 @@ export interface ProducerText {
   /** `string`, `long`, `string(base64)` … and `emptyFormat`. */
   readonly keyFormat: string;
   readonly valueFormat: string;
+  /** Of a schema format: `orders-value 3`, `order.avsc`; without it, the latest version of the topic's subject. */
+  readonly keySchema?: string | undefined;
+  readonly valueSchema?: string | undefined;
   /** null = chosen from the key, as Kafka's default partitioner does. */
   readonly partition: number | null;
   /** Milliseconds since the epoch, or a date; empty = when it is sent. */
@@ -52,7 +55,7 @@ export function planText(
   functions?: TemplateFunctions,
 ): { readonly plan: ProducerPlan } | { readonly problems: readonly FieldProblem[] } {
   const problems: FieldProblem[] = [];
-  const given = (field: string): Text | undefined => (field === '' ? undefined : whole(field));
+  const given = (field = ''): Text | undefined => (field === '' ? undefined : whole(field));
   const isEmptyKey = text.keyFormat === emptyFormat;
   const plan = planFields(
     {
@@ -64,6 +67,8 @@ export function planText(
         .map(({ key, value, format = '' }) => ({ key, value: whole(value), format })),
       keyFormat: isEmptyKey ? undefined : given(text.keyFormat),
       valueFormat: given(text.valueFormat),
+      keySchema: isEmptyKey ? undefined : given(text.keySchema),
+      valueSchema: given(text.valueSchema),
       partition: given(text.partition === null ? '' : String(text.partition)),
       timestamp: given(text.timestamp),
       acks: given(text.acks),
@@ -111,6 +116,8 @@ export function readProducerText(text: string): ProducerText | undefined {
     headers: fields.headers.map((header) => headerText(header.key, written(header.value), header.format)),
     keyFormat: key?.text === '' ? emptyFormat : written(fields.keyFormat),
     valueFormat: written(fields.valueFormat),
+    ...(fields.keySchema && { keySchema: fields.keySchema.text }),
+    ...(fields.valueSchema && { valueSchema: fields.valueSchema.text }),
     partition: /^\d{1,6}$/.test(written(partition)) ? Number(written(partition)) : null,
     timestamp: written(fields.timestamp),
     acks: written(fields.acks),
@@ -140,10 +147,14 @@ export function writeProducerText(text: ProducerText): string {
   return `${lines.join('\n')}\n###\n`;
 }
 
-function keyLines({ key, keyFormat }: ProducerText): readonly string[] {
+function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[] {
   if (keyFormat === emptyFormat) return [writeText('key', '')];
   const isLine = key === '' || isLineText(key);
-  return [isLine ? property('key', key) : writeText('key', key), ...property('key-format', keyFormat)].flat();
+  return [
+    isLine ? property('key', key) : writeText('key', key),
+    ...property('key-format', keyFormat),
+    ...property('key-schema', keySchema),
+  ].flat();
 }
 
 /** As many as the line can say, from the first on, so that their order stays. */
@@ -168,14 +179,15 @@ function isHeaderLine(key: string, value: string): boolean {
   return header?.key.text === key && header.value.text === value && others.length === 1;
 }
 
-function valueLines({ value, valueFormat }: ProducerText): readonly string[] {
+function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly string[] {
+  const format = [...property('value-format', valueFormat), ...property('value-schema', valueSchema)];
   if (isValueText(value)) {
-    return [...property('value-format', valueFormat), ...(looksMistaken(value) ? [''] : []), value];
+    return [...format, ...(looksMistaken(value) ? [''] : []), value];
   }
   // What the language would read otherwise goes out as bytes, which other tools read, too; a template cannot.
   const bytes = isPlainFormat(valueFormat) && value !== '' && !isTemplate(value) ? bytesOf(value) : undefined;
   if (bytes !== undefined) return ['value-format: string(base64)', base64(bytes)];
-  return [...property('value-format', valueFormat), writeText('value', value)];
+  return [...format, writeText('value', value)];
 }
 
 /** Below an empty line, lines that look like a property or a comment are known to be meant. */
@@ -188,7 +200,7 @@ function bytesOf(value: string): Uint8Array {
   return new TextEncoder().encode(renderTemplate(parseTemplate(value), 0));
 }
 
-function property(name: string, value: string): readonly string[] {
+function property(name: string, value = ''): readonly string[] {
   return value === '' ? [] : [`${name}: ${value}`];
 }
 
@@ -216,8 +228,7 @@ function isLineText(text: string): boolean {
 
 /** The first line must not be a property or a comment, and no line may end the block. */
 function isValueText(text: string): boolean {
-  const looksLikeSyntax =
-    text.startsWith('--') || isProducerProperty(text) || /^(?:value|key)-schema:/.test(text);
+  const looksLikeSyntax = text.startsWith('--') || isProducerProperty(text);
   return (
     text !== '' && text === text.trim() && !looksLikeSyntax && !/^###/m.test(text) && !text.includes('\r')
   );

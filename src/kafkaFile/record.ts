@@ -2,7 +2,8 @@
  * From a block to what it does: a plan that is checked once, and records made from it, each with its own
  * seed. Nothing is sent here.
  */
-import { encode, type Format, plainText, readFormat } from './formats.ts';
+import type { Side } from '../schema/wire.ts';
+import { type Encoder, encode, type Format, plainText, readFormat, withSchema } from './formats.ts';
 import { nullFormat } from './jsonPragmas.ts';
 import { fieldsOf, type ProducerField, type ProducerFields, type Report } from './producerFields.ts';
 import {
@@ -55,6 +56,8 @@ export interface ProducerPlan {
   readonly headers: readonly HeaderPlan[];
   readonly keyFormat: Format;
   readonly valueFormat: Format;
+  /** Added by who has loaded the schemas that the formats name. */
+  readonly encoders?: Readonly<Partial<Record<Side, Encoder>>>;
   readonly partition: number | undefined;
   readonly timestamp: number | undefined;
   /** undefined = `all`. */
@@ -131,12 +134,18 @@ export function planFields(
     templateOf(text, (found) => report(field, found), functions);
   const read = <T>(field: ProducerField, text: Text | undefined, reader: (text: string) => Read<T>) =>
     readText(text, reader, (found) => report(field, found));
+  const format = (side: Side): Format => {
+    const written = fields[`${side}Format`];
+    const named = written === undefined ? plainText : read(`${side}Format`, written, readProducerFormat);
+    if (named === undefined) return plainText;
+    return read(`${side}Schema`, fields[`${side}Schema`], (text) => withSchema(named, text)) ?? named;
+  };
   const key = template('key', fields.key);
   const value = template('value', fields.value);
   const headers = fields.headers.map(({ key, value, format }): HeaderPlan => {
     if (format === nullFormat) return { key, value: undefined, format: plainText };
     const written = format === '' ? undefined : { ...value, text: format };
-    const read = readText(written, readProducerFormat, (found) => report('headers', found)) ?? plainText;
+    const read = readText(written, readHeaderFormat, (found) => report('headers', found)) ?? plainText;
     return { key, value: template('headers', value), format: read };
   });
   return {
@@ -144,8 +153,8 @@ export function planFields(
     key,
     value,
     headers,
-    keyFormat: read('keyFormat', fields.keyFormat, readProducerFormat) ?? plainText,
-    valueFormat: read('valueFormat', fields.valueFormat, readProducerFormat) ?? plainText,
+    keyFormat: format('key'),
+    valueFormat: format('value'),
     partition: read('partition', fields.partition, readPartition),
     timestamp: read('timestamp', fields.timestamp, readTimestamp),
     acks: read('acks', fields.acks, readAcks),
@@ -160,6 +169,14 @@ export function planConsumer(block: ConsumerBlock): Plan<ConsumerPlan> {
   const problems: Problem[] = [];
   const read = <T>(text: Text | undefined, reader: (text: string) => Read<T>) =>
     readText(text, reader, (found) => problems.push(found));
+  const format = (side: Side): Format => {
+    const named = read(propertyOf(block, `${side}-format`)?.value, readConsumerFormat) ?? plainText;
+    // Reading without the schema does no harm.
+    const warn = (found: Problem) => problems.push({ ...found, severity: 'warning' });
+    return (
+      readText(propertyOf(block, `${side}-schema`)?.value, (text) => withSchema(named, text), warn) ?? named
+    );
+  };
   const partitions = propertyOf(block, 'partitions')?.value;
   const plan: ConsumerPlan = {
     topic: topicOf(block, problems),
@@ -167,8 +184,8 @@ export function planConsumer(block: ConsumerBlock): Plan<ConsumerPlan> {
     from: read(propertyOf(block, 'from')?.value, readFrom) ?? 'latest',
     partitions:
       partitions === undefined || partitions.text === '' ? undefined : read(partitions, readPartitions),
-    keyFormat: read(propertyOf(block, 'key-format')?.value, readConsumerFormat) ?? plainText,
-    valueFormat: read(propertyOf(block, 'value-format')?.value, readConsumerFormat) ?? plainText,
+    keyFormat: format('key'),
+    valueFormat: format('value'),
     cluster: pragmaOf(block, 'cluster')?.value.text,
   };
   return planned(plan, problems);
@@ -212,9 +229,9 @@ function render(
   const keyText = plan.key && fill(plan.key);
   // A template may come out as no key; only what is written as empty is a key of no bytes.
   const hasKey = keyText !== undefined && (keyText !== '' || plan.key?.text === '');
-  const key = hasKey ? encode(keyText, plan.keyFormat) : undefined;
+  const key = hasKey ? encode(keyText, plan.keyFormat, plan.encoders?.key) : undefined;
   if (key !== undefined && 'problem' in key) return key;
-  const value = plan.value && encode(fill(plan.value), plan.valueFormat);
+  const value = plan.value && encode(fill(plan.value), plan.valueFormat, plan.encoders?.value);
   if (value !== undefined && 'problem' in value) return value;
   const headers: { readonly key: string; readonly value: Uint8Array | null }[] = [];
   for (const header of plan.headers) {
@@ -229,6 +246,13 @@ function render(
 
 function readProducerFormat(text: string): Read<Format> {
   return readFormat(text, false);
+}
+
+function readHeaderFormat(text: string): Read<Format> {
+  const read = readProducerFormat(text);
+  if ('problem' in read || read.value.name !== 'schema') return read;
+  const template = 'Format "{0}" is for keys and values. Use a text or number format for a header.';
+  return { problem: problem('format', 'error', { start: 0, end: text.length }, template, text) };
 }
 
 function readConsumerFormat(text: string): Read<Format> {

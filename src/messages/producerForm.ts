@@ -6,6 +6,8 @@
 import { nullFormat } from '../kafkaFile/jsonPragmas.ts';
 import { asLiteral } from '../kafkaFile/literal.ts';
 import { emptyFormat, headerText, type ProducerText } from '../kafkaFile/producerText.ts';
+import { type SchemaFormat, writeSchemaFormat } from '../kafkaFile/schemaFormat.ts';
+import type { Side } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
 import type { RecordHeader } from './message.ts';
 
@@ -36,6 +38,17 @@ export function producerTextOf({ topic, key, value, headers }: Message): Produce
     acks: '',
     every: '',
   };
+}
+
+/** A key or value as the JSON that its schema has made of it, which is encoded anew when it is sent. */
+export function withDecoded(
+  text: ProducerText,
+  side: Side,
+  json: string,
+  wanted: Omit<SchemaFormat, 'name'>,
+): ProducerText {
+  const { format, schema } = writeSchemaFormat(wanted);
+  return { ...text, [side]: asLiteral(json), [`${side}Format`]: format, [`${side}Schema`]: schema };
 }
 
 interface Field {

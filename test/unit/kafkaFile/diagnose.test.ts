@@ -71,9 +71,9 @@ describe('diagnostics of producers', () => {
     assert.deepEqual(summary(...producer, 'foo: bar'), []);
   });
 
-  it('reserved properties are announced as such', () => {
-    assert.deepEqual(summary(...producer, 'value-schema: x'), ['warning property-reserved "value-schema:"']);
-    assert.deepEqual(summary(...consumer, 'key-schema: x'), ['warning property-reserved "key-schema"']);
+  it('a schema without its format stops a producer, and not a consumer', () => {
+    assert.deepEqual(summary(...producer, 'value-schema: x', 'v'), ['error schema "x"']);
+    assert.deepEqual(summary(...consumer, 'key-schema: x'), ['warning schema "x"']);
   });
 
   it('warns on both of two equal properties', () => {
@@ -103,7 +103,7 @@ describe('diagnostics of producers', () => {
       'error encoding "utf7"',
     ]);
     assert.deepEqual(summary(...producer, 'key-format: none', 'v'), ['error format "none"']);
-    assert.deepEqual(summary(...producer, 'value-format: avro(x)', 'v'), ['error format "avro"']);
+    assert.deepEqual(summary(...producer, 'value-format: avro(x', 'v'), ['error format "avro(x"']);
   });
 
   it('templates in key, headers and value, each at its place', () => {

@@ -109,7 +109,7 @@ describe('a producer as fields', () => {
     assert.deepEqual(problemsOf({ key: '{{no.such}}' }), ['key template']);
     assert.deepEqual(problemsOf({ value: '{{string.uuid' }), ['value template']);
     assert.deepEqual(problemsOf({ headers: [{ key: 'a', value: '{{no.such}}' }] }), ['headers template']);
-    assert.deepEqual(problemsOf({ keyFormat: 'avro', valueFormat: 'string(utf99)' }), [
+    assert.deepEqual(problemsOf({ keyFormat: 'thrift', valueFormat: 'string(utf99)' }), [
       'keyFormat format',
       'valueFormat encoding',
     ]);

@@ -194,7 +194,6 @@ describe('formats', () => {
     assert.deepEqual(format('none', true), { name: 'none' });
     assert.match(String(outcome(readFormat('none', false))), /Unknown format "none"/);
     assert.match(String(outcome(readFormat('text', true))), /Unknown format "text"\./);
-    assert.match(String(outcome(readFormat('avro(orders)', false))), /schema registry/);
   });
 
   it('points at an unknown encoding', () => {
