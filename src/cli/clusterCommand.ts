@@ -1,50 +1,46 @@
 /** What all commands have in common that ask a cluster: how they are told of it, and what they say when it does not answer. */
-import { type ParseArgsConfig, parseArgs } from "node:util";
-import { ClusterClient } from "../client/clusterClient.ts";
-import type { ClusterService } from "../client/clusterService.ts";
-import { diagnose } from "../client/doctor.ts";
-import { type KafkaError, toKafkaError } from "../client/errors.ts";
-import type { ClusterProfile, RegistryProfile } from "../client/model.ts";
-import { RegistryClient } from "../client/schemas/registryClient.ts";
-import {
-	RegistryError,
-	type RegistryService,
-} from "../client/schemas/registryService.ts";
-import { findingText } from "../connection/doctorWords.ts";
-import { parseServers } from "../connection/savedCluster.ts";
-import { parseRegistryUrl } from "../connection/savedRegistry.ts";
-import { UsageError } from "../server/usageError.ts";
-import { readClientConfig } from "./clientConfig.ts";
-import { inEnglish } from "./english.ts";
-import { complain } from "./output.ts";
+import { type ParseArgsConfig, parseArgs } from 'node:util';
+import { ClusterClient } from '../client/clusterClient.ts';
+import type { ClusterService } from '../client/clusterService.ts';
+import { diagnose } from '../client/doctor.ts';
+import { type KafkaError, toKafkaError } from '../client/errors.ts';
+import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
+import { RegistryClient } from '../client/schemas/registryClient.ts';
+import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
+import { findingText } from '../connection/doctorWords.ts';
+import { parseServers } from '../connection/savedCluster.ts';
+import { parseRegistryUrl } from '../connection/savedRegistry.ts';
+import { UsageError } from '../server/usageError.ts';
+import { readClientConfig } from './clientConfig.ts';
+import { inEnglish } from './english.ts';
+import { complain } from './output.ts';
 
-const defaultServers = ["127.0.0.1:9092"];
+const defaultServers = ['127.0.0.1:9092'];
 
 /** Beside the options of each command. */
 const clusterOptions = {
-	"bootstrap-servers": { type: "string" },
-	config: { type: "string" },
-	"schema-registry": { type: "string" },
+  'bootstrap-servers': { type: 'string' },
+  config: { type: 'string' },
+  'schema-registry': { type: 'string' },
 } as const;
 
 export interface ClusterArguments {
-	readonly "bootstrap-servers"?: string | undefined;
-	readonly "schema-registry"?: string | undefined;
-	readonly config?: string | undefined;
+  readonly 'bootstrap-servers'?: string | undefined;
+  readonly 'schema-registry'?: string | undefined;
+  readonly config?: string | undefined;
 }
 
 /** @throws {UsageError} */
-export function parseClusterArguments<
-	Options extends NonNullable<ParseArgsConfig["options"]>,
->(args: readonly string[], options: Options) {
-	try {
-		const all = { ...clusterOptions, ...options };
-		return parseArgs({ args: [...args], allowPositionals: true, options: all });
-	} catch (error) {
-		throw new UsageError(
-			error instanceof Error ? error.message : String(error),
-		);
-	}
+export function parseClusterArguments<Options extends NonNullable<ParseArgsConfig['options']>>(
+  args: readonly string[],
+  options: Options,
+) {
+  try {
+    const all = { ...clusterOptions, ...options };
+    return parseArgs({ args: [...args], allowPositionals: true, options: all });
+  } catch (error) {
+    throw new UsageError(error instanceof Error ? error.message : String(error));
+  }
 }
 
 /**
@@ -53,83 +49,58 @@ export function parseClusterArguments<
  * @throws {UsageError} for options that lead to no cluster
  */
 export async function withCluster(
-	cluster: ClusterArguments,
-	work: (
-		service: ClusterService,
-		registry: RegistryService | undefined,
-	) => Promise<number>,
+  cluster: ClusterArguments,
+  work: (service: ClusterService, registry: RegistryService | undefined) => Promise<number>,
 ): Promise<number> {
-	const profile = await profileFrom(cluster);
-	const registry = registryFrom(
-		cluster["schema-registry"],
-		profile.schemaRegistry,
-	);
-	const service = new ClusterClient({ profile });
-	try {
-		return await work(service, registry && new RegistryClient(registry));
-	} catch (error) {
-		if (error instanceof UsageError) {
-			complain(error.message);
-			return 2;
-		}
-		const sentences =
-			error instanceof RegistryError
-				? [error.message]
-				: await reasons(toKafkaError(error), profile);
-		for (const sentence of sentences) complain(sentence);
-		return 3;
-	} finally {
-		await service.close();
-	}
+  const profile = await profileFrom(cluster);
+  const registry = registryFrom(cluster['schema-registry'], profile.schemaRegistry);
+  const service = new ClusterClient({ profile });
+  try {
+    return await work(service, registry && new RegistryClient(registry));
+  } catch (error) {
+    if (error instanceof UsageError) {
+      complain(error.message);
+      return 2;
+    }
+    const sentences =
+      error instanceof RegistryError ? [error.message] : await reasons(toKafkaError(error), profile);
+    for (const sentence of sentences) complain(sentence);
+    return 3;
+  } finally {
+    await service.close();
+  }
 }
 
 async function profileFrom({
-	"bootstrap-servers": named,
-	config,
+  'bootstrap-servers': named,
+  config,
 }: ClusterArguments): Promise<ClusterProfile> {
-	const servers = named === undefined ? undefined : parseServers(named);
-	if (named !== undefined && servers === undefined)
-		throw new UsageError(
-			`--bootstrap-servers ${named}: expected host:port, separated by commas`,
-		);
-	if (config !== undefined)
-		return await readClientConfig(config, servers, complain);
-	return {
-		id: "terminal",
-		name: "",
-		bootstrapServers: servers ?? defaultServers,
-	};
+  const servers = named === undefined ? undefined : parseServers(named);
+  if (named !== undefined && servers === undefined)
+    throw new UsageError(`--bootstrap-servers ${named}: expected host:port, separated by commas`);
+  if (config !== undefined) return await readClientConfig(config, servers, complain);
+  return { id: 'terminal', name: '', bootstrapServers: servers ?? defaultServers };
 }
 
 /** The login of the file goes to no other server than the one that the file names. */
 function registryFrom(
-	named: string | undefined,
-	ofFile: RegistryProfile | undefined,
+  named: string | undefined,
+  ofFile: RegistryProfile | undefined,
 ): RegistryProfile | undefined {
-	if (named === undefined) return ofFile;
-	const address = parseRegistryUrl(named);
-	if (address === undefined)
-		throw new UsageError(
-			"--schema-registry: expected a URL such as http://127.0.0.1:8081",
-		);
-	return ofFile?.url === address.url ? { ...ofFile, ...address } : address;
+  if (named === undefined) return ofFile;
+  const address = parseRegistryUrl(named);
+  if (address === undefined)
+    throw new UsageError('--schema-registry: expected a URL such as http://127.0.0.1:8081');
+  return ofFile?.url === address.url ? { ...ofFile, ...address } : address;
 }
 
 /** Then there is more to find out. Node.js has many errors for certificates, none of which Kafka knows. */
 export function isUnreachable({ name }: KafkaError): boolean {
-	return (
-		["NETWORK", "AUTHENTICATION", "UNKNOWN"].includes(name) ||
-		name.includes("SASL")
-	);
+  return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');
 }
 
-async function reasons(
-	error: KafkaError,
-	profile: ClusterProfile,
-): Promise<readonly string[]> {
-	const findings = isUnreachable(error) ? await diagnose(profile) : [];
-	const problems = findings.filter(({ kind }) => kind !== "well");
-	return problems.length === 0
-		? [error.message]
-		: problems.map((one) => findingText(one, inEnglish));
+async function reasons(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
+  const findings = isUnreachable(error) ? await diagnose(profile) : [];
+  const problems = findings.filter(({ kind }) => kind !== 'well');
+  return problems.length === 0 ? [error.message] : problems.map((one) => findingText(one, inEnglish));
 }

@@ -1,9 +1,9 @@
 /** What `--help` says: of the whole command line, or of one command. */
-import { steeringHelp } from "../server/steering.ts";
+import { steeringHelp } from '../server/steering.ts';
 
 interface Help {
-	readonly usage: string;
-	readonly text: string;
+  readonly usage: string;
+  readonly text: string;
 }
 
 const connecting = `  --bootstrap-servers LIST  brokers to ask first, host:port separated by commas; 127.0.0.1:9092 unless told
@@ -14,9 +14,9 @@ const withRegistry = `${connecting}  --schema-registry URL     the schema regist
 `;
 
 const commands: Readonly<Record<string, Help>> = {
-	broker: {
-		usage: "broker [options]",
-		text: `broker starts a Kafka cluster on 127.0.0.1 and prints "ready 127.0.0.1:9092,..." when clients can connect.
+  broker: {
+    usage: 'broker [options]',
+    text: `broker starts a Kafka cluster on 127.0.0.1 and prints "ready 127.0.0.1:9092,..." when clients can connect.
 
   --port 9092             port of the first broker; the others use the next ports; 0 uses free ports
   --brokers 3             number of brokers, 1 to 9
@@ -50,10 +50,10 @@ Commands on standard input:
 
 ${steeringHelp.trimEnd()}
 `,
-	},
-	token: {
-		usage: "token --user NAME [options]",
-		text: `token prints a JSON Web Token, for tests of clients that log in by OAUTHBEARER.
+  },
+  token: {
+    usage: 'token --user NAME [options]',
+    text: `token prints a JSON Web Token, for tests of clients that log in by OAUTHBEARER.
 
   --user NAME             who logs in (sub)
   --secret SECRET         sign with this secret (HS256)
@@ -65,10 +65,10 @@ ${steeringHelp.trimEnd()}
   --claim name=value      any other claim, as JSON or text; can be repeated
   --lifetime 3600         seconds until it expires; --lifetime=-60 makes one that has expired
 `,
-	},
-	lint: {
-		usage: "lint [options] PATH...",
-		text: `lint finds topic names in code, configuration and infrastructure files. It reports names that Kafka does not allow and
+  },
+  lint: {
+    usage: 'lint [options] PATH...',
+    text: `lint finds topic names in code, configuration and infrastructure files. It reports names that Kafka does not allow and
 names that break the naming convention of the nearest .eddy/naming.json, or the default convention. .gitignore is applied.
 Exit codes: 0: no problems of the --fail-on severity or higher; 1: such problems found; 2: invalid arguments; 3: internal
 error, or a PATH that cannot be read.
@@ -80,18 +80,18 @@ error, or a PATH that cannot be read.
   --fail-on warning       lowest severity that causes exit code 1: error, warning, info or hint
   --config FILE           configuration to use instead of the nearest .eddy/naming.json
 `,
-	},
-	topics: {
-		usage: "topics [options]",
-		text: `topics lists the topics of a cluster, but for Kafka's own, with the number of messages each can have: compaction and
+  },
+  topics: {
+    usage: 'topics [options]',
+    text: `topics lists the topics of a cluster, but for Kafka's own, with the number of messages each can have: compaction and
 transactions leave offsets without one.
 
   --format text             text or json, a line a topic
 ${connecting}`,
-	},
-	read: {
-		usage: "read [options] TOPIC",
-		text: `read prints the messages of a topic that are there now. The oldest come first; within a partition they keep their order.
+  },
+  read: {
+    usage: 'read [options] TOPIC',
+    text: `read prints the messages of a topic that are there now. The oldest come first; within a partition they keep their order.
 
   --from earliest           where to begin: earliest, latest, an offset, a time, or -100 for the newest 100 messages
   --to latest               where to end: before this offset or time
@@ -104,23 +104,23 @@ ${connecting}`,
 ${withRegistry}
 A time is 2026-11-22T14:05, 14:05 (today), -10m (ago; s, m, h or d) or milliseconds since 1970.
 `,
-	},
-	groups: {
-		usage: "groups [options] [GROUP]",
-		text: `groups tells how far consumer groups are, a line a partition.
+  },
+  groups: {
+    usage: 'groups [options] [GROUP]',
+    text: `groups tells how far consumer groups are, a line a partition.
 
   --format text             text or json
 ${connecting}`,
-	},
-	publish: {
-		usage: "publish [options] TOPIC [FILE]",
-		text: `publish sends a message for each line of FILE or of standard input. If the first line is a message as read --format json
+  },
+  publish: {
+    usage: 'publish [options] TOPIC [FILE]',
+    text: `publish sends a message for each line of FILE or of standard input. If the first line is a message as read --format json
 writes it, all must be, and keys, values, headers and timestamps are sent as they are. Else each line is a value.
 
   --keep-partition          sends each message to the partition it names; else its key decides, as in Java's producer
   --format json|text        where the first line must not decide
 ${withRegistry}`,
-	},
+  },
 };
 
 const exitCodes = `topics, read, groups and publish exit with 0 when all is done, with 1 when a message was refused, with 2 when they were
@@ -128,25 +128,23 @@ called wrongly, and with 3 when the cluster did not do its part.
 `;
 
 const withExitCodes: ReadonlySet<string | undefined> = new Set([
-	"topics",
-	"read",
-	"groups",
-	"publish",
-	undefined,
+  'topics',
+  'read',
+  'groups',
+  'publish',
+  undefined,
 ]);
 
 /** Of one command, or of all. */
 export function helpText(command: string | undefined): string {
-	const name = Object.hasOwn(commands, command ?? "") ? command : undefined;
-	const one = commands[name ?? ""];
-	const shown = one === undefined ? Object.values(commands) : [one];
-	const usages = shown.map(
-		({ usage }, index) => `${index === 0 ? "Usage:" : "      "} eddy ${usage}`,
-	);
-	return [
-		`${usages.join("\n")}\n`,
-		...shown.map(({ text }) => text),
-		...(withExitCodes.has(name) ? [exitCodes] : []),
-		...(name === undefined ? ["eddy --version prints the version.\n"] : []),
-	].join("\n");
+  const name = Object.hasOwn(commands, command ?? '') ? command : undefined;
+  const one = commands[name ?? ''];
+  const shown = one === undefined ? Object.values(commands) : [one];
+  const usages = shown.map(({ usage }, index) => `${index === 0 ? 'Usage:' : '      '} eddy ${usage}`);
+  return [
+    `${usages.join('\n')}\n`,
+    ...shown.map(({ text }) => text),
+    ...(withExitCodes.has(name) ? [exitCodes] : []),
+    ...(name === undefined ? ['eddy --version prints the version.\n'] : []),
+  ].join('\n');
 }

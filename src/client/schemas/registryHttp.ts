@@ -1,22 +1,22 @@
 /** One request to a schema registry, with its login and TLS. No redirect is followed: credentials go to the given address only. */
-import { Buffer } from "node:buffer";
-import type { IncomingMessage } from "node:http";
-import { toKafkaError } from "../errors.ts";
-import type { RegistryProfile } from "../model.ts";
-import { tlsOptions } from "../tlsOptions.ts";
-import { tokenOf } from "../tokens.ts";
-import { RegistryError } from "./registryService.ts";
+import { Buffer } from 'node:buffer';
+import type { IncomingMessage } from 'node:http';
+import { toKafkaError } from '../errors.ts';
+import type { RegistryProfile } from '../model.ts';
+import { tlsOptions } from '../tlsOptions.ts';
+import { tokenOf } from '../tokens.ts';
+import { RegistryError } from './registryService.ts';
 
-export type Method = "GET" | "POST" | "PUT" | "DELETE";
+export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 
 export interface Answer {
-	readonly status: number;
-	readonly text: string;
-	/** Undefined when the text is not JSON. */
-	readonly json: unknown;
+  readonly status: number;
+  readonly text: string;
+  /** Undefined when the text is not JSON. */
+  readonly json: unknown;
 }
 
-const mediaType = "application/vnd.schemaregistry.v1+json";
+const mediaType = 'application/vnd.schemaregistry.v1+json';
 const timeoutSeconds = 15;
 const maxMebibytes = 32;
 
@@ -25,166 +25,136 @@ const maxMebibytes = 32;
  * @throws {RegistryError} when there is no answer
  */
 export async function send(
-	profile: RegistryProfile,
-	method: Method,
-	path: string,
-	body?: object,
+  profile: RegistryProfile,
+  method: Method,
+  path: string,
+  body?: object,
 ): Promise<Answer> {
-	const headers = {
-		...(await loginHeaders(profile)),
-		accept: `${mediaType}, application/json, */*`,
-		...(body && { "content-type": mediaType }),
-	};
-	const signal = AbortSignal.timeout(timeoutSeconds * 1_000);
-	try {
-		const { protocol, hostname, port, pathname } = new URL(profile.url);
-		const isSecure = protocol === "https:";
-		const { request } = isSecure
-			? await import("node:https")
-			: await import("node:http");
-		const address = {
-			host: hostname.replace(/^\[|\]$/g, ""),
-			port: Number(port || (isSecure ? 443 : 80)),
-		};
-		const where = isSecure ? tlsOptions(profile.tls ?? {}, address) : address;
-		const response = await new Promise<IncomingMessage>((resolve, reject) => {
-			request(
-				{
-					...where,
-					method,
-					path: pathname.replace(/\/+$/, "") + path,
-					headers,
-					signal,
-				},
-				resolve,
-			)
-				.on("error", reject)
-				.end(body && JSON.stringify(body));
-		});
-		const text = await textOf(response);
-		return { status: response.statusCode ?? 0, text, json: parsed(text) };
-	} catch (error) {
-		const reason = signal.aborted
-			? `No response in ${timeoutSeconds} seconds.`
-			: reasonOf(error as NodeJS.ErrnoException);
-		throw new RegistryError(
-			"unreachable",
-			`Cannot reach the schema registry ${profile.url}. ${reason}`,
-		);
-	}
+  const headers = {
+    ...(await loginHeaders(profile)),
+    accept: `${mediaType}, application/json, */*`,
+    ...(body && { 'content-type': mediaType }),
+  };
+  const signal = AbortSignal.timeout(timeoutSeconds * 1_000);
+  try {
+    const { protocol, hostname, port, pathname } = new URL(profile.url);
+    const isSecure = protocol === 'https:';
+    const { request } = isSecure ? await import('node:https') : await import('node:http');
+    const address = { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || (isSecure ? 443 : 80)) };
+    const where = isSecure ? tlsOptions(profile.tls ?? {}, address) : address;
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      request({ ...where, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
+        .on('error', reject)
+        .end(body && JSON.stringify(body));
+    });
+    const text = await textOf(response);
+    return { status: response.statusCode ?? 0, text, json: parsed(text) };
+  } catch (error) {
+    const reason = signal.aborted
+      ? `No response in ${timeoutSeconds} seconds.`
+      : reasonOf(error as NodeJS.ErrnoException);
+    throw new RegistryError('unreachable', `Cannot reach the schema registry ${profile.url}. ${reason}`);
+  }
 }
 
 /** Confluent's `error_code`, such as 40401. */
 export function errorCode({ json }: Answer): unknown {
-	return Object(json).error_code;
+  return Object(json).error_code;
 }
 
 /** For an answer that is not the one that was hoped for. */
 export function refusal(url: string, answer: Answer): RegistryError {
-	const { status, json } = answer;
-	const { message }: { readonly message?: unknown } = Object(json);
-	const registry = `The schema registry ${url}`;
-	const said =
-		typeof message === "string" ? message.slice(0, 2_000) : undefined;
-	if (status === 401)
-		return new RegistryError(
-			"unauthorized",
-			`${registry} requires a valid login (HTTP 401). Check its credentials.`,
-		);
-	if (status === 403)
-		return new RegistryError(
-			"unauthorized",
-			`${registry} denied access (HTTP 403). ${said ?? "Check the permissions of the login."}`,
-		);
-	if (status >= 500 || status === 429)
-		return new RegistryError(
-			"unreachable",
-			`${registry} is not available (HTTP ${status}). ${said ?? "Try again later."}`,
-		);
-	if (status >= 300 && status < 400)
-		return new RegistryError(
-			"refused",
-			`${registry} redirects to another URL (HTTP ${status}). Use that URL instead.`,
-		);
-	if (status >= 400 && said !== undefined && errorCode(answer) !== 404)
-		return new RegistryError(status === 409 ? "incompatible" : "refused", said);
-	return new RegistryError(
-		"refused",
-		`The response of ${url} is not that of a schema registry (HTTP ${status}). Check the URL. For Apicurio, it ends with /apis/ccompat/v7.`,
-	);
+  const { status, json } = answer;
+  const { message }: { readonly message?: unknown } = Object(json);
+  const registry = `The schema registry ${url}`;
+  const said = typeof message === 'string' ? message.slice(0, 2_000) : undefined;
+  if (status === 401)
+    return new RegistryError(
+      'unauthorized',
+      `${registry} requires a valid login (HTTP 401). Check its credentials.`,
+    );
+  if (status === 403)
+    return new RegistryError(
+      'unauthorized',
+      `${registry} denied access (HTTP 403). ${said ?? 'Check the permissions of the login.'}`,
+    );
+  if (status >= 500 || status === 429)
+    return new RegistryError(
+      'unreachable',
+      `${registry} is not available (HTTP ${status}). ${said ?? 'Try again later.'}`,
+    );
+  if (status >= 300 && status < 400)
+    return new RegistryError(
+      'refused',
+      `${registry} redirects to another URL (HTTP ${status}). Use that URL instead.`,
+    );
+  if (status >= 400 && said !== undefined && errorCode(answer) !== 404)
+    return new RegistryError(status === 409 ? 'incompatible' : 'refused', said);
+  return new RegistryError(
+    'refused',
+    `The response of ${url} is not that of a schema registry (HTTP ${status}). Check the URL. For Apicurio, it ends with /apis/ccompat/v7.`,
+  );
 }
 
 async function loginHeaders({
-	login,
-	logicalCluster,
-	identityPool,
+  login,
+  logicalCluster,
+  identityPool,
 }: RegistryProfile): Promise<Record<string, string>> {
-	if (login === undefined) return {};
-	if ("username" in login)
-		return {
-			authorization: `Basic ${Buffer.from(`${login.username}:${login.password}`).toString("base64")}`,
-		};
-	const token = await tokenOf(login).catch((error: unknown) => {
-		const { retriable, message } = toKafkaError(error);
-		throw new RegistryError(
-			retriable ? "unreachable" : "unauthorized",
-			message,
-		);
-	});
-	return {
-		authorization: `Bearer ${token}`,
-		...(logicalCluster && { "target-sr-cluster": logicalCluster }),
-		...(identityPool && { "confluent-identity-pool-id": identityPool }),
-	};
+  if (login === undefined) return {};
+  if ('username' in login)
+    return {
+      authorization: `Basic ${Buffer.from(`${login.username}:${login.password}`).toString('base64')}`,
+    };
+  const token = await tokenOf(login).catch((error: unknown) => {
+    const { retriable, message } = toKafkaError(error);
+    throw new RegistryError(retriable ? 'unreachable' : 'unauthorized', message);
+  });
+  return {
+    authorization: `Bearer ${token}`,
+    ...(logicalCluster && { 'target-sr-cluster': logicalCluster }),
+    ...(identityPool && { 'confluent-identity-pool-id': identityPool }),
+  };
 }
 
 async function textOf(response: AsyncIterable<Buffer>): Promise<string> {
-	const chunks: Buffer[] = [];
-	let size = 0;
-	for await (const chunk of response) {
-		size += chunk.length;
-		if (size > maxMebibytes * 2 ** 20)
-			throw new Error(`The response is larger than ${maxMebibytes} MiB.`);
-		chunks.push(chunk);
-	}
-	return Buffer.concat(chunks).toString();
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of response) {
+    size += chunk.length;
+    if (size > maxMebibytes * 2 ** 20) throw new Error(`The response is larger than ${maxMebibytes} MiB.`);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString();
 }
 
 function parsed(text: string): unknown {
-	try {
-		return JSON.parse(text);
-	} catch {
-		return undefined;
-	}
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
 }
 
 /** By the error codes of Node.js. */
 const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
-	[
-		/ECONNREFUSED/,
-		"Connection refused. Check the port and whether the registry is running.",
-	],
-	[
-		/ENOTFOUND|EAI_AGAIN/,
-		"The host name was not found. Check the URL and your VPN.",
-	],
-	[
-		/SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)/,
-		"Its certificate is not trusted. Provide the PEM file of its CA.",
-	],
-	[/CERTIFICATE_REQUIRED/, "It requires a client certificate."],
-	[
-		/EPROTO|WRONG_VERSION/,
-		"The TLS handshake failed. Check whether the URL starts with http:// and whether a client certificate is required.",
-	],
-	[
-		/ECONNRESET|^HPE_/,
-		"The connection was closed. Check the port and whether the registry requires https://.",
-	],
+  [/ECONNREFUSED/, 'Connection refused. Check the port and whether the registry is running.'],
+  [/ENOTFOUND|EAI_AGAIN/, 'The host name was not found. Check the URL and your VPN.'],
+  [
+    /SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)/,
+    'Its certificate is not trusted. Provide the PEM file of its CA.',
+  ],
+  [/CERTIFICATE_REQUIRED/, 'It requires a client certificate.'],
+  [
+    /EPROTO|WRONG_VERSION/,
+    'The TLS handshake failed. Check whether the URL starts with http:// and whether a client certificate is required.',
+  ],
+  [
+    /ECONNRESET|^HPE_/,
+    'The connection was closed. Check the port and whether the registry requires https://.',
+  ],
 ];
 
-function reasonOf({ code = "", message }: NodeJS.ErrnoException): string {
-	return (
-		reasons.find(([pattern]) => pattern.test(code))?.[1] ?? (message || code)
-	);
+function reasonOf({ code = '', message }: NodeJS.ErrnoException): string {
+  return reasons.find(([pattern]) => pattern.test(code))?.[1] ?? (message || code);
 }

@@ -1,40 +1,27 @@
 /** A cluster as the views work with it: one that is read-only refuses what would change it. */
-import * as vscode from "vscode";
-import { ClusterClient } from "../../client/clusterClient.ts";
-import { localError } from "../../client/errors.ts";
-import type { ClusterProfile } from "../../client/model.ts";
-import { startPracticeConsumer } from "../../client/practiceConsumer.ts";
-import { readOnlyService } from "../../client/readOnly.ts";
-import { RegistryClient } from "../../client/schemas/registryClient.ts";
-import type { ClusterConnection } from "./clusterAccess.ts";
-import { readOnlyReason } from "./mayWrite.ts";
+import * as vscode from 'vscode';
+import { ClusterClient } from '../../client/clusterClient.ts';
+import { localError } from '../../client/errors.ts';
+import type { ClusterProfile } from '../../client/model.ts';
+import { startPracticeConsumer } from '../../client/practiceConsumer.ts';
+import { readOnlyService } from '../../client/readOnly.ts';
+import { RegistryClient } from '../../client/schemas/registryClient.ts';
+import type { ClusterConnection } from './clusterAccess.ts';
+import { readOnlyReason } from './mayWrite.ts';
 
-export function connectionTo(
-	profile: ClusterProfile,
-	hasMajority?: () => boolean,
-): ClusterConnection {
-	const service = new ClusterClient({
-		profile,
-		...(hasMajority && { hasMajority }),
-	});
-	const refusal =
-		profile.readOnly === true ? readOnlyReason(profile.name) : undefined;
-	const registry =
-		profile.schemaRegistry &&
-		new RegistryClient(profile.schemaRegistry, refusal);
-	if (refusal === undefined)
-		return { service, registry, startPracticeConsumer };
-	return {
-		service: readOnlyService(service, refusal),
-		registry,
-		startPracticeConsumer: () => {
-			throw localError(
-				"READ_ONLY",
-				vscode.l10n.t(
-					"{0} is read-only, so you cannot join its consumer groups.",
-					profile.name,
-				),
-			);
-		},
-	};
+export function connectionTo(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
+  const service = new ClusterClient({ profile, ...(hasMajority && { hasMajority }) });
+  const refusal = profile.readOnly === true ? readOnlyReason(profile.name) : undefined;
+  const registry = profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, refusal);
+  if (refusal === undefined) return { service, registry, startPracticeConsumer };
+  return {
+    service: readOnlyService(service, refusal),
+    registry,
+    startPracticeConsumer: () => {
+      throw localError(
+        'READ_ONLY',
+        vscode.l10n.t('{0} is read-only, so you cannot join its consumer groups.', profile.name),
+      );
+    },
+  };
 }
