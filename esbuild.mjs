@@ -1,6 +1,6 @@
 /**
  * Builds everything that is shipped: `node esbuild.mjs [--production] [--watch] [--only=name,…]`.
- * What only some sessions need (the Kafka client, the fake data, YAML, the linter's parser) is a bundle of its own, loaded
+ * What only some sessions need (schemas, the fake data, YAML, the linter's parser) is a bundle of its own, loaded
  * on first use.
  */
 import { existsSync, readFileSync } from 'node:fs';
@@ -24,6 +24,7 @@ const lazyChunks = [
   { chunk: 'yaml', filter: /^yaml$/ },
   { chunk: 'treeSitter', filter: /^@vscode\/tree-sitter-wasm$/ },
   { chunk: 'lint', filter: /\/runLint\.ts$/ },
+  { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
 ];
 
 /** What the linter's parser loads on first need, beside its bundle. */
@@ -91,7 +92,8 @@ const builds = {
   },
   yaml: { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' } },
   faker: { ...node, entryPoints: { faker: 'node_modules/@faker-js/faker/dist/locale/en.js' } },
-  worker: { ...node, entryPoints: { worker: 'src/server/worker.ts' } },
+  worker: { ...node, entryPoints: { worker: 'src/server/worker.ts' }, plugins: [lazyBundles('schemas')] },
+  schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' } },
   cli: {
     ...node,
     entryPoints: { cli: 'src/cli/cli.ts' },

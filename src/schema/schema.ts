@@ -5,6 +5,12 @@
 
 export type SchemaKind = 'AVRO' | 'JSON' | 'PROTOBUF';
 
+export const kindNames: Readonly<Record<SchemaKind, string>> = {
+  AVRO: 'Avro',
+  JSON: 'JSON Schema',
+  PROTOBUF: 'Protobuf',
+};
+
 export interface Schema {
   readonly kind: SchemaKind;
   /** Its full name, such as `shop.Order`; undefined where it has none. */
@@ -20,10 +26,25 @@ export type Encoded =
   | { readonly bytes: Uint8Array; readonly problems?: undefined }
   | { readonly problems: readonly SchemaProblem[] };
 
-/** What is wrong in a text, and where: offsets in UTF-16 units, `end` exclusive. */
-export interface SchemaProblem {
+/** Offsets in a text, in UTF-16 units, `end` exclusive. */
+export interface TextPlace {
   readonly start: number;
   readonly end: number;
+}
+
+/** Why one schema cannot read what another has written. */
+export interface Incompatibility {
+  /** Such as `TYPE_MISMATCH`. */
+  readonly type: string;
+  /** A path into the schema. */
+  readonly location: string;
+  readonly message: string;
+  /** In the reader's text. */
+  readonly place?: TextPlace;
+}
+
+/** What is wrong in a text, and where. */
+export interface SchemaProblem extends TextPlace {
   /** What is expected there, in words of the schema. */
   readonly message: string;
 }
@@ -31,6 +52,18 @@ export interface SchemaProblem {
 /** A schema that cannot be used, or bytes that are not of it. The message says why, for people. */
 export class SchemaError extends Error {
   override readonly name = 'SchemaError';
+  /** In the schema's own text. */
+  readonly place: TextPlace | undefined;
+
+  constructor(message: string, place?: TextPlace) {
+    super(message);
+    this.place = place;
+  }
+
+  /** By name, since each bundle has its own copy of this class. */
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return value instanceof Error && value.name === 'SchemaError';
+  }
 }
 
 /** A schema that others refer to: by its type's name in Avro, its path in Protobuf, its `$ref` in JSON Schema. */
@@ -40,7 +73,7 @@ export interface SchemaReference {
 }
 
 /** Strangers' schemas and values end here, with a reason. */
-export const limits = { depth: 100, items: 1_000_000, nodes: 2_000_000 } as const;
+export const limits = { depth: 100, items: 1_000_000, nodes: 2_000_000, characters: 10_000_000 } as const;
 
 /** A schema as text, with all that it refers to, directly or not. */
 export interface SchemaSource {

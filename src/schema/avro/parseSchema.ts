@@ -2,8 +2,8 @@
  * The text of an Avro schema becomes types. Odd names such as `my-order` are taken as they are: such schemas stand in registries.
  * What others made wrong, and Avro ignores, is ignored here too: a logical type that does not fit its type.
  */
-import { type JsonNode, memberOf, parseJson, printJson } from '../exactJson.ts';
-import { limits, SchemaError, type SchemaReference } from '../schema.ts';
+import { type JsonNode, type JsonString, memberOf, parseJson, printJson } from '../exactJson.ts';
+import { limits, SchemaError, type SchemaReference, type TextPlace } from '../schema.ts';
 import { logicalTypeOf } from './logicalTypes.ts';
 import { type AvroField, type AvroRecord, type AvroType, nameOfType, primitives } from './types.ts';
 
@@ -34,6 +34,8 @@ class SchemaParser {
   /** The records and fields around, for messages. */
   readonly #path: string[] = [];
   #depth = 0;
+  /** While a reference is read: where the schema's own text uses it. */
+  #use: TextPlace | undefined;
 
   constructor(references: readonly SchemaReference[]) {
     this.#references = [...references];
@@ -41,23 +43,27 @@ class SchemaParser {
 
   parse(text: string): AvroType {
     const { node, problem } = parseJson(text);
-    if (problem !== undefined) this.#fail(problem.message);
+    if (problem !== undefined) this.#fail(problem.message, problem);
     return this.#type(node, { space: '', defined: new Map() });
   }
 
   #type(node: JsonNode, scope: Scope): AvroType {
-    if (++this.#depth > limits.depth) this.#fail(`more than ${limits.depth} nested types`);
+    if (++this.#depth > limits.depth) this.#fail(`more than ${limits.depth} nested types`, node);
     const type = this.#anyType(node, scope);
     this.#depth--;
     return type;
   }
 
   #anyType(node: JsonNode, scope: Scope): AvroType {
-    if (node.type === 'string') return this.#named(node.value, scope.space);
-    if (node.type === 'array') return this.#union(node.items.map((item) => this.#type(item, scope)));
-    if (node.type !== 'object') this.#fail('expected a type: a name, a list or an object');
+    if (node.type === 'string') return this.#named(node, scope.space);
+    if (node.type === 'array')
+      return this.#union(
+        node,
+        node.items.map((item) => this.#type(item, scope)),
+      );
+    if (node.type !== 'object') this.#fail('expected a type: a name, a list or an object', node);
     const type = memberOf(node, 'type');
-    if (type === undefined) this.#fail('"type" is missing');
+    if (type === undefined) this.#fail('"type" is missing', node);
     if (type.type !== 'string') return this.#type(type, scope);
     switch (type.value) {
       case 'array':
@@ -70,24 +76,25 @@ class SchemaParser {
       case 'fixed':
         return this.#definition(node, type.value, scope);
       default: {
-        const found = this.#named(type.value, scope.space);
+        const found = this.#named(type, scope.space);
         const logical = logicalTypeOf(node, found.type);
         return logical === undefined || 'name' in found ? found : ({ ...found, logical } as AvroType);
       }
     }
   }
 
-  #union(branches: readonly AvroType[]): AvroType {
+  #union(node: JsonNode, branches: readonly AvroType[]): AvroType {
     if (branches.some((branch) => branch.type === 'union'))
-      this.#fail('a union directly contains another union');
-    if (branches.length > maxBranches) this.#fail(`a union has more than ${maxBranches} branches`);
+      this.#fail('a union directly contains another union', node);
+    if (branches.length > maxBranches) this.#fail(`a union has more than ${maxBranches} branches`, node);
     const names = branches.map(nameOfType);
     const twice = names.find((name, index) => names.indexOf(name) !== index);
-    if (twice !== undefined) this.#fail(`a union contains ${twice} twice`);
+    if (twice !== undefined) this.#fail(`a union contains ${twice} twice`, node);
     return { type: 'union', branches };
   }
 
-  #named(name: string, space: string): AvroType {
+  #named(node: JsonString, space: string): AvroType {
+    const name = node.value;
     const primitive = primitives.find((known) => known === name);
     if (primitive !== undefined) return { type: primitive };
     const full = fullName(name, space);
@@ -97,9 +104,12 @@ class SchemaParser {
       const same = this.#references.findIndex((one) => one.name === full || one.name === name);
       const [reference] = this.#references.splice(Math.max(same, 0), 1);
       if (reference === undefined)
-        this.#fail(`unknown type ${JSON.stringify(name)}. Define it, or add a reference to its schema`);
+        this.#fail(`unknown type ${JSON.stringify(name)}. Define it, or add a reference to its schema`, node);
       this.#path.push(reference.name);
+      const use = this.#use;
+      this.#use ??= node;
       this.parse(reference.text);
+      this.#use = use;
       this.#path.pop();
     }
   }
@@ -108,7 +118,8 @@ class SchemaParser {
     const name = fullName(this.#text(node, 'name'), textOf(memberOf(node, 'namespace')) ?? around.space);
     const other = around.defined.get(name);
     // Apache Avro accepts one definition twice.
-    if (other && printJson(other) !== printJson(node)) this.#fail(`${name} has two different definitions`);
+    if (other && printJson(other) !== printJson(node))
+      this.#fail(`${name} has two different definitions`, this.#member(node, 'name'));
     around.defined.set(name, node);
     const space = name.slice(0, Math.max(0, name.lastIndexOf('.')));
     const aliases = textsOf(memberOf(node, 'aliases')).map((alias) => fullName(alias, space));
@@ -131,7 +142,7 @@ class SchemaParser {
   #fixed(node: JsonNode, named: Named): AvroType {
     const size = this.#member(node, 'size');
     if (size.type !== 'number' || typeof size.value !== 'number' || !/^\d+$/.test(size.text)) {
-      this.#fail('"size" must be a whole number');
+      this.#fail('"size" must be a whole number', size);
     }
     return { type: 'fixed', ...named, size: size.value, logical: logicalTypeOf(node, 'fixed', size.value) };
   }
@@ -145,11 +156,11 @@ class SchemaParser {
 
   #fields(node: JsonNode, scope: Scope): readonly AvroField[] {
     const list = this.#member(node, 'fields');
-    if (list.type !== 'array') this.#fail('"fields" must be a list');
+    if (list.type !== 'array') this.#fail('"fields" must be a list', list);
     const names = new Set<string>();
     return list.items.map((field) => {
       const name = this.#text(field, 'name');
-      if (names.has(name)) this.#fail(`the field ${name} appears twice`);
+      if (names.has(name)) this.#fail(`the field ${name} appears twice`, this.#member(field, 'name'));
       names.add(name);
       this.#path.push(name);
       const type = this.#type(this.#member(field, 'type'), scope);
@@ -164,25 +175,25 @@ class SchemaParser {
   }
 
   #member(node: JsonNode, name: string): JsonNode {
-    return memberOf(node, name) ?? this.#fail(`"${name}" is missing`);
+    return memberOf(node, name) ?? this.#fail(`"${name}" is missing`, memberOf(node, 'name') ?? node);
   }
 
   #text(node: JsonNode, name: string): string {
-    return textOf(this.#member(node, name)) || this.#fail(`"${name}" must be text`);
+    return textOf(this.#member(node, name)) || this.#fail(`"${name}" must be text`, this.#member(node, name));
   }
 
-  #fail(message: string): never {
+  #fail(message: string, place: TextPlace): never {
     const where = this.#path.length > 0 ? `${this.#path.join(', ')}: ` : '';
     const end = message.endsWith('.') ? '' : '.';
-    throw new SchemaError(`Invalid Avro schema: ${where}${message}${end}`);
+    throw new SchemaError(`Invalid Avro schema: ${where}${message}${end}`, this.#use ?? place);
   }
 }
 
-function fullName(name: string, space: string): string {
+export function fullName(name: string, space: string): string {
   return name.includes('.') || space === '' ? name : `${space}.${name}`;
 }
 
-function textOf(node: JsonNode | undefined): string | undefined {
+export function textOf(node: JsonNode | undefined): string | undefined {
   return node?.type === 'string' ? node.value : undefined;
 }
 

@@ -143,11 +143,14 @@ function placeOf({ places }: ProtoFile, text: string, { start, message }: Schema
 }
 
 /** A `.proto` text is never one long word, so the two cannot be taken for one another. */
-function readSchemaText(text: string, path: string): ProtoFile {
-  const trimmed = text.trim();
-  if (!/^[A-Za-z0-9+/]+={0,2}$/.test(trimmed)) return readProtoFile(text, path);
+export function isDescriptor(text: string): boolean {
+  return /^[A-Za-z0-9+/]+={0,2}$/.test(text.trim());
+}
+
+export function readSchemaText(text: string, path: string): ProtoFile {
+  if (!isDescriptor(text)) return readProtoFile(text, path);
   try {
-    const descriptor = fromBinary(FileDescriptorProtoSchema, base64Decode(trimmed));
+    const descriptor = fromBinary(FileDescriptorProtoSchema, base64Decode(text.trim()));
     descriptor.name = path;
     return { descriptor, places: new Map(), typePlaces: new Map(), mapEntries: new Set() };
   } catch {

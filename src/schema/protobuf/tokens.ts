@@ -19,6 +19,10 @@ export class ProtoFault extends SchemaError {
     super(`Line ${lineOf(text, problem.start)}: ${problem.message}`);
     this.problem = problem;
   }
+
+  static override [Symbol.hasInstance](value: unknown): boolean {
+    return value instanceof SchemaError && 'problem' in value;
+  }
 }
 
 export function lineOf(text: string, offset: number): number {

@@ -1,0 +1,35 @@
+/** What Avro and JSON Schema share because their schemas are JSON: the tree of a text, pointers into it, and an order of names. */
+import { arrayNode, type JsonNode, memberOf, objectNode, parseJson, printJson } from './exactJson.ts';
+import { SchemaError, type SchemaSource } from './schema.ts';
+
+/** @throws {SchemaError} when the text is no JSON */
+export function treeOf(text: string): JsonNode {
+  const { node, problem } = parseJson(text);
+  if (problem !== undefined) throw new SchemaError(problem.message, problem);
+  return node;
+}
+
+export function readableJson({ text }: SchemaSource): string {
+  return `${printJson(treeOf(text), 'lines')}\n`;
+}
+
+/** The value at the end of a path, or the last one on it that is there. */
+export function nodeAt(root: JsonNode, path: readonly string[]): JsonNode {
+  let node = root;
+  for (const step of path) {
+    const next = node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
+    if (next === undefined) break;
+    node = next;
+  }
+  return node;
+}
+
+export function withSortedNames(node: JsonNode): JsonNode {
+  if (node.type === 'array') return arrayNode(node.items.map(withSortedNames));
+  if (node.type !== 'object') return node;
+  return objectNode(
+    node.members
+      .map(({ name, value }) => ({ name, value: withSortedNames(value) }))
+      .sort((one, other) => (one.name.value < other.name.value ? -1 : 1)),
+  );
+}

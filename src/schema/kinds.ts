@@ -1,0 +1,96 @@
+/**
+ * Schemas of any kind. This is the entry of the bundle `schemas.cjs`: load it with `import()`, and hand it to pure code.
+ */
+import { avro } from './avro/avroKind.ts';
+import type { Kind } from './kind.ts';
+import type { ProtobufSchema } from './protobuf/protobuf.ts';
+import { protobuf } from './protobuf/protobufKind.ts';
+import {
+  type Incompatibility,
+  kindNames,
+  limits,
+  type Schema,
+  SchemaError,
+  type SchemaKind,
+  type SchemaProblem,
+  type SchemaSource,
+} from './schema.ts';
+
+export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
+
+/** This module, for code that has it handed in. */
+export type SchemaKinds = typeof import('./kinds.ts');
+
+const kinds: Readonly<Partial<Record<SchemaKind, Kind>>> = { AVRO: avro, PROTOBUF: protobuf };
+
+/**
+ * @param message full name of a Protobuf message; without it, the first of the file
+ * @throws {SchemaError} when the schema cannot be used
+ */
+export function readSchema(source: SchemaSource, message?: string): Schema {
+  return kindOf(source).read(source, message);
+}
+
+export function isProtobuf(schema: Schema): schema is ProtobufSchema {
+  return schema.kind === 'PROTOBUF';
+}
+
+/** What is wrong in the schema's own text. Stricter than `readSchema`, which reads whatever a registry may hold. */
+export function findSchemaProblems(source: SchemaSource): readonly SchemaProblem[] {
+  try {
+    return kindOf(source).problems(source);
+  } catch (error) {
+    if (!(error instanceof SchemaError)) throw error;
+    return [{ start: error.place?.start ?? 0, end: error.place?.end ?? 0, message: error.message }];
+  }
+}
+
+/**
+ * @returns none when the reader can read all that the writer may have written
+ * @throws {SchemaError} when one of them cannot be used
+ */
+export function findIncompatibilities(
+  reader: SchemaSource,
+  writer: SchemaSource,
+): readonly Incompatibility[] {
+  if (kindOf(reader) === kindOf(writer)) return kindOf(reader).incompatibilities(reader, writer);
+  const message = `${kindNames[writer.kind]} cannot be read as ${kindNames[reader.kind]}.`;
+  return [{ type: 'SCHEMA_TYPE_CHANGED', location: '/', message }];
+}
+
+/**
+ * Equal for two texts of the same schema, however they are written. For comparing only; references are not part of it.
+ * @throws {SchemaError} when the text cannot be read
+ */
+export function canonicalText(source: SchemaSource): string {
+  return kindOf(source).canonicalText(source);
+}
+
+/** As a person would write it, over several lines. A text that cannot be read stays as it is. */
+export function readableText(source: SchemaSource): string {
+  try {
+    return kindOf(source).readableText(source);
+  } catch (error) {
+    if (error instanceof SchemaError) return source.text;
+    throw error;
+  }
+}
+
+/** The names of the references that a text needs itself. None for a text that cannot be read. */
+export function referencedNames(kind: SchemaKind, text: string): readonly string[] {
+  try {
+    return [...new Set(kindOf({ kind, text, references: [] }).referencedNames(text))];
+  } catch (error) {
+    if (error instanceof SchemaError) return [];
+    throw error;
+  }
+}
+
+function kindOf({ kind, text, references }: SchemaSource): Kind {
+  if (references.reduce((sum, one) => sum + one.text.length, text.length) > limits.characters) {
+    throw new SchemaError(`The schema and its references have more than ${limits.characters} characters.`);
+  }
+  const known = kinds[kind];
+  if (known === undefined) throw new SchemaError(`${kindNames[kind]} is not supported.`);
+  return known;
+}

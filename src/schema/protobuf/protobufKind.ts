@@ -1,0 +1,65 @@
+/** Protobuf as one of the kinds of schemas, and the two forms in which a registry hands it out. */
+import type { Kind } from '../kind.ts';
+import type { Incompatibility, SchemaSource } from '../schema.ts';
+import { findProtobufIncompatibilities, type ProtobufIncompatibility } from './compatibility.ts';
+import {
+  findProtobufProblems,
+  isDescriptor,
+  type LinkedFile,
+  readLinkedFile,
+  readSchemaText,
+} from './files.ts';
+import { base64Encode, FileDescriptorProtoSchema, toBinary } from './library.ts';
+import { printProtoFile } from './printFile.ts';
+import { readProtobuf } from './protobuf.ts';
+import { registryFiles } from './registryFiles.ts';
+import { wellKnownFiles } from './wellKnown.ts';
+
+export const protobuf: Kind = {
+  read: ({ text, references }, message) => readProtobuf(text, references, message),
+  problems: ({ text, references }) => findProtobufProblems(text, references),
+  incompatibilities: (reader, writer) => {
+    const newer = linked(reader);
+    return findProtobufIncompatibilities(newer, linked(writer)).map((found) => placed(found, newer));
+  },
+  canonicalText: (source) => printProtoFile(linked(source).file.descriptor, 'registry'),
+  // A text that a person wrote keeps its comments.
+  readableText: (source) =>
+    isDescriptor(source.text) || source.text.includes('map_entry')
+      ? printProtoFile(linked(source).file.descriptor, 'reader')
+      : source.text,
+  referencedNames: (text) =>
+    readSchemaText(text, '').descriptor.dependency.filter((path) => !isBuiltIn(path)),
+};
+
+/** A descriptor becomes text in which each message keeps its index; text stays as it is. @throws {SchemaError} */
+export function protobufText(source: SchemaSource): string {
+  return isDescriptor(source.text) ? protobuf.canonicalText(source) : source.text;
+}
+
+/** The file's descriptor in base64, for `format=serialized`. @throws {SchemaError} */
+export function protobufDescriptor(source: SchemaSource, path = 'default'): string {
+  const { descriptor } = linked(source).file;
+  descriptor.name = path;
+  return base64Encode(toBinary(FileDescriptorProtoSchema, descriptor));
+}
+
+function linked({ text, references }: SchemaSource): LinkedFile {
+  return readLinkedFile(text, references);
+}
+
+function isBuiltIn(path: string): boolean {
+  return registryFiles.has(path) || wellKnownFiles.some(({ proto }) => proto.name === path);
+}
+
+/** At the name of the field or oneof; of one that is gone, at its message. */
+function placed(found: ProtobufIncompatibility, { file, registry }: LinkedFile): Incompatibility {
+  const [, typeName = '', part] = found.location.split('/');
+  const message = registry.getMessage(typeName);
+  const declared =
+    message?.fields.find(({ number }) => String(number) === part) ??
+    message?.oneofs.find(({ name }) => name === part) ??
+    message;
+  const place = declared && file.places.get(declared.proto);
+  return place ? { ...found, place: { start: place.start, end: place.end } } : found;
+}
