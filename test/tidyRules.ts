@@ -28,7 +28,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
   ],
   'src/host': [],
   'src/package': ['src/host'],
-  'src/client': ['src/protocol', 'src/compression', 'src/messages', 'src/schema'],
+  'src/client': ['src/protocol', 'src/compression', 'src/messages', 'src/schema', 'src/text'],
   'src/connection': ['src/client', 'src/text'],
   'src/messages': ['src/kafkaFile', 'src/schema'],
   'src/compression': ['src/protocol'],
@@ -72,7 +72,7 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
   [/^(@bufbuild\/protobuf|@cfworker\/json-schema)/, ['src/schema']],
   [/^(yaml|jsonc-parser|ignore)$/, ['src/naming', 'src/lint', 'src/connection']],
   [/^@marcbachmann\/cel-js$/, ['src/messages']],
-  [/^re2js$/, ['src/messages', 'src/broker']],
+  [/^re2js$/, ['src/messages', 'src/broker', 'src/schema']],
   [
     /^node:buffer$/,
     ['src/cli', 'src/messages', 'src/server', 'src/lint', 'src/client', 'src/compression', 'src/ui'],

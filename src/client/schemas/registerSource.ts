@@ -1,0 +1,88 @@
+/**
+ * A local schema in a registry, where each of its references is a subject: the one that the latest version uses for it, else
+ * one with the reference's name, as Confluent's serializers choose it.
+ */
+import { SchemaError, type SchemaReference, type SchemaSource } from '../../schema/schema.ts';
+import type { NewSchema, RegistryService, SubjectReference, SubjectVersion } from './registryService.ts';
+
+type Registry = Pick<RegistryService, 'version' | 'lookUp' | 'register'>;
+
+/** The version of the subject that is this schema, if any. Changes nothing. */
+export async function lookUpSource(
+  registry: Registry,
+  subject: string,
+  source: SchemaSource,
+): Promise<SubjectVersion | undefined> {
+  const { schema, missing } = await linkSource(registry, subject, source);
+  return missing.length > 0 ? undefined : await registry.lookUp(subject, schema);
+}
+
+/** Registers the references first. They stay registered if the schema itself is refused. */
+export async function registerSource(
+  registry: Registry,
+  subject: string,
+  source: SchemaSource,
+): Promise<SubjectVersion> {
+  const schema = await new Linker(registry, source, 'register').link(subject, source.text);
+  return await registry.register(subject, schema);
+}
+
+export interface LinkedSource {
+  /** Complete only if nothing is missing. */
+  readonly schema: NewSchema;
+  /** Subjects of references that `registerSource` would give a new version. */
+  readonly missing: readonly string[];
+}
+
+/** The schema as the registry takes it. Changes nothing. */
+export async function linkSource(
+  registry: Registry,
+  subject: string,
+  source: SchemaSource,
+): Promise<LinkedSource> {
+  const linker = new Linker(registry, source, 'lookUp');
+  return { schema: await linker.link(subject, source.text), missing: linker.missing };
+}
+
+class Linker {
+  readonly missing: string[] = [];
+  readonly #registry: Registry;
+  readonly #source: SchemaSource;
+  readonly #call: 'lookUp' | 'register';
+  /** By name; undefined for one that is missing. */
+  readonly #done = new Map<string, SubjectReference | undefined>();
+  readonly #begun = new Set<string>();
+
+  constructor(registry: Registry, source: SchemaSource, call: 'lookUp' | 'register') {
+    this.#registry = registry;
+    this.#source = source;
+    this.#call = call;
+  }
+
+  async link(subject: string, text: string): Promise<NewSchema & { readonly isComplete: boolean }> {
+    const { referencedNames } = await import('../../schema/kinds.ts');
+    const { kind, references: all } = this.#source;
+    const needed = referencedNames(kind, text).flatMap((name) => all.find((one) => one.name === name) ?? []);
+    const latest = needed.length > 0 ? await this.#registry.version(subject, 'latest') : undefined;
+    for (const reference of needed) {
+      const before = latest?.references.find(({ name }) => name === reference.name);
+      await this.#resolve(reference, before?.subject ?? reference.name);
+    }
+    const references = needed.flatMap(({ name }) => this.#done.get(name) ?? []);
+    return { kind, text, references, isComplete: references.length === needed.length };
+  }
+
+  async #resolve({ name, text }: SchemaReference, subject: string): Promise<void> {
+    if (this.#done.has(name)) return;
+    if (this.#begun.has(name)) {
+      throw new SchemaError(
+        `${name} is part of a cycle of references, which a registry cannot store. Move the types into one file.`,
+      );
+    }
+    this.#begun.add(name);
+    const schema = await this.link(subject, text);
+    const found = schema.isComplete ? await this.#registry[this.#call](subject, schema) : undefined;
+    if (found === undefined) this.missing.push(subject);
+    this.#done.set(name, found && { name, subject, version: found.version });
+  }
+}
