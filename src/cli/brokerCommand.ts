@@ -5,6 +5,7 @@ import { defaultConvention } from '../naming/convention.ts';
 import type { FlushPolicy, ListenerSecurity, StorageLoss, StorageOptions } from '../server/control.ts';
 import { startCluster } from '../server/hosting.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
+import { PortInUseError } from '../server/portInUse.ts';
 import { steer } from '../server/steering.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -18,6 +19,7 @@ const mostMemory = 1_048_576;
 
 interface BrokerArguments {
   readonly ports: readonly number[];
+  readonly schemaRegistryPort: number | undefined;
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   readonly memoryLimitMebibytes: number;
   readonly storage: StorageOptions | undefined;
@@ -55,8 +57,14 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
     log,
     memoryChanged: () => {},
   });
+  const { url, takenPort } = server.schemaRegistry ?? {};
+  if (takenPort !== undefined) {
+    await server.close();
+    throw new PortInUseError(takenPort);
+  }
   const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
   process.stdout.write(`ready ${addresses.join(',')}\n`);
+  if (url !== undefined) process.stdout.write(`registry ${url}\n`);
   if (strays) log('start once with --restore-strays to take in again what was put aside');
   const stop = (): void => {
     server.close().then(
@@ -100,8 +108,11 @@ function parse(args: readonly string[]): BrokerArguments {
     if (isGiven === true && directory === undefined) throw new UsageError(`${option} needs --data-dir`);
   const count = whole(brokers, '--brokers', 1, mostBrokers);
   const first = whole(port, '--port', 0, highestPort - count + 1);
+  const registryPort = texts['schema-registry'];
   return {
     ports: Array.from({ length: count }, (_, index) => (first === 0 ? 0 : first + index)),
+    schemaRegistryPort:
+      registryPort === undefined ? undefined : whole(registryPort, '--schema-registry', 0, highestPort),
     topics: topic.map(parseTopic),
     memoryLimitMebibytes: whole(memoryLimit, '--memory-limit', leastMemory, mostMemory),
     storage:
@@ -117,6 +128,7 @@ interface BrokerOptionTexts extends SecurityTexts {
   readonly port: string;
   readonly brokers: string;
   readonly topic: readonly string[];
+  readonly 'schema-registry'?: string | undefined;
   readonly 'memory-limit': string;
   readonly 'data-dir'?: string | undefined;
   readonly flush?: string | undefined;
@@ -134,6 +146,7 @@ function parseOptions(args: readonly string[]): BrokerOptionTexts {
         port: { type: 'string', default: '9092' },
         brokers: { type: 'string', default: '3' },
         topic: { type: 'string', multiple: true, default: [] },
+        'schema-registry': { type: 'string' },
         'memory-limit': { type: 'string', default: '1024' },
         'data-dir': { type: 'string' },
         flush: { type: 'string' },

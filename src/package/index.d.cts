@@ -6,6 +6,8 @@ export interface ClusterOptions {
   readonly brokers?: number;
   /** Topics that exist from the start, by name. */
   readonly topics?: Readonly<Record<string, TopicOptions>>;
+  /** Also starts a schema registry with Confluent's REST API, at `schemaRegistryUrl`; default: false. */
+  readonly schemaRegistry?: boolean;
   /** Whether clients create topics by using them, as in Kafka; default: true. */
   readonly autoCreateTopics?: boolean;
   /** Of topics for which nobody says more; default: 3, and as many replicas as there are brokers, up to 3. */
@@ -98,6 +100,8 @@ export interface Cluster extends AsyncDisposable {
   readonly bootstrapServers: string;
   /** The same as a list, in the order of the brokers. */
   readonly brokers: string[];
+  /** `http://127.0.0.1:40004`, for `schema.registry.url`. Reading it throws unless the cluster was started with `schemaRegistry`. */
+  readonly schemaRegistryUrl: string;
   /** A crash of one broker: its connections break, its leaders move once it is missed. */
   kill(broker: number): Promise<void>;
   /** Starts a broker again that was killed or stopped, on its port; resolves when it serves. */

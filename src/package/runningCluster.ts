@@ -25,6 +25,7 @@ export class RunningCluster implements Cluster {
   /** How many wait for the thread. */
   #waiting = 0;
   #isStopped = false;
+  #schemaRegistryUrl: string | undefined;
   brokers: string[] = [];
 
   constructor(worker: Worker, log: (line: string) => void) {
@@ -48,7 +49,8 @@ export class RunningCluster implements Cluster {
     });
     try {
       const started = this.#ask({ type: 'start', options }, 'listening');
-      const { brokers } = await Promise.race([started, late]);
+      const { brokers, schemaRegistry } = await Promise.race([started, late]);
+      this.#schemaRegistryUrl = schemaRegistry?.url;
       this.brokers = brokers.map(({ host, port }) => `${options.advertisedHost ?? host}:${port}`);
     } catch (error) {
       await this.#channel.terminate();
@@ -60,6 +62,11 @@ export class RunningCluster implements Cluster {
 
   get bootstrapServers(): string {
     return this.brokers.join(',');
+  }
+
+  get schemaRegistryUrl(): string {
+    if (this.#schemaRegistryUrl !== undefined) return this.#schemaRegistryUrl;
+    throw new Error('The cluster has no schema registry. Start it with { schemaRegistry: true }.');
   }
 
   async kill(broker: number): Promise<void> {

@@ -15,9 +15,12 @@ export function serverOptions(options: ClusterOptions): ServerOptions {
   check('defaultReplicationFactor', defaultReplicationFactor, 1, brokers);
   if (dataDirectory === undefined && options.flush !== undefined)
     throw new RangeError('flush needs dataDirectory.');
+  const { schemaRegistry = false } = options;
+  if (typeof schemaRegistry !== 'boolean') throw new RangeError('schemaRegistry must be true or false.');
   const security = securityOf(options);
   return {
     ports: Array.from({ length: brokers }, () => 0),
+    ...(schemaRegistry ? { schemaRegistryPort: 0 } : {}),
     autoCreateTopics: options.autoCreateTopics ?? true,
     defaultPartitions,
     defaultReplicationFactor,

@@ -69,6 +69,8 @@ export interface ListenerSecurity {
 export interface ServerOptions {
   /** Ports of the brokers, one each, in order of node id (node ids start at 1); 0 lets the system choose. */
   readonly ports: readonly number[];
+  /** Port of the schema registry; 0 lets the system choose. There is none when left out. */
+  readonly schemaRegistryPort?: number | undefined;
   /** Kafka's `auto.create.topics.enable`. */
   readonly autoCreateTopics: boolean;
   /** Kafka's `num.partitions` and `default.replication.factor`. */
@@ -106,6 +108,11 @@ export interface Listening {
   readonly host: '127.0.0.1';
   readonly port: number;
 }
+
+/** Where the schema registry listens, or the port that it could not have. */
+export type RegistryStatus =
+  | { readonly url: string; readonly takenPort?: undefined }
+  | { readonly takenPort: number; readonly url?: undefined };
 
 /** `killed` is a crash, `stopped` a controlled shutdown. */
 export type NodeState = 'running' | 'stopped' | 'killed';
@@ -206,6 +213,7 @@ export type ControlEvent =
       readonly type: 'listening';
       readonly id: number;
       readonly brokers: readonly Listening[];
+      readonly schemaRegistry?: RegistryStatus | undefined;
       /** Whether it goes on with what the memory file had. */
       readonly isRestored: boolean;
     }

@@ -1,7 +1,9 @@
 /** From what a host asks for to a cluster that serves it: configs, start, first topics. Shared by worker and command line. */
 import { hostname, platform } from 'node:os';
 import type { ServerOptions } from './control.ts';
-import { KafkaServer, type ServerHost } from './server.ts';
+import type { RegistryServer } from './registryServer.ts';
+import { KafkaServer } from './server.ts';
+import type { ServerHost } from './serverHost.ts';
 
 /**
  * What differs from Kafka's defaults, as a server.properties for development would have it: all nodes share one
@@ -42,19 +44,36 @@ export async function startCluster(options: ServerOptions, host: Host): Promise<
     if (refuse === undefined) host.onFailure(error);
     else refuse(error);
   };
-  const server = await Promise.race([start(options, { ...host, onFailure }), failure]);
-  refuse = undefined;
-  return server;
+  const registry = await openRegistry(options, host);
+  try {
+    const server = await Promise.race([start(options, { ...host, onFailure, registry }), failure]);
+    refuse = undefined;
+    return server;
+  } catch (error) {
+    registry?.close();
+    throw error;
+  }
+}
+
+async function openRegistry(options: ServerOptions, host: Host): Promise<RegistryServer | undefined> {
+  if (options.schemaRegistryPort === undefined) return undefined;
+  // A cluster without a registry does not wait for Node's HTTP to load.
+  const { RegistryServer } = await import('./registryServer.ts');
+  const registry = new RegistryServer(options.advertisedHost, (message) => host.log(message));
+  await registry.listen(options.schemaRegistryPort);
+  return registry;
 }
 
 async function start(options: ServerOptions, host: Host): Promise<KafkaServer> {
   const brokers = options.ports.length;
+  const registryUrl = host.registry?.status?.url;
   const server = await KafkaServer.start(options.ports, {
     memoryLimitBytes: options.memoryLimitMebibytes * mebibyte,
     configs: {
       ...developmentConfigs,
       // `probe.ts` of the editor's side compares it with its own. Windows and its Linux have the same name.
       'eddy.machine': `${hostname()} (${platform()})`,
+      ...(registryUrl !== undefined && { 'eddy.schema.registry.url': registryUrl }),
       'log.segment.bytes': String(segmentBytes(options.memoryLimitMebibytes)),
       'auto.create.topics.enable': String(options.autoCreateTopics),
       'num.partitions': String(options.defaultPartitions),

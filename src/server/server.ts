@@ -13,18 +13,7 @@ import { Alarm } from './alarm.ts';
 import { Clock } from './clock.ts';
 import { newClusterId } from './clusterId.ts';
 import { activeController, ClusterLog, straysInWords } from './clusterLog.ts';
-import type {
-  ClusterEvent,
-  Fault,
-  ListenerSecurity,
-  Listening,
-  MemoryStatus,
-  NodeStatus,
-  RequestTrace,
-  ServerOptions,
-  StorageLoss,
-  StorageOptions,
-} from './control.ts';
+import type { Fault, Listening, MemoryStatus, NodeStatus, RegistryStatus, ServerOptions } from './control.ts';
 import { checkDelay, checkFault } from './drillChecks.ts';
 import { parseDuration } from './duration.ts';
 import { makeTopics } from './firstTopics.ts';
@@ -33,36 +22,13 @@ import { logins } from './logins.ts';
 import type { Remains, StartingDisks } from './memoryPlace.ts';
 import { MemoryWatch } from './memoryWatch.ts';
 import { Persistence } from './persistence.ts';
+import type { ServerHost } from './serverHost.ts';
 import { memoryOf, nodesOf, stateOf } from './status.ts';
 
 /** A connection with more unread requests than this is not read from until they are answered. */
 const maxBacklogBytes = 1024 * 1024;
 /** A connection with more unsent bytes than this is not read from until its client takes them. */
 const maxUnsentBytes = 4 * 1024 * 1024;
-
-export interface ServerHost {
-  readonly configs: Readonly<Record<string, string>>;
-  readonly memoryLimitBytes: number;
-  readonly security?: ListenerSecurity;
-  /** What Metadata tells clients to connect to; 127.0.0.1 when left out. */
-  readonly advertisedHost?: string;
-  /** Where the cluster is kept; in memory only when left out. */
-  readonly storage?: StorageOptions;
-  /** What a cluster in memory begins with. */
-  readonly disks?: StartingDisks | undefined;
-  /** Why no topic of this name may be created; undefined when one may. */
-  createTopicPolicy?(name: string): string | undefined;
-  /** A broken invariant: the cluster has stopped and says why. */
-  onFailure(error: unknown): void;
-  /** Something that a person who looks for a fault wants to read: one line. */
-  log(message: string, loss?: StorageLoss): void;
-  /** Something has happened that a timeline shows. */
-  event?(event: ClusterEvent): void;
-  /** A client's request was answered; only while they are traced. */
-  requestAnswered?(trace: RequestTrace): void;
-  /** The use of memory has changed enough to be shown. */
-  memoryChanged(memory: MemoryStatus): void;
-}
 
 export class KafkaServer {
   readonly #host: ServerHost;
@@ -153,7 +119,16 @@ export class KafkaServer {
         for (const { nodeId } of listeners) server.#cluster.startNode(nodeId);
       });
     });
+    serverHost.registry?.serve({
+      cluster: server.#cluster,
+      run: (act) => server.#run(act),
+      written: () => persistence?.written(),
+    });
     return server;
+  }
+
+  get schemaRegistry(): RegistryStatus | undefined {
+    return this.#host.registry?.status;
   }
 
   get listening(): readonly Listening[] {
@@ -376,6 +351,7 @@ export class KafkaServer {
 
   #shut(): void {
     this.#closed = true;
+    this.#host.registry?.close();
     this.#alarm.stop();
     for (const nodeId of this.#listeners.keys()) close(this.#listener(nodeId));
   }

@@ -28,7 +28,8 @@ async function carryOut(message: ControlMessage): Promise<ControlEvent> {
     case 'start': {
       if (server !== undefined) return refusal(id, 'The cluster is already running.');
       server = await start(message.options);
-      return { type: 'listening', id, brokers: server.listening, isRestored: place?.disks !== undefined };
+      const { listening: brokers, schemaRegistry } = server;
+      return { type: 'listening', id, brokers, schemaRegistry, isRestored: place?.disks !== undefined };
     }
     case 'stop': {
       const remains = await server?.close();

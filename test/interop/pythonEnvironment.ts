@@ -13,7 +13,7 @@ export function pythonWithClients(): Promise<string> {
 
 /** Path of an interpreter with what others have written for schemas. */
 export function pythonForSchemas(): Promise<string> {
-  return pythonWith('requirements-schemas.txt', 'fastavro, grpc_tools, google.protobuf');
+  return pythonWith('requirements-schemas.txt', 'confluent_kafka, fastavro, grpc_tools, google.protobuf');
 }
 
 /** Made once per content of the file. @param modules that are there once it is complete */

@@ -124,7 +124,10 @@ const properties = new Map<string, readonly [fits: (node: JsonNode) => boolean, 
   ['message', [isText, 'the full name of a message']],
   [
     'frame',
-    [(node) => node.type === 'string' && /^(none|confluent|glue)$/.test(node.value), 'none, confluent, or glue'],
+    [
+      (node) => node.type === 'string' && /^(none|confluent|glue)$/.test(node.value),
+      'none, confluent, or glue',
+    ],
   ],
 ]);
 

@@ -7,6 +7,7 @@ import { connect } from 'node:net';
 export interface AttachedCluster {
   readonly bootstrapServers: readonly string[];
   readonly owner: string;
+  readonly schemaRegistry?: { readonly url: string } | undefined;
 }
 
 /** Milliseconds. */

@@ -7,6 +7,7 @@ import { registerAbortTransaction } from './abortTransaction.ts';
 import { registerBrokerCommands } from './brokerCommands.ts';
 import { remoteBarView, type StatusBarView, statusBarView } from './clusterStatus.ts';
 import type { Clusters } from './clusters.ts';
+import { watchRegistryPort } from './registryPort.ts';
 import { clusterSection } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
 
@@ -32,6 +33,7 @@ export function registerClusterCommands(clusters: Clusters, log: vscode.LogOutpu
     ...registered,
     registerBrokerCommands(clusters),
     registerAbortTransaction(clusters),
+    watchRegistryPort(clusters),
     statusBar(clusters),
   );
 }

@@ -4,7 +4,8 @@
  */
 import type { Localizer } from '../../connection/localizer.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
-import type { MemoryStatus, NodeStatus } from '../../server/control.ts';
+import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
+import type { AttachedCluster } from './attachment.ts';
 import { isDrilled } from './drilled.ts';
 import { areMajority } from './majority.ts';
 
@@ -16,9 +17,11 @@ export type ClusterStatus =
       readonly bootstrapServers: readonly string[];
       readonly nodes: readonly NodeStatus[];
       readonly memory: MemoryStatus | undefined;
+      /** Left out when the settings turn it off. */
+      readonly schemaRegistry?: RegistryStatus;
     }
   /** A cluster that somebody else runs: another window, or a Kafka on the configured port. */
-  | { readonly kind: 'attached'; readonly bootstrapServers: readonly string[]; readonly owner: string }
+  | ({ readonly kind: 'attached' } & AttachedCluster)
   /** The cluster that this window was attached to: its owner has closed it. */
   | { readonly kind: 'gone'; readonly owner: string }
   | { readonly kind: 'failed'; readonly reason: string };

@@ -18,10 +18,12 @@ import { connectionTo } from './connectionTo.ts';
 import type { Places } from './dataPlaces.ts';
 import { EmbeddedCluster } from './embeddedCluster.ts';
 import { askForCluster } from './handOver.ts';
+import { localProfile } from './localProfile.ts';
 import { areMajority } from './majority.ts';
 import { MemoryCluster, removeForgotten } from './memoryCluster.ts';
 import { OpenRemote } from './openRemote.ts';
 import { resolvePortConflict } from './portConflict.ts';
+import { findRegistry } from './probe.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 import { onOtherPorts } from './serverOptions.ts';
 import { readServerOptions } from './settings.ts';
@@ -193,7 +195,8 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     }
     this.#letGo();
     const naming = this.#naming === undefined ? {} : { naming: this.#naming };
-    const options = { ...(before ?? readServerOptions(this.places.kept)), ...naming };
+    const now = readServerOptions(this.places.kept);
+    const options = { ...(before ?? now), ...naming, schemaRegistryPort: now.schemaRegistryPort };
     this.#starting ??= this.#startOrJoin(options).finally(() => {
       this.#starting = undefined;
     });
@@ -213,8 +216,8 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     return this.#security;
   }
 
-  /** Starts the embedded cluster again as the security settings are now, with everything that it holds. */
-  async restartSecured(): Promise<void> {
+  /** Starts the embedded cluster again as the settings of security and schema registry are now, with everything that it holds. */
+  async restartWithData(): Promise<void> {
     const { state } = this.#embedded;
     if (state.kind !== 'running' || this.#options === undefined) return;
     const options = { ...this.#options, ports: state.nodes.map(({ port }) => port) };
@@ -270,7 +273,9 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     };
     const bootstrapServers = await vscode.window.withProgress({ location: { viewId: 'eddy.explorer' } }, ask);
     if (bootstrapServers.length === 0) return await this.#startOn(options);
-    this.#attach({ bootstrapServers, owner: vscode.l10n.t('another window or process running Eddy') });
+    const owner = vscode.l10n.t('another window or process running Eddy');
+    const schemaRegistry = await findRegistry(bootstrapServers, security.own);
+    this.#attach({ bootstrapServers, owner, schemaRegistry });
   }
 
   async #startOn(options: ServerOptions, otherwise: readonly ServerOptions[] = []): Promise<void> {
@@ -329,9 +334,9 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     }
   }
 
-  #attach({ bootstrapServers, owner }: AttachedCluster): void {
+  #attach({ bootstrapServers, owner, schemaRegistry }: AttachedCluster): void {
     this.#letGo();
-    const attachment = new Attachment({ bootstrapServers, owner }, () => {
+    const attachment = new Attachment({ bootstrapServers, owner, schemaRegistry }, () => {
       this.#log.info(`the cluster of ${owner} is ${attachment.isThere ? 'back' : 'gone'}`);
       this.#update();
     });
@@ -348,11 +353,12 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   /** Makes the connection fit the state, and tells everybody. */
   #update(): void {
     const status = this.status;
-    const servers = status.kind === 'running' || status.kind === 'attached' ? status.bootstrapServers : [];
-    const key = servers.length === 0 ? '' : `${status.kind} ${servers.join(',')}`;
+    const profile = localProfile(status, this.#security.own);
+    const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
     if (key !== (this.#connection?.key ?? '')) {
       void this.#connection?.value.service.close();
-      this.#connection = key === '' ? undefined : { key, value: this.#connect(status.kind, servers) };
+      const hasMajority = status.kind === 'running' ? () => this.#hasMajority : undefined;
+      this.#connection = profile && { key, value: connectionTo(profile, hasMajority) };
       if (this.remote === undefined) this.#connectionChanged.fire(this.#connection?.value);
     }
     if (status.kind !== this.#lastKind) {
@@ -369,14 +375,6 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   get #hasMajority(): boolean {
     const { state } = this.#embedded;
     return state.kind !== 'running' || areMajority(state.nodes);
-  }
-
-  #connect(kind: ClusterStatus['kind'], bootstrapServers: readonly string[]): ClusterConnection {
-    const own = kind === 'running';
-    const name = own ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster');
-    const id = own ? 'embedded' : 'attached';
-    const profile = { id, name, bootstrapServers, security: this.#security.own };
-    return connectionTo(profile, own ? () => this.#hasMajority : undefined);
   }
 
   /** False when it failed, or when something else was selected meanwhile. */

@@ -10,7 +10,13 @@ import {
   type WorkerLike,
 } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
-import type { MemoryStatus, NodeRequest, NodeStatus, ServerOptions } from '../../server/control.ts';
+import type {
+  MemoryStatus,
+  NodeRequest,
+  NodeStatus,
+  RegistryStatus,
+  ServerOptions,
+} from '../../server/control.ts';
 import { ClusterEvents } from './clusterEvents.ts';
 
 type EmbeddedState =
@@ -21,6 +27,7 @@ type EmbeddedState =
       readonly nodes: readonly NodeStatus[];
       /** Undefined until the cluster has told. */
       readonly memory: MemoryStatus | undefined;
+      readonly schemaRegistry?: RegistryStatus;
     }
   | { readonly kind: 'failed'; readonly reason: string };
 
@@ -78,9 +85,12 @@ export class EmbeddedCluster {
     });
     this.#channel = channel;
     try {
-      const { brokers, isRestored } = await channel.request({ type: 'start', options }, 'listening');
+      const { brokers, schemaRegistry, isRestored } = await channel.request(
+        { type: 'start', options },
+        'listening',
+      );
       const nodes = brokers.map(({ nodeId, port }): NodeStatus => ({ nodeId, port, state: 'running' }));
-      this.#set({ kind: 'running', nodes, memory: this.#memory });
+      this.#set({ kind: 'running', nodes, memory: this.#memory, ...(schemaRegistry && { schemaRegistry }) });
       return { kind: 'running', isRestored };
     } catch (error) {
       if (this.#channel !== channel && this.#state.kind !== 'failed') {
@@ -125,7 +135,7 @@ export class EmbeddedCluster {
     if (status === undefined || this.#state.kind !== 'running') return undefined;
     const { nodes, memory, requests } = status;
     this.#clients = status.clients;
-    if (!isDeepStrictEqual(nodes, this.#state.nodes)) this.#set({ kind: 'running', nodes, memory });
+    if (!isDeepStrictEqual(nodes, this.#state.nodes)) this.#set({ ...this.#state, nodes, memory });
     return requests;
   }
 

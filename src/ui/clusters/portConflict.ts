@@ -5,12 +5,13 @@
 import * as vscode from 'vscode';
 import { isEddyCluster } from '../../client/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
+import type { AttachedCluster } from './attachment.ts';
 import { findPortHolder, type PortHolder } from './portHolder.ts';
 import { type FoundCluster, isThisMachine, probeCluster } from './probe.ts';
 import { clusterSection } from './settings.ts';
 
 export type Resolution =
-  | { readonly kind: 'attach'; readonly bootstrapServers: readonly string[]; readonly owner: string }
+  | ({ readonly kind: 'attach' } & AttachedCluster)
   | { readonly kind: 'otherPorts' }
   | { readonly kind: 'nothing' };
 
@@ -25,7 +26,8 @@ export async function resolvePortConflict(port: number, security: ClusterSecurit
     found === undefined
       ? undefined
       : ({ kind: 'attach', bootstrapServers: serversOf(found.info), owner } satisfies Resolution);
-  if (attach !== undefined && isThisMachine(found?.machine)) return attach;
+  if (attach !== undefined && isThisMachine(found?.machine))
+    return { ...attach, schemaRegistry: found?.schemaRegistry };
   const join = vscode.l10n.t('Attach to Cluster');
   const elsewhere = vscode.l10n.t('Use Other Ports');
   const settings = vscode.l10n.t('Open Settings');

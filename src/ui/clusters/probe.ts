@@ -7,11 +7,15 @@ import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
 
 const patience = 3_000;
+const machineConfig = 'eddy.machine';
+const registryConfig = 'eddy.schema.registry.url';
 
 export interface FoundCluster {
   readonly info: ClusterInfo;
   /** Undefined where it is not told: only Eddy's clusters do. */
   readonly machine: string | undefined;
+  /** On that machine. */
+  readonly schemaRegistry: { readonly url: string } | undefined;
 }
 
 /** Whether this is the machine that a cluster names as `hosting.ts` of the server does. */
@@ -32,23 +36,38 @@ export async function probeCluster(
   });
   try {
     const info = await Promise.race([client.metadata().catch(() => undefined), silence]);
-    return info && { info, machine: await Promise.race([machineOf(client, info, bootstrapServer), silence]) };
+    if (info === undefined) return undefined;
+    const configs = await Promise.race([eddyConfigsOf(client, info, bootstrapServer), silence]);
+    const url = configs?.get(registryConfig);
+    return { info, machine: configs?.get(machineConfig), schemaRegistry: url ? { url } : undefined };
   } finally {
     clearTimeout(timer);
     await client.close();
   }
 }
 
+/** Of a cluster of Eddy on this machine, some of whose brokers may be down. */
+export async function findRegistry(
+  servers: readonly string[],
+  security: ClusterSecurity,
+): Promise<FoundCluster['schemaRegistry']> {
+  for (const server of servers) {
+    const found = await probeCluster(server, security);
+    if (found !== undefined) return found.schemaRegistry;
+  }
+  return undefined;
+}
+
 /** Of the broker at the port itself: those beside it may be out of reach. */
-async function machineOf(
+async function eddyConfigsOf(
   { admin }: ClusterClient,
   { brokers }: ClusterInfo,
   server: string,
-): Promise<string | undefined> {
+): Promise<ReadonlyMap<string, string | undefined> | undefined> {
   const broker = brokers.find(({ host, port }) => `${host}:${port}` === server);
   if (broker === undefined) return undefined;
   const described = await admin
-    .describeBrokerConfigs([broker.id], { names: ['eddy.machine'] })
+    .describeBrokerConfigs([broker.id], { names: [machineConfig, registryConfig] })
     .catch(() => undefined);
-  return described?.values.get(broker.id)?.[0]?.value ?? undefined;
+  return new Map(described?.values.get(broker.id)?.map(({ name, value }) => [name, value ?? undefined]));
 }

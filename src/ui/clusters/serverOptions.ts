@@ -7,6 +7,8 @@ export interface ClusterSettings {
   readonly brokers: number;
   /** The first broker's port; the others follow. */
   readonly port: number;
+  /** 0 for no registry. */
+  readonly schemaRegistryPort: number;
   readonly autoCreateTopics: boolean;
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
@@ -27,10 +29,12 @@ const mostMemory = 1_048_576;
 export function serverOptions(settings: ClusterSettings, dataDirectory: string): ServerOptions {
   const brokers = within(settings.brokers, 1, mostBrokers);
   const first = within(settings.port, 0, highestPort - brokers + 1);
+  const schemaRegistryPort = within(settings.schemaRegistryPort, 0, highestPort);
   const flush = settings.flush === 'always' ? 'always' : 'os';
   const storage = { directory: dataDirectory, flush } as const;
   return {
     ports: Array.from({ length: brokers }, (_, index) => (first === 0 ? 0 : first + index)),
+    ...(schemaRegistryPort === 0 ? {} : { schemaRegistryPort }),
     autoCreateTopics: settings.autoCreateTopics === true,
     defaultPartitions: within(settings.defaultPartitions, 1, mostPartitions),
     defaultReplicationFactor: within(settings.defaultReplicationFactor, 1, brokers),

@@ -10,6 +10,7 @@ export function readClusterSettings(): ClusterSettings {
   return {
     brokers: section.get('brokers', 3),
     port: section.get('port', 9092),
+    schemaRegistryPort: section.get('schemaRegistry.port', 8081),
     autoCreateTopics: section.get('autoCreateTopics', true),
     defaultPartitions: section.get('defaultPartitions', 3),
     defaultReplicationFactor: section.get('defaultReplicationFactor', 3),

@@ -60,7 +60,7 @@ function questionOfRestart(
     const answer = await vscode.window.showInformationMessage(message, restart);
     isAsking = false;
     if (answer !== restart) return;
-    await clusters.restartSecured();
+    await clusters.restartWithData();
     if (clusters.status.kind !== 'running') return;
     const show = vscode.l10n.t('Show Client Configuration');
     const done = vscode.l10n.t('Clients now connect with {0}.', clusters.security.settings.protocol);

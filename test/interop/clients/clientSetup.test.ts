@@ -96,6 +96,7 @@ describe('the lines for an application', function () {
 const oneBroker = {
   brokers: 1,
   port: 0,
+  schemaRegistryPort: 0,
   autoCreateTopics: false,
   defaultPartitions: 1,
   defaultReplicationFactor: 1,

@@ -100,6 +100,7 @@ export const node: readonly ConfigDefinition[] = [
     'Socket timeout of connections between brokers and the controller.',
   ),
   config('eddy.machine', 'STRING', null, 'The machine that the cluster runs on.', { obeyed: true }),
+  config('eddy.schema.registry.url', 'STRING', null, 'The schema registry of the cluster.', { obeyed: true }),
   config(
     'initial.broker.registration.timeout.ms',
     'INT',

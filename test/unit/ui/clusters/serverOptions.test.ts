@@ -6,6 +6,7 @@ import { onOtherPorts, serverOptions } from '../../../../src/ui/clusters/serverO
 const usual = {
   brokers: 3,
   port: 9092,
+  schemaRegistryPort: 8081,
   autoCreateTopics: true,
   defaultPartitions: 3,
   defaultReplicationFactor: 3,
@@ -24,6 +25,11 @@ describe('server options', () => {
     assert.deepEqual(serverOptions({ ...usual, port: 0 }, directory).ports, [0, 0, 0]);
   });
 
+  it('runs a schema registry unless its port is 0', () => {
+    assert.equal(serverOptions(usual, directory).schemaRegistryPort, 8081);
+    assert.equal(serverOptions({ ...usual, schemaRegistryPort: 0 }, directory).schemaRegistryPort, undefined);
+  });
+
   it('replicates no more often than there are brokers', () => {
     assert.equal(serverOptions({ ...usual, brokers: 2 }, directory).defaultReplicationFactor, 2);
   });
@@ -33,6 +39,7 @@ describe('server options', () => {
     const settings = fc.record({
       brokers: anything,
       port: anything,
+      schemaRegistryPort: anything,
       autoCreateTopics: fc.boolean(),
       defaultPartitions: anything,
       defaultReplicationFactor: anything,

@@ -1,0 +1,98 @@
+/** What the registry holds, and how it is read from JSON. Requests and the records of `_schemas` use the same field names. */
+import type { SchemaKind } from '../schema/schema.ts';
+import { Refusal } from './refusal.ts';
+
+export const schemaTypes: readonly SchemaKind[] = ['JSON', 'PROTOBUF', 'AVRO'];
+
+const levels = [
+  'NONE',
+  'BACKWARD',
+  'BACKWARD_TRANSITIVE',
+  'FORWARD',
+  'FORWARD_TRANSITIVE',
+  'FULL',
+  'FULL_TRANSITIVE',
+] as const;
+
+export type Level = (typeof levels)[number];
+
+export interface Reference {
+  readonly name: string;
+  readonly subject: string;
+  readonly version: number;
+}
+
+export interface Definition {
+  readonly schemaType: SchemaKind;
+  readonly schema: string;
+  readonly references: readonly Reference[];
+}
+
+export interface Version extends Definition {
+  readonly subject: string;
+  readonly version: number;
+  readonly id: number;
+  /** Records of older registries have none. */
+  readonly guid: string | undefined;
+  /** Soft-deleted: lists leave it out, and its id still works. */
+  readonly deleted: boolean;
+}
+
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** @throws {Refusal} unless the text is a JSON object */
+export function readFields(text: string): Fields {
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(text);
+  } catch (error) {
+    throw new Refusal('badRequest', `The body is not valid JSON: ${(error as Error).message}`);
+  }
+  if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return parsed as Fields;
+  throw new Refusal('badRequest', 'The body must be a JSON object.');
+}
+
+/** Clients send null for what they leave out. @throws {Refusal} */
+export function readDefinition(fields: Fields): Definition {
+  const { schema } = fields;
+  if (typeof schema !== 'string' || schema.trim() === '')
+    throw new Refusal('invalidSchema', '"schema" must be a string that contains the text of the schema.');
+  const schemaType = schemaTypes.find((type) => type === (fields.schemaType || 'AVRO'));
+  if (schemaType === undefined)
+    throw new Refusal('invalidSchema', `"schemaType" must be one of ${schemaTypes.join(', ')}.`);
+  const references = fields.references ?? [];
+  if (!Array.isArray(references)) throw new Refusal('invalidSchema', '"references" must be a list.');
+  return { schemaType, schema, references: references.map(readReference) };
+}
+
+/** @throws {Refusal} */
+export function readLevel(value: unknown): Level {
+  const level = levels.find((each) => typeof value === 'string' && each === value.toUpperCase());
+  if (level !== undefined) return level;
+  throw new Refusal('invalidLevel', `"compatibility" must be one of ${levels.join(', ')}.`);
+}
+
+/** As responses and records have it: AVRO and an empty list of references are left out. */
+export function fieldsOf({ subject, version, id, guid, schemaType, references, schema }: Version): Fields {
+  return {
+    subject,
+    version,
+    id,
+    guid,
+    ...(schemaType !== 'AVRO' && { schemaType }),
+    ...(references.length > 0 && { references }),
+    schema,
+  };
+}
+
+/** Ids and versions are positive 32-bit integers. */
+export function isSerial(value: unknown): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value < 2 ** 31;
+}
+
+function readReference(value: unknown): Reference {
+  const { name, subject, version } = (value ?? {}) as Fields;
+  if (typeof name === 'string' && typeof subject === 'string' && (isSerial(version) || version === -1))
+    return { name, subject, version };
+  throw new Refusal('invalidSchema', 'Each reference needs a "name", a "subject" and a "version" number.');
+}

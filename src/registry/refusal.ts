@@ -1,0 +1,43 @@
+/** The errors of Confluent's REST API. Clients decide by the code; its first three digits are the HTTP status. */
+
+const codes = {
+  badRequest: 400,
+  forbidden: 403,
+  noRoute: 404,
+  noMethod: 405,
+  // Older clients know only this code; newer ones look at the status.
+  incompatible: 409,
+  tooLarge: 413,
+  internal: 500,
+  noSubject: 40401,
+  noVersion: 40402,
+  noSchema: 40403,
+  subjectSoftDeleted: 40404,
+  subjectNotSoftDeleted: 40405,
+  versionSoftDeleted: 40406,
+  versionNotSoftDeleted: 40407,
+  noLevel: 40408,
+  invalidSchema: 42201,
+  invalidVersion: 42202,
+  invalidLevel: 42203,
+  notPermitted: 42205,
+  referenced: 42206,
+  invalidSubject: 42208,
+  schemaTooLarge: 42209,
+  store: 50001,
+  timeout: 50002,
+} as const;
+
+export class Refusal extends Error {
+  override readonly name = 'Refusal';
+  readonly code: number;
+
+  constructor(reason: keyof typeof codes, message: string) {
+    super(message);
+    this.code = codes[reason];
+  }
+
+  get status(): number {
+    return Number(String(this.code).slice(0, 3));
+  }
+}

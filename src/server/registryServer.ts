@@ -1,0 +1,113 @@
+/** The schema registry's port: HTTP on 127.0.0.1, for programs and not for web pages. It decides nothing about schemas. */
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { Refusal } from '../registry/refusal.ts';
+import { handle, needsTools, type RegistryRequest } from '../registry/routes.ts';
+import type { SchemaTools } from '../registry/schemas.ts';
+import type { RegistryStatus } from './control.ts';
+import { host } from './listener.ts';
+import { RegistryLog, type RegistryLogHost } from './registryLog.ts';
+
+const maxBodyBytes = 4 * 1024 * 1024;
+
+export class RegistryServer {
+  readonly #server = createServer((request, response) => void this.#respond(request, response));
+  readonly #hostNames: readonly string[];
+  readonly #log: (message: string) => void;
+  #onReady: ((storage: RegistryLog) => void) | undefined;
+  /** The port opens first, so that the brokers can name it. Requests wait for the brokers. */
+  readonly #storage = new Promise<RegistryLog>((resolve) => {
+    this.#onReady = resolve;
+  });
+  #status: RegistryStatus | undefined;
+
+  constructor(advertisedHost: string | undefined, log: (message: string) => void) {
+    this.#hostNames = [...new Set([host, 'localhost', advertisedHost?.toLowerCase() ?? host])];
+    this.#log = log;
+  }
+
+  get status(): RegistryStatus | undefined {
+    return this.#status;
+  }
+
+  /** `status` has the outcome: brokers are useful without a registry. @param port 0 lets the system choose */
+  async listen(port: number): Promise<void> {
+    try {
+      await once(this.#server.listen(port, host), 'listening');
+      this.#status = { url: `http://${host}:${(this.#server.address() as AddressInfo).port}` };
+    } catch (error) {
+      this.#log(`the schema registry did not start: ${(error as Error).message}`);
+      this.#status = { takenPort: port };
+    }
+  }
+
+  /** The brokers are ready. */
+  serve(brokers: Omit<RegistryLogHost, 'log'>): void {
+    this.#onReady?.(new RegistryLog({ ...brokers, log: this.#log }));
+  }
+
+  close(): void {
+    this.#server.close();
+    this.#server.closeAllConnections();
+  }
+
+  async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
+    try {
+      this.#refuseWebPages(message);
+      const request = await readRequest(message);
+      const tools = needsTools(request) ? await loadTools() : undefined;
+      const storage = await this.#storage;
+      send(response, 200, await storage.respond((store) => handle(request, store, tools)));
+    } catch (error) {
+      const refusal = error instanceof Refusal ? error : new Refusal('internal', String(error));
+      // Clients ask for much that is not there.
+      if (refusal.status !== 404)
+        this.#log(`the schema registry refused ${message.method} ${message.url}: ${refusal.message}`);
+      send(response, refusal.status, { error_code: refusal.code, message: refusal.message });
+    }
+  }
+
+  /** Any page in a browser can reach 127.0.0.1: directly, or by a name of its own that resolves to it. */
+  #refuseWebPages({ headers }: IncomingMessage): void {
+    if (headers.origin !== undefined)
+      throw new Refusal(
+        'forbidden',
+        'This registry does not accept requests from web pages (with an Origin header).',
+      );
+    const name = (headers.host ?? host).replace(/:\d+$/, '').toLowerCase();
+    if (!this.#hostNames.includes(name))
+      throw new Refusal(
+        'forbidden',
+        `This registry does not accept the host name ${name}. Use ${this.#hostNames.join(' or ')}.`,
+      );
+  }
+}
+
+async function readRequest(message: IncomingMessage): Promise<RegistryRequest> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  // To its end: a client that is cut off while it sends does not read why.
+  for await (const chunk of message as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes <= maxBodyBytes) chunks.push(chunk);
+  }
+  if (bytes > maxBodyBytes)
+    throw new Refusal('tooLarge', `The request is larger than ${maxBodyBytes} bytes.`);
+  const { method = 'GET', url = '/' } = message;
+  const [path = ''] = url.split('?');
+  const query = new Map(new URLSearchParams(url.slice(path.length)));
+  return { method: method === 'HEAD' ? 'GET' : method, path, query, body: Buffer.concat(chunks).toString() };
+}
+
+async function loadTools(): Promise<SchemaTools> {
+  const kinds = await import('../schema/kinds.ts');
+  return { kinds, digest: (text) => createHash('sha256').update(text).digest('hex') };
+}
+
+function send(response: ServerResponse, status: number, body: unknown): void {
+  response.statusCode = status;
+  response.setHeader('content-type', 'application/vnd.schemaregistry.v1+json');
+  response.end(typeof body === 'string' ? body : JSON.stringify(body));
+}

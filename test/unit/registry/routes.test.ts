@@ -1,0 +1,224 @@
+/** The registry's REST API without a port or a broker: each request's records are replayed at once. */
+import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
+import fc from 'fast-check';
+import type { Fields } from '../../../src/registry/model.ts';
+import type { RegistryRecord } from '../../../src/registry/records.ts';
+import { Refusal } from '../../../src/registry/refusal.ts';
+import { handle, needsTools } from '../../../src/registry/routes.ts';
+import { Store } from '../../../src/registry/store.ts';
+import * as kinds from '../../../src/schema/kinds.ts';
+
+const tools = { kinds, digest: (text: string) => hash('sha256', text) };
+let store: Store;
+let log: RegistryRecord[];
+
+function reset(): void {
+  store = new Store();
+  log = [];
+}
+
+/** @param line such as `GET /subjects` */
+function ask(line: string, body: unknown = {}): Fields {
+  const [method = '', path = '', query] = line.split(/[ ?]/);
+  const request = { method, path, query: new Map(new URLSearchParams(query)), body: JSON.stringify(body) };
+  const { response, records = [] } = handle(request, store, needsTools(request) ? tools : undefined);
+  for (const record of records) assert.ok(store.replay(record));
+  log.push(...records);
+  return response as Fields;
+}
+
+function codeOf(line: string, body?: unknown): number {
+  try {
+    ask(line, body);
+    return 200;
+  } catch (error) {
+    if (error instanceof Refusal) return error.code;
+    throw error;
+  }
+}
+
+const register = (subject: string, body: unknown): Fields => ask(`POST /subjects/${subject}/versions`, body);
+const order = (...fields: readonly object[]) => ({
+  schema: JSON.stringify({ type: 'record', name: 'Order', fields }),
+});
+const proto = (text: string) => ({ schemaType: 'PROTOBUF', schema: `syntax = "proto3"; ${text}` });
+const json = (schema: object) => ({ schemaType: 'JSON', schema: JSON.stringify(schema) });
+const note = { name: 'note', type: 'string' };
+const optionalNote = { ...note, default: '' };
+
+describe('registering schemas', () => {
+  beforeEach(reset);
+
+  it('gives one schema one id, whatever its white space and its subject', () => {
+    const first = register('a', order());
+    assert.deepEqual(first, { subject: 'a', version: 1, id: 1, guid: first.guid, ...order() });
+    const spaced = { schema: order().schema.replaceAll(',', ', '), references: null };
+    assert.deepEqual(register('a', spaced), first);
+    assert.equal(log.length, 1);
+    assert.deepEqual(register('b%2Fc', spaced), { ...first, subject: 'b/c' });
+    assert.deepEqual(ask('POST /subjects/a?deleted=False', spaced), first);
+    assert.deepEqual(ask(`GET /schemas/guids/${first.guid}`), first);
+    assert.deepEqual(ask('GET /schemas/ids/1/subjects'), ['a', 'b/c']);
+    assert.deepEqual(ask('GET //subjects/?subjectPrefix=b'), ['b/c']);
+    assert.equal(ask('GET /schemas/ids/1?subject=b%2Fc').subject, 'b/c');
+    assert.equal(ask('GET /subjects/a/versions/latest/schema'), order().schema);
+  });
+
+  it('makes a new version for another default or another doc', () => {
+    const fields = [note, optionalNote, { ...optionalNote, doc: 'For the driver' }];
+    assert.deepEqual(
+      fields.map((field) => register('a', order(field)).version),
+      [1, 2, 3],
+    );
+  });
+
+  it('takes Protobuf as text and as descriptor, and returns either', () => {
+    register('a', proto('message Order { int64 id = 1; }'));
+    const descriptor = { schemaType: 'PROTOBUF', schema: ask('GET /schemas/ids/1?format=serialized').schema };
+    assert.match(String(descriptor.schema), /^[\w+/]+=*$/);
+    assert.equal(register('a', descriptor).version, 1);
+    reset();
+    register('a', descriptor);
+    assert.match(String(ask('GET /schemas/ids/1').schema), /int64 id = 1;/);
+  });
+
+  it('resolves references in depth, and keeps what is referenced', () => {
+    const references = (subject: string, version = 1) => [{ name: `${subject}.proto`, subject, version }];
+    register('a', proto('message A {}'));
+    register('b', { ...proto('import "a.proto"; message B { A a = 1; }'), references: references('a') });
+    const c = proto('import "b.proto"; message C { B b = 1; }');
+    assert.equal(codeOf('POST /subjects/c/versions', c), 42201);
+    assert.equal(codeOf('POST /subjects/c/versions', { ...c, references: references('b', 2) }), 42201);
+    assert.deepEqual(register('c', { ...c, references: references('b', -1) }).references, references('b'));
+    assert.deepEqual(ask('GET /subjects/b/versions/1/referencedby'), [3]);
+    assert.equal(codeOf('DELETE /subjects/b'), 42206);
+    ask('DELETE /subjects/c');
+    ask('DELETE /subjects/b');
+    assert.equal(codeOf('DELETE /subjects/b?permanent=true'), 42206);
+    assert.equal(codeOf('GET /schemas/ids/3?format=serialized'), 200);
+  });
+
+  for (const [line, body, code] of [
+    ['GET /associations/resources/-/orders', {}, 404],
+    ['PUT /subjects', {}, 405],
+    ['GET /subjects/%zz/versions', {}, 400],
+    ['GET /subjects/b/versions', {}, 40401],
+    ['GET /subjects/a/versions/2', {}, 40402],
+    ['GET /subjects/a/versions/0', {}, 42202],
+    ['GET /schemas/ids/2', {}, 40403],
+    ['GET /config/a', {}, 40408],
+    ['PUT /config', { compatibility: 'SIDEWAYS' }, 42203],
+    ['POST /subjects/a', { schema: '"int"' }, 40403],
+    ['POST /subjects/b/versions', [], 400],
+    ['POST /subjects/b/versions', { schema: { type: 'int' } }, 42201],
+    ['POST /subjects/b/versions', { schema: '"integer"' }, 42201],
+    ['POST /subjects/b/versions', { schema: '"int"', schemaType: 'XML' }, 42201],
+    ['POST /subjects/b/versions', { schema: '"int"', references: [null] }, 42201],
+    ['POST /subjects/b/versions', { schema: '"int"', id: 7 }, 42205],
+    ['POST /subjects/b/versions', { schema: '"int"', ruleSet: { domainRules: [{}] } }, 42205],
+    ['POST /subjects/%0A/versions', { schema: '"int"' }, 42208],
+  ] as const) {
+    it(`responds to ${line} ${JSON.stringify(body)} with ${code}`, () => {
+      register('a', order());
+      assert.equal(codeOf(line, body), code);
+    });
+  }
+});
+
+describe('compatibility levels', () => {
+  beforeEach(reset);
+  const histories = {
+    added: [order(), order(note)],
+    removed: [order(note), order()],
+    addedInSteps: [order(), order(optionalNote), order(note)],
+    removedInSteps: [order(note), order(optionalNote), order()],
+  };
+
+  for (const [compatibility, refused] of Object.entries({
+    NONE: [],
+    BACKWARD: ['added'],
+    FORWARD: ['removed'],
+    FULL: ['added', 'removed'],
+    BACKWARD_TRANSITIVE: ['added', 'addedInSteps'],
+    FORWARD_TRANSITIVE: ['removed', 'removedInSteps'],
+    FULL_TRANSITIVE: Object.keys(histories),
+  })) {
+    it(`${compatibility} refuses a required field that is: ${refused.join(', ') || 'never'}`, () => {
+      ask('PUT /config', { compatibility });
+      const found = Object.entries(histories).flatMap(([subject, history]) => {
+        for (const body of history.slice(0, -1)) register(subject, body);
+        const { is_compatible } = ask(`POST /compatibility/subjects/${subject}/versions`, history.at(-1));
+        assert.equal(codeOf(`POST /subjects/${subject}/versions`, history.at(-1)), is_compatible ? 200 : 409);
+        return is_compatible ? [] : [subject];
+      });
+      assert.deepEqual(found, refused);
+    });
+  }
+
+  for (const [what, first, next, reason] of [
+    ['Avro', order(), order(note), /note/],
+    ['Protobuf', proto('message A { int32 n = 1; }'), proto('message A { string n = 1; }'), /int32/],
+    ['JSON Schema', json({ type: 'string' }), json({ type: 'string', not: { const: '' } }), /"not"/],
+    ['another type of schema', order(), proto('message A {}'), /Protobuf/i],
+  ] as const) {
+    it(`says why it refuses ${what}, until the level of the subject is NONE`, () => {
+      const check = 'POST /compatibility/subjects/a/versions/latest?verbose=True';
+      assert.deepEqual(ask(check, first), { is_compatible: true, messages: [] });
+      register('a', first);
+      assert.match(String(ask(check, next).messages), reason);
+      assert.throws(() => register('a', next), reason);
+      ask('PUT /config/a', { compatibility: 'none' });
+      assert.equal(register('a', next).version, 2);
+      assert.deepEqual(ask('DELETE /config/a'), { compatibilityLevel: 'NONE' });
+      assert.deepEqual(ask('GET /config/a?defaultToGlobal=true'), { compatibilityLevel: 'BACKWARD' });
+    });
+  }
+});
+
+describe('deleting schemas', () => {
+  beforeEach(reset);
+
+  for (const [path, notYet, already] of [
+    ['/subjects/a', 40405, 40404],
+    ['/subjects/a/versions/1', 40407, 40406],
+  ] as const) {
+    it(`deletes ${path} softly, then permanently`, () => {
+      register('a', order());
+      assert.equal(codeOf(`DELETE ${path}?permanent=true`), notYet);
+      ask(`DELETE ${path}`);
+      assert.equal(codeOf(`DELETE ${path}`), already);
+      assert.deepEqual([ask('GET /subjects'), ask('GET /subjects?deleted=true')], [[], ['a']]);
+      assert.equal(codeOf('GET /schemas/ids/1'), 200);
+      ask(`DELETE ${path}?permanent=true`);
+      assert.equal(codeOf('GET /schemas/ids/1'), 40403);
+      assert.partialDeepStrictEqual(register('a', order(note)), { id: 2, version: 1 });
+    });
+  }
+
+  it('gives a soft-deleted schema its id again, as a new version', () => {
+    register('a', order());
+    ask('DELETE /subjects/a');
+    assert.partialDeepStrictEqual(register('a', order()), { id: 1, version: 2 });
+    assert.deepEqual(ask('GET /subjects/a/versions'), [2]);
+  });
+
+  it('leaves the same state after compaction', () => {
+    const deletions = ['', '/versions/1', '/versions/latest'].flatMap((end) => [
+      `DELETE /subjects/a${end}`,
+      `DELETE /subjects/a${end}?permanent=true`,
+    ]);
+    const line = fc.oneof(fc.constant('POST /subjects/a/versions'), fc.constantFrom(...deletions));
+    const step = fc.tuple(line, fc.constantFrom(order(), order(note), order(optionalNote)));
+    const property = fc.property(fc.array(step, { minLength: 10 }), (steps) => {
+      reset();
+      for (const [request, body] of steps) codeOf(request, body);
+      const compacted = new Store();
+      for (const record of log)
+        if (record.value !== null && log.findLast(({ key }) => key === record.key) === record)
+          compacted.replay(record);
+      assert.deepEqual([compacted.all, compacted.highestId], [store.all, store.highestId]);
+    });
+    fc.assert(property, { seed: 1, numRuns: 100 });
+  });
+});
