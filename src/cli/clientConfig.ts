@@ -2,8 +2,14 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import type { ClusterProfile } from '../client/model.ts';
-import { importCluster, isOfConnection, type Note } from '../connection/import/clientProperties.ts';
+import {
+  type ImportedCluster,
+  importCluster,
+  isOfConnection,
+  type Note,
+} from '../connection/import/clientProperties.ts';
 import { locateFiles, type PlaceKind } from '../connection/import/filePlaces.ts';
+import { importRegistry, isOfRegistry, withRegistry } from '../connection/import/importRegistry.ts';
 import { noteText } from '../connection/import/importWords.ts';
 import { lookUp, resolvePlaceholders } from '../connection/import/placeholders.ts';
 import { readProperties } from '../connection/import/propertiesFile.ts';
@@ -38,19 +44,42 @@ export async function readClientConfig(
   if (servers !== undefined) written.set('bootstrap.servers', { text: servers.join(','), where: '' });
   if (!written.has('bootstrap.servers') && !written.has('metadata.broker.list'))
     throw new UsageError(`${path} has no bootstrap.servers: name them with --bootstrap-servers`);
-  const places = { directory: dirname(path), roots: [process.cwd()] };
-  const imported = await locateFiles(importCluster(resolved(written)), places, kindOf);
-  for (const note of imported.notes) {
-    const where = 'key' in note ? written.get(note.key)?.where : undefined;
-    const sentence = noteText(note, inEnglish, where || path);
-    if (grave.has(note.kind)) throw new UsageError(sentence);
-    if (note.kind !== 'notConnection') warn(sentence);
-  }
+  const imported = await importAll(path, written, warn);
   const saved = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
   if (usesSasl(saved) && saved.mechanism?.match(/^(PLAIN|SCRAM)/) && saved.username === undefined)
     throw new UsageError(`${path} has no user name: sasl.jaas.config says who logs in`);
   const secrets = mergedSecrets({}, imported.secrets);
   return await profileOf(saved, secrets, (file) => readFile(file, 'utf8'));
+}
+
+/** What is wrong with the registry's settings leaves the registry out: the brokers can be used without it. */
+async function importAll(
+  path: string,
+  written: Document,
+  warn: (sentence: string) => void,
+): Promise<ImportedCluster> {
+  const places = { directory: dirname(path), roots: [process.cwd()] };
+  const tell = (note: Note): void => {
+    const where = 'key' in note ? written.get(note.key)?.where : undefined;
+    const sentence = noteText(note, inEnglish, where || path);
+    if (grave.has(note.kind)) throw new UsageError(sentence);
+    if (note.kind !== 'notConnection') warn(sentence);
+  };
+  const cluster = await locateFiles(importCluster(resolved(written, isOfConnection)), places, kindOf);
+  cluster.notes.forEach(tell);
+  try {
+    const registry = await locateFiles(
+      importRegistry(resolved(written, isOfRegistry), cluster),
+      places,
+      kindOf,
+    );
+    registry.notes.forEach(tell);
+    return withRegistry(cluster, registry);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    warn(`the schema registry is not used: ${error.message}`);
+    return cluster;
+  }
 }
 
 async function readSettings(path: string): Promise<Map<string, { text: string; where: string }>> {
@@ -63,10 +92,10 @@ async function readSettings(path: string): Promise<Map<string, { text: string; w
   return new Map(readProperties({ name: basename(path), text }).flatMap((document) => [...document]));
 }
 
-function resolved(written: Document): ReadonlyMap<string, string> {
+function resolved(written: Document, isNeeded: (key: string) => boolean): ReadonlyMap<string, string> {
   const known = (name: string) => lookUp(name, { typed: new Map(), environment: process.env, file: written });
   const { settings, missing } = resolvePlaceholders(written, known);
-  const unknown = missing.find(({ key }) => isOfConnection(key));
+  const unknown = missing.find(({ key }) => isNeeded(key));
   if (unknown === undefined) return settings;
   const { name, key } = unknown;
   throw new UsageError(

@@ -161,10 +161,7 @@ export interface GroupMember {
   readonly memberId: string;
   readonly clientId: string;
   readonly host: string;
-  readonly assignment: readonly {
-    readonly topic: string;
-    readonly partitions: readonly number[];
-  }[];
+  readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
   /** Of a static member (KIP-345). */
   readonly groupInstanceId?: string | undefined;
   /** What it asked for when it joined; undefined when the group's protocol is not the consumers'. */
@@ -224,11 +221,7 @@ export interface GroupPartition {
 
 export interface GroupDetail extends GroupSummary {
   /** Why it could not be described: then it is as its coordinator lists it, and its members and offsets are not known. */
-  readonly failure?: {
-    readonly name: string;
-    readonly message: string;
-    readonly retriable: boolean;
-  };
+  readonly failure?: { readonly name: string; readonly message: string; readonly retriable: boolean };
   /** The chosen assignor, e.g. `range`. */
   readonly protocol: string;
   readonly coordinator: number;

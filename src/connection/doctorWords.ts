@@ -32,6 +32,10 @@ export function findingText(finding: TestResult, l10n: Localizer): string {
       );
     case 'kafka':
       return l10n.t('The brokers returned {0}: {1}', finding.name, finding.message);
+    case 'registry':
+      return l10n.t('Subjects in the schema registry: {0}.', finding.subjects);
+    case 'registryFailed':
+      return finding.reason;
     case 'notTested':
       return l10n.t('Connection test failed: {0}', finding.reason);
     default:

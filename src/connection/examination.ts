@@ -1,6 +1,7 @@
 /** A test of an added cluster: what is needed from this machine first, then what the doctor finds. It knows no VS Code. */
 import { type CertificateFinding, diagnose, type Finding } from '../client/doctor.ts';
-import type { ClusterProfile } from '../client/model.ts';
+import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
+import { RegistryClient } from '../client/schemas/registryClient.ts';
 
 export type CertificateResult =
   | CertificateFinding
@@ -9,6 +10,8 @@ export type CertificateResult =
 export type TestResult =
   | Finding
   | CertificateResult
+  | { readonly kind: 'registry'; readonly subjects: number }
+  | { readonly kind: 'registryFailed'; readonly reason: string }
   /** Not the cluster's fault: the editor does not give its secrets, for example. */
   | { readonly kind: 'notTested'; readonly reason: string };
 
@@ -18,10 +21,19 @@ export async function testCluster(
   ask: typeof diagnose = diagnose,
 ): Promise<readonly TestResult[]> {
   try {
-    return await ask(await profile());
+    const made = await profile();
+    return (await Promise.all([ask(made), testRegistry(made.schemaRegistry)])).flat();
   } catch (error) {
     return [resultOf(error)];
   }
+}
+
+async function testRegistry(profile: RegistryProfile | undefined): Promise<readonly TestResult[]> {
+  if (profile === undefined) return [];
+  return await new RegistryClient(profile).subjects().then(
+    ({ length }) => [{ kind: 'registry', subjects: length }],
+    ({ message }: Error) => [{ kind: 'registryFailed', reason: message }],
+  );
 }
 
 function resultOf(error: unknown): TestResult {

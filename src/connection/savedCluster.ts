@@ -6,10 +6,12 @@ import type {
   ClusterProfile,
   ClusterSecurity,
   IamOptions,
+  RegistryProfile,
   SaslOptions,
   TlsOptions,
 } from '../client/model.ts';
 import { regionOf } from '../client/mskLogin.ts';
+import { type RegistrySecrets, registrySecretsIn, type SavedRegistry } from './savedRegistry.ts';
 
 export const securityProtocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
@@ -24,7 +26,7 @@ export const saslMechanisms = [
 export type SaslMechanism = (typeof saslMechanisms)[number];
 
 /** Kept in the open: nothing here may be secret. */
-export interface SavedCluster {
+export interface SavedCluster extends SavedAccess {
   readonly id: string;
   readonly name: string;
   readonly bootstrapServers: readonly string[];
@@ -34,13 +36,6 @@ export interface SavedCluster {
   readonly protocol: SecurityProtocol;
   /** With SASL. */
   readonly mechanism?: SaslMechanism;
-  readonly username?: string;
-  /** OAUTHBEARER by client credentials; without it the token itself is kept as a secret. */
-  readonly tokenEndpoint?: string;
-  readonly clientId?: string;
-  readonly scope?: string;
-  /** Kafka's `sasl.oauthbearer.header.urlencode`. Clusters that were saved without it are used to true. */
-  readonly headerUrlencode?: boolean;
   /** What the broker is told beside the token, e.g. `logicalCluster`. */
   readonly extensions?: Readonly<Record<string, string>>;
   /** AWS_MSK_IAM: the keys are among the secrets, or a profile has them; else they are those of the environment. */
@@ -48,6 +43,18 @@ export interface SavedCluster {
   readonly awsProfile?: string;
   /** Where the names of the bootstrap servers do not tell it. */
   readonly awsRegion?: string;
+  readonly schemaRegistry?: SavedRegistry;
+}
+
+/** The login and the certificates, of brokers or of a schema registry. */
+export interface SavedAccess {
+  readonly username?: string;
+  /** OAUTHBEARER by client credentials; without it the token itself is kept as a secret. */
+  readonly tokenEndpoint?: string;
+  readonly clientId?: string;
+  readonly scope?: string;
+  /** Kafka's `sasl.oauthbearer.header.urlencode`. Clusters that were saved without it are used to true. */
+  readonly headerUrlencode?: boolean;
   /** Paths of PEM files, read anew at each connection. */
   readonly caFile?: string;
   readonly certFile?: string;
@@ -62,7 +69,7 @@ export interface SavedCluster {
 }
 
 /** Kept in the editor's secret storage, and nowhere else. */
-export interface ClusterSecrets {
+export interface ClusterSecrets extends RegistrySecrets {
   readonly password?: string;
   readonly token?: string;
   readonly clientSecret?: string;
@@ -110,11 +117,28 @@ export async function profileOf(
     ...(usesTls(saved) ? { tls: await tlsOf(saved, secrets, readFile) } : {}),
     ...(usesSasl(saved) ? { sasl: saslOf(saved, secrets) } : {}),
   };
-  return { id, name, bootstrapServers, readOnly, security };
+  const schemaRegistry =
+    saved.schemaRegistry && (await registryOf(saved.schemaRegistry, registrySecretsIn(secrets), readFile));
+  return { id, name, bootstrapServers, readOnly, security, ...(schemaRegistry && { schemaRegistry }) };
+}
+
+async function registryOf(
+  saved: SavedRegistry,
+  secrets: ClusterSecrets,
+  readFile: (path: string) => Promise<string>,
+): Promise<RegistryProfile> {
+  const { url, auth, username = '', logicalCluster, identityPool, idBytes } = saved;
+  return {
+    url,
+    ...(idBytes && { idBytes }),
+    ...(auth === 'basic' && { login: { username, password: secrets.password ?? '' } }),
+    ...(auth === 'bearer' && { login: bearerOf(saved, secrets), logicalCluster, identityPool }),
+    ...(url.startsWith('https:') && { tls: await tlsOf(saved, secrets, readFile) }),
+  };
 }
 
 async function tlsOf(
-  { caFile, certFile, keyFile, serverName, anyName, ...texts }: SavedCluster,
+  { caFile, certFile, keyFile, serverName, anyName, ...texts }: SavedAccess,
   { key: keyText, passphrase }: ClusterSecrets,
   readFile: (path: string) => Promise<string>,
 ): Promise<TlsOptions> {
@@ -132,15 +156,22 @@ async function tlsOf(
 }
 
 function saslOf(saved: SavedCluster, secrets: ClusterSecrets): SaslOptions {
-  const { mechanism = 'PLAIN', username = '', tokenEndpoint, clientId = '' } = saved;
+  const { mechanism = 'PLAIN', username = '', extensions } = saved;
   if (mechanism === 'AWS_MSK_IAM') return iamOf(saved, secrets);
   if (mechanism !== 'OAUTHBEARER') return { mechanism, username, password: secrets.password ?? '' };
-  const { scope, headerUrlencode, extensions } = saved;
-  const bearer = { mechanism, ...(extensions === undefined ? {} : { extensions }) };
+  return { ...bearerOf(saved, secrets), ...(extensions === undefined ? {} : { extensions }) };
+}
+
+function bearerOf(
+  saved: SavedAccess,
+  secrets: ClusterSecrets,
+): Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }> {
+  const { tokenEndpoint, clientId = '', scope, headerUrlencode } = saved;
+  const mechanism = 'OAUTHBEARER';
   return tokenEndpoint === undefined
-    ? { ...bearer, token: secrets.token ?? '' }
+    ? { mechanism, token: secrets.token ?? '' }
     : {
-        ...bearer,
+        mechanism,
         tokenEndpoint,
         clientId,
         clientSecret: secrets.clientSecret ?? '',

@@ -18,9 +18,18 @@ export function placeOf(remoteName: string | undefined, machine: string): string
 
 /** What to know of a cluster that was saved elsewhere; undefined where that makes no difference, and for those that do not tell. */
 export function elsewhereText(saved: SavedCluster, here: string, l10n: Localizer): string | undefined {
-  const { savedIn, bootstrapServers, caFile, certFile, keyFile, awsProfile } = saved;
+  const {
+    savedIn,
+    bootstrapServers,
+    caFile,
+    certFile,
+    keyFile,
+    awsProfile,
+    schemaRegistry: registry,
+  } = saved;
   if (savedIn === undefined || savedIn === here) return undefined;
-  const hasFiles = (caFile ?? certFile ?? keyFile ?? awsProfile) !== undefined;
+  const hasFiles =
+    (caFile ?? certFile ?? keyFile ?? awsProfile ?? registry?.caFile ?? registry?.certFile) !== undefined;
   const isOfMachine = bootstrapServers.some((server) => /^(?:127\.|localhost:|\[::1\])/i.test(server));
   if (!hasFiles && !isOfMachine) return undefined;
   return savedIn === local

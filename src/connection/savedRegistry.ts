@@ -1,5 +1,35 @@
 /** The schema registry of a cluster that the user has added: what is kept of it in the open, and how its URL is read. Pure. */
 import { unescape as unescapeUrl } from 'node:querystring';
+import type { SavedAccess, SecretChanges, SecretField } from './savedCluster.ts';
+
+/** Kept in the open: nothing here may be secret. */
+export interface SavedRegistry extends SavedAccess {
+  readonly url: string;
+  readonly auth?: 'basic' | 'bearer' | undefined;
+  /** What Confluent Cloud requires beside a token. */
+  readonly logicalCluster?: string;
+  readonly identityPool?: string;
+  /** Apicurio 2 writes ids of 8 bytes. */
+  readonly idBytes?: 8 | undefined;
+}
+
+/** They are stored among the cluster's secrets, as `registry.password` and so on. */
+export const registrySecretFields = ['password', 'token', 'clientSecret', 'key', 'passphrase'] as const;
+export type RegistrySecrets = {
+  readonly [Field in (typeof registrySecretFields)[number] as `registry.${Field}`]?: string;
+};
+
+type Secrets<Value> = { readonly [Field in SecretField]?: Value };
+
+/** The registry's secrets among the cluster's, by their plain names. */
+export function registrySecretsIn<Value>(all: Secrets<Value>): Secrets<Value> {
+  const own = registrySecretFields.map((field) => [field, all[`registry.${field}`]]);
+  return Object.fromEntries(own.filter(([, value]) => value !== undefined));
+}
+
+export function asRegistrySecrets(own: SecretChanges): SecretChanges {
+  return Object.fromEntries(Object.entries(own).map(([field, value]) => [`registry.${field}`, value]));
+}
 
 export interface RegistryAddress {
   /** Without credentials and without a slash at its end. */

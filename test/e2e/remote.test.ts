@@ -89,8 +89,8 @@ describe('a cluster of somebody else, in the workbench', function () {
     await page.locator('.quick-input-title', { hasText: title }).waitFor();
     // What is known stays: Enter until the last question.
     const last = page.locator('.quick-input-list .monaco-list-row', { hasText: 'Read-only' });
-    for (const step of Array.from({ length: 9 }, (_, index) => index + 1)) {
-      await page.locator('.quick-input-title', { hasText: `(${step}/10)` }).waitFor();
+    for (const step of Array.from({ length: 10 }, (_, index) => index + 1)) {
+      await page.locator('.quick-input-title', { hasText: `(${step}/11)` }).waitFor();
       if (step === 6) await page.screenshot({ path: join(pictures, 'stored-password.png') });
       await page.locator('.quick-input-widget input[type="text"]').press('Enter');
     }
@@ -190,6 +190,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     await chooseFile('Select PEM File', join(certificates, authority));
     await pick(page, 'Expected name in the broker certificate', 'Broker address');
     await pick(page, 'Client certificate, if the brokers require one', 'None');
+    await type(page, 'Schema registry URL', '');
     await pick(page, 'Access mode', 'Read and write');
   }
 

@@ -23,6 +23,7 @@ import {
   type SubjectVersion,
 } from './registryService.ts';
 
+const apicurioPath = /\/apis\/ccompat\/v\d+\/?$/;
 const maxReferences = 1_000;
 
 export class RegistryClient implements RegistryAdmin {
@@ -63,6 +64,9 @@ export class RegistryClient implements RegistryAdmin {
     switch (name.type) {
       case 'id':
       case 'contentId': {
+        // What Apicurio 2 writes in 8 bytes is a global id.
+        if (name.type === 'id' && this.idBytes === 8 && apicurioPath.test(this.url))
+          return await this.#ofApicurio(name.id);
         const schema = this.#readIfFound(await this.#get(`/schemas/ids/${name.id}`), readRegistered);
         return schema && (await this.#placed({ ...schema, id: name.id }, subject));
       }
@@ -159,7 +163,7 @@ export class RegistryClient implements RegistryAdmin {
 
   /** The ids of Apicurio's compatible API are content ids: only its own API, beside that one, has the global ones. */
   async #ofApicurio(globalId: number): Promise<RegisteredSchema | undefined> {
-    const url = this.url.replace(/\/apis\/ccompat\/v\d+\/?$/, '/apis/registry/v2');
+    const url = this.url.replace(apicurioPath, '/apis/registry/v2');
     if (url === this.url) return undefined;
     const get = (rest: string) => send({ ...this.#profile, url }, 'GET', `/ids/globalIds/${globalId}${rest}`);
     const [content, references] = await Promise.all([get(''), get('/references')]);

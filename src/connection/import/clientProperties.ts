@@ -11,6 +11,7 @@ import {
   usesTls,
 } from '../savedCluster.ts';
 import { importLogin } from './importLogin.ts';
+import { isOfRegistry } from './importRegistry.ts';
 import { importTls } from './importTls.ts';
 import { keyword, type Oddity } from './oddValues.ts';
 import type { Settings } from './settings.ts';
@@ -28,6 +29,8 @@ export type Note =
   | { readonly kind: 'loginModule'; readonly text: string; readonly key: string }
   | { readonly kind: 'protocol'; readonly text: string; readonly key: string }
   | { readonly kind: 'servers'; readonly text: string; readonly key: string }
+  /** The text is not told: it may hold a password. */
+  | { readonly kind: 'registryUrl'; readonly key: string }
   | { readonly kind: 'missingFile'; readonly file: string }
   /** Whom to trust is said otherwise than by a file. */
   | { readonly kind: 'authorities'; readonly text: string }
@@ -119,7 +122,9 @@ export function isOfConnection(key: string): boolean {
 }
 
 function leftOver(settings: Settings, used: ReadonlySet<string>): readonly Note[] {
-  const keys = [...settings.keys()].filter((key) => !used.has(key) && !harmless.test(key));
+  const keys = [...settings.keys()].filter(
+    (key) => !used.has(key) && !harmless.test(key) && !isOfRegistry(key),
+  );
   const unsupported = keys.filter((key) => ofConnection.test(key));
   const others = keys.filter((key) => !ofConnection.test(key));
   return [

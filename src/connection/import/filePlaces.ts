@@ -2,6 +2,7 @@
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ImportedCluster, Note } from './clientProperties.ts';
+import type { ImportedRegistry } from './importRegistry.ts';
 
 export interface Places {
   /** Of the configuration file. */
@@ -12,12 +13,12 @@ export interface Places {
 
 export type PlaceKind = 'file' | 'folder';
 
-/** The same cluster with the places of its files; what is found nowhere is told. */
-export async function locateFiles(
-  imported: ImportedCluster,
+/** The same cluster or registry with the places of its files; what is found nowhere is told. */
+export async function locateFiles<Imported extends ImportedCluster | ImportedRegistry>(
+  imported: Imported,
   places: Places,
   kindOf: (path: string) => Promise<PlaceKind | undefined>,
-): Promise<ImportedCluster> {
+): Promise<Imported> {
   const found: { caFile?: string; certFile?: string; keyFile?: string } = {};
   const notes: Note[] = [];
   for (const field of ['caFile', 'certFile', 'keyFile'] as const) {

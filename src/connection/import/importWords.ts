@@ -29,6 +29,11 @@ function sentenceOf(note: Note, l10n: Localizer): string {
         'The bootstrap servers "{0}" are not host:port, separated by commas. Enter them in the next step.',
         note.text,
       );
+    case 'registryUrl':
+      return l10n.t(
+        'The schema registry was not imported because {0} is not a valid HTTP or HTTPS URL.',
+        note.key,
+      );
     case 'missingFile':
       return missingFileText(note.file, l10n);
     case 'authorities':

@@ -1,6 +1,7 @@
 /**
  * What Spring Boot's `spring.kafka.*` means to a Kafka client, by profile and by client. Pure.
  */
+import { isOfRegistry, registryUrlKey } from './importRegistry.ts';
 import { writeJaas } from './jaas.ts';
 import { keyword } from './oddValues.ts';
 import { lookUp, resolvePlaceholders } from './placeholders.ts';
@@ -40,7 +41,7 @@ export function springClients(documents: readonly Document[]): readonly SpringCl
   const clients = [...new Set([...activeIn(normal), undefined, ...profiles])].flatMap((profile) => {
     const file = inProfile(normal, profile);
     return [undefined, ...roles].map((role): SpringClient => {
-      return { profile, role, settings: clientSettings(file, role), file };
+      return { profile, role, settings: withSharedRegistry(clientSettings(file, role), file), file };
     });
   });
   const seen = new Set<string>();
@@ -168,6 +169,16 @@ function clientSettings(file: Document, role: Role | undefined): Document {
   return new Map([...jaasOf(file), ...common, ...own]);
 }
 
+/** The registry is often set for consumers or producers only, yet it is that of every client of the same servers. */
+function withSharedRegistry(settings: Document, file: Document): Document {
+  if (settings.has(registryUrlKey)) return settings;
+  const servers = (one: Document) => one.get('bootstrap.servers')?.text;
+  const other = roles
+    .map((role) => clientSettings(file, role))
+    .find((one) => one.has(registryUrlKey) && servers(one) === servers(settings));
+  return new Map([...settings, ...[...(other ?? [])].filter(([key]) => isOfRegistry(key))]);
+}
+
 function kafkaSettings(file: Document, before: string): Document {
   const settings = new Map<string, Written>();
   for (const [key, value] of file) {
@@ -198,8 +209,8 @@ function jaasOf(file: Document): Document {
 function connectionOf(settings: Document, file: Document): readonly string[] {
   const known = (name: string) => lookUp(name, { typed: new Map(), environment: {}, file });
   const values = resolvePlaceholders(settings, known, 'spring').settings;
-  const concerned = [...settings].filter(([key]) =>
-    /^(bootstrap\.servers$|security\.|sasl\.|ssl\.)/.test(key),
+  const concerned = [...settings].filter(
+    ([key]) => /^(bootstrap\.servers$|security\.|sasl\.|ssl\.)/.test(key) || isOfRegistry(key),
   );
   return concerned.map(([key, { text }]) => `${key}=${text}=${values.get(key)}`).sort();
 }

@@ -3,6 +3,7 @@ import type { Localizer } from '../../connection/localizer.ts';
 import { parseServers, type SecurityProtocol } from '../../connection/savedCluster.ts';
 import { askChoice, askSteps, askText } from '../steps.ts';
 import { loginSteps } from './askLogin.ts';
+import { registrySteps } from './askRegistry.ts';
 import { tlsSteps } from './askTls.ts';
 import type { ClusterDraft } from './clusterDraft.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
@@ -26,6 +27,14 @@ export function askNameAndRights(
   return askSteps(words.t('Import Cluster'), [nameStep(words), readOnlyStep(words)], draft);
 }
 
+export function askForRegistry(
+  draft: ClusterDraft,
+  _isNew: boolean,
+  words: Localizer,
+): Promise<ClusterDraft | undefined> {
+  return askSteps(draft.saved.name, registrySteps(words), draft);
+}
+
 function stepsFor(words: Localizer): readonly ClusterStep[] {
   return [
     serversStep(words),
@@ -33,6 +42,7 @@ function stepsFor(words: Localizer): readonly ClusterStep[] {
     protocolStep(words),
     ...loginSteps(words),
     ...tlsSteps(words),
+    ...registrySteps(words),
     readOnlyStep(words),
   ];
 }

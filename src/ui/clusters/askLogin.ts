@@ -8,7 +8,12 @@ import { type ClusterDraft, dependsOnEncoding } from './clusterDraft.ts';
 import { type ClusterStep, changed, optionalStep, secretStep } from './clusterStep.ts';
 
 export function loginSteps(words: Localizer): readonly ClusterStep[] {
-  return [mechanismStep(words), ...passwordSteps(words), ...tokenSteps(words), ...awsSteps(words)];
+  return [mechanismStep(words), ...credentialSteps(words), ...awsSteps(words)];
+}
+
+/** A password or a token, whichever the mechanism takes. */
+export function credentialSteps(words: Localizer): readonly ClusterStep[] {
+  return [...passwordSteps(words), ...tokenSteps(words)];
 }
 
 function mechanismStep(words: Localizer): ClusterStep {

@@ -8,28 +8,30 @@ import { type ClusterDraft, hasSecret } from './clusterDraft.ts';
 import { type ClusterAnswer, type ClusterStep, changed, secretStep } from './clusterStep.ts';
 
 export function tlsSteps(words: Localizer): readonly ClusterStep[] {
-  const isNeeded = ({ saved }: ClusterDraft): boolean => usesTls(saved);
-  const hasCertificate = (draft: ClusterDraft): boolean => isNeeded(draft) && holds(draft, 'cert');
+  const certificate = words.t('Client certificate, if the brokers require one');
+  return [authorityStep(words), nameStep(hasTls, words), ...identitySteps(certificate, words)];
+}
+
+export function authorityStep(words: Localizer): ClusterStep {
+  const ask = words.t('Certificate authority (CA) to trust');
+  return pemStep('ca', { ask, none: words.t('CAs trusted by Node.js') }, hasTls, words);
+}
+
+/** The client's certificate, which is asked for in these words, and its key. */
+export function identitySteps(ask: string, words: Localizer): readonly ClusterStep[] {
+  const hasCertificate = (draft: ClusterDraft): boolean => hasTls(draft) && holds(draft, 'cert');
   const hasKey = (draft: ClusterDraft): boolean => hasCertificate(draft) && holds(draft, 'key');
   const passphrase = words.t('Private key passphrase. Leave it empty if there is none.');
   const none = words.t('None');
   return [
-    pemStep(
-      'ca',
-      { ask: words.t('Certificate authority (CA) to trust'), none: words.t('CAs trusted by Node.js') },
-      isNeeded,
-      words,
-    ),
-    nameStep(isNeeded, words),
-    pemStep(
-      'cert',
-      { ask: words.t('Client certificate, if the brokers require one'), none },
-      isNeeded,
-      words,
-    ),
+    pemStep('cert', { ask, none }, hasTls, words),
     pemStep('key', { ask: words.t('Private key of the client certificate'), none }, hasCertificate, words),
     secretStep('passphrase', { prompt: passphrase, none: words.t('No passphrase') }, hasKey, words),
   ];
+}
+
+function hasTls({ saved }: ClusterDraft): boolean {
+  return usesTls(saved);
 }
 
 /** Brokers behind a tunnel or a proxy have a certificate for another name than the address they are reached by. */

@@ -29,11 +29,7 @@ export interface ClusterAccess {
   /** The clusters there are to choose from, the selected one among them. */
   readonly choices: {
     readonly selected: string;
-    readonly all: readonly {
-      readonly id: string;
-      readonly name: string;
-      readonly readOnly: boolean;
-    }[];
+    readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
   };
   /** The embedded cluster, while it runs and is the one that is worked with. */
   readonly own: OwnCluster | undefined;

@@ -5,10 +5,11 @@ import { findingText } from '../../connection/doctorWords.ts';
 import { testCluster } from '../../connection/examination.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
-import { askForCluster, askNameAndRights } from './askCluster.ts';
+import { askForCluster, askForRegistry, askNameAndRights } from './askCluster.ts';
 import { type ClusterDraft, isComplete } from './clusterDraft.ts';
 import type { Clusters } from './clusters.ts';
 import { importFromFile } from './import/importCluster.ts';
+import { registryDraft } from './registryDraft.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 
 export function registerRemoteCommands(
@@ -26,7 +27,11 @@ export function registerRemoteCommands(
     'eddy.cluster.import': (uri) =>
       importOne(clusters, remotes, examine, uri instanceof vscode.Uri ? uri : undefined, log),
     'eddy.cluster.edit': (row) =>
-      withCluster(remotes, row, (saved) => edit(clusters, remotes, saved, examine)),
+      withCluster(remotes, row, (saved) => edit(clusters, remotes, saved, examine, askForCluster)),
+    'eddy.cluster.editRegistry': (row) =>
+      withCluster(remotes, idOf(row) ?? clusters.remote?.id, (saved) =>
+        edit(clusters, remotes, saved, examine, askForRegistry),
+      ),
     'eddy.cluster.test': (row) => withCluster(remotes, row, (saved) => test(saved, examine)),
     'eddy.cluster.remove': (row) => withCluster(remotes, row, (saved) => remove(clusters, remotes, saved)),
     'eddy.cluster.use': (row) => use(clusters, remotes, idOf(row)),
@@ -38,7 +43,7 @@ export function registerRemoteCommands(
 
 /** What the doctor says. */
 interface Examination {
-  readonly isWell: boolean;
+  readonly failed: 'brokers' | 'registry' | undefined;
   readonly text: string;
 }
 
@@ -76,7 +81,7 @@ async function importOne(
 ): Promise<void> {
   const imported = await importFromFile(blankCluster(), uri, log);
   if (imported === undefined) return;
-  const ask = isComplete(imported) ? askNameAndRights : undefined;
+  const ask = isComplete(imported) && isComplete(registryDraft(imported)) ? askNameAndRights : undefined;
   await saveNew(clusters, remotes, await askUntilItWorks(imported, true, examine, ask));
 }
 
@@ -106,9 +111,10 @@ async function edit(
   remotes: RemoteClusters,
   saved: SavedCluster,
   examine: Examine,
+  ask: typeof askForCluster,
 ): Promise<void> {
   const start = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
-  const draft = await askUntilItWorks(start, false, examine);
+  const draft = await askUntilItWorks(start, false, examine, ask);
   if (draft === undefined) return;
   await remotes.save(draft.saved, draft.secrets);
   await clusters.reconnect(draft.saved.id);
@@ -125,14 +131,17 @@ async function askUntilItWorks(
   askFirst: typeof askForCluster = askForCluster,
 ): Promise<ClusterDraft | undefined> {
   let ask = askFirst;
-  for (let known = start; ; ask = askForCluster) {
+  for (let known = start; ; ) {
     const draft = await ask(known, isNew, vscode.l10n);
     if (draft === undefined) return undefined;
-    const { isWell, text } = await examine(draft.saved, draft);
-    if (isWell) return draft;
+    const { failed, text } = await examine(draft.saved, draft);
+    if (failed === undefined) return draft;
     const change = vscode.l10n.t('Edit Settings');
     const keep = vscode.l10n.t('Save Anyway');
-    const message = vscode.l10n.t('Cannot connect to {0}.', draft.saved.name);
+    const message =
+      failed === 'registry'
+        ? vscode.l10n.t('Cannot connect to the schema registry of {0}.', draft.saved.name)
+        : vscode.l10n.t('Cannot connect to {0}.', draft.saved.name);
     const choice = await vscode.window.showWarningMessage(
       message,
       { modal: true, detail: text },
@@ -142,12 +151,13 @@ async function askUntilItWorks(
     if (choice === keep) return draft;
     if (choice !== change) return undefined;
     known = draft;
+    ask = failed === 'registry' ? askForRegistry : askForCluster;
   }
 }
 
 async function test(saved: SavedCluster, examine: Examine): Promise<void> {
-  const { isWell, text } = await examine(saved);
-  if (isWell) void vscode.window.showInformationMessage(named(saved, text));
+  const { failed, text } = await examine(saved);
+  if (failed === undefined) void vscode.window.showInformationMessage(named(saved, text));
   else await offerEdit(saved, text);
 }
 
@@ -210,7 +220,8 @@ async function examineCluster(
   const elsewhere = isWell ? undefined : elsewhereText(saved, remotes.here, vscode.l10n);
   const lines = [...findings.map((finding) => findingText(finding, vscode.l10n)), elsewhere ?? []].flat();
   for (const line of lines) log.info(`${saved.name}: ${line}`);
-  return { isWell, text: lines.join('\n') };
+  const ofRegistry = findings.some(({ kind }) => kind === 'registryFailed') ? 'registry' : undefined;
+  return { failed: isWell ? ofRegistry : 'brokers', text: lines.join('\n') };
 }
 
 /** Many a cluster is called by its address, which a finding begins with. */

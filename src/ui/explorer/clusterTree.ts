@@ -11,6 +11,7 @@ import { activityRows } from '../activities/activityRows.ts';
 import type { ClusterReading } from '../clusters/clusterReading.ts';
 import { type ClusterStatus, memoryInWords } from '../clusters/clusterStatus.ts';
 import { isDrilled } from '../clusters/drilled.ts';
+import type { KnownRegistry } from '../schemas/registryWatch.ts';
 import type { SecuritySettings } from '../security/securityOf.ts';
 import { asOfText, joined, noMajorityText, type Words } from '../words.ts';
 import { aclsNodes, type KnownAcls } from './aclItems.ts';
@@ -20,6 +21,7 @@ import type { KnownConfigs } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
 import { nextSteps } from './nextSteps.ts';
 import { muted, notice } from './notices.ts';
+import { schemasNode, subjectsOfTopics, takenPortNode } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
 import { type NamingMark, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
@@ -41,6 +43,8 @@ export interface ExplorerState {
   readonly arrangement: Arrangement;
   readonly activities: readonly RunningActivity[];
   readonly acls: KnownAcls;
+  /** Of a cluster that has a schema registry. */
+  readonly registry?: KnownRegistry | undefined;
   /** Of the embedded cluster. */
   readonly security: SecuritySettings;
   configs(owner: ConfigOwner): KnownConfigs | undefined;
@@ -189,6 +193,7 @@ function contentOf(
   return [
     brokersNode(cluster, nodes, (owner) => state.configs(owner), words),
     ...aclsNodes(state.acls, words),
+    ...registryNodes(state, words),
     topicsNode(
       {
         topics: cluster.topics,
@@ -200,11 +205,21 @@ function contentOf(
         showInternal: state.showInternal,
         arrangement: state.arrangement,
         configs: (owner) => state.configs(owner),
+        schemas: subjectsOfTopics(state.registry, words),
         mark: (name) => state.mark(name, names),
       },
       words,
     ),
   ];
+}
+
+function registryNodes(
+  { registry, arrangement, remote, status }: ExplorerState,
+  words: Words,
+): readonly TreeNode[] {
+  if (registry !== undefined) return [schemasNode(registry, arrangement, words)];
+  const own = remote === undefined && status.kind === 'running' ? status.schemaRegistry : undefined;
+  return own !== undefined && 'takenPort' in own ? [takenPortNode(own.takenPort, words)] : [];
 }
 
 function clusterNode(

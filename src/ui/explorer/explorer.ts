@@ -10,6 +10,7 @@ import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Listening, LiveCluster } from '../clusters/liveCluster.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
+import { RegistryWatch, schemasTopic } from '../schemas/registryWatch.ts';
 import { zoneOptions } from '../timeZone.ts';
 import { type Words, wordsFor } from '../words.ts';
 import type { KnownAcls } from './aclItems.ts';
@@ -18,6 +19,7 @@ import { clusterTree, type ExplorerState } from './clusterTree.ts';
 import { configsId, type KnownConfigs } from './configItems.ts';
 import { brokerOwner, topicOwner } from './configOwner.ts';
 import { groupsTree } from './groupsTree.ts';
+import { schemasId } from './schemaItems.ts';
 import type { NamingMark } from './topicItems.ts';
 import { type Handle, TreePane } from './treePane.ts';
 
@@ -38,6 +40,7 @@ const sortKey = 'eddy.explorer.sort';
 const pinnedKey = 'eddy.explorer.pinned';
 
 export class Explorer implements vscode.Disposable {
+  readonly registry = new RegistryWatch(() => this.#draw());
   readonly #clusters: Clusters;
   readonly #live: LiveCluster;
   readonly #remotes: RemoteClusters;
@@ -86,13 +89,18 @@ export class Explorer implements vscode.Disposable {
         this.#acls = nothingKnown;
       }),
       live.onDidChange(() => {
+        this.#lookAtRegistry();
         this.#draw();
         void this.#readAcls();
       }),
       naming.onDidChange(() => this.#draw()),
       remotes.onDidChange(() => this.#draw()),
       activities.onDidChange(() => this.#draw()),
-      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
+      this.#clusterPane.view.onDidExpandElement(({ element }) => {
+        if (element.id === schemasId || element.id === `subject ${element.subject}`)
+          void this.registry.open(element.subject);
+        else void this.#readConfigs(element);
+      }),
     ];
     void vscode.commands.executeCommand('setContext', internalKey, this.#showInternal);
     this.#draw();
@@ -110,6 +118,8 @@ export class Explorer implements vscode.Disposable {
   /** Reads the cluster at once, with the configs that were looked at, and draws what changed. */
   async refresh(): Promise<void> {
     this.#acls = { ...this.#acls, of: undefined };
+    // Nobody waits for it: a registry that does not answer would hold up what is done with topics.
+    void this.registry.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
     await Promise.all([this.#live.now(), ...rows.map((row) => this.#readConfigs(row))]);
   }
@@ -198,6 +208,13 @@ export class Explorer implements vscode.Disposable {
     this.#draw();
   }
 
+  #lookAtRegistry(): void {
+    const { reading } = this.#live;
+    this.registry.connect(this.#clusters.current?.registry);
+    if (reading === undefined || !this.isVisible) return;
+    void this.registry.look(reading.offsets.find(({ topic }) => topic === schemasTopic)?.high);
+  }
+
   /** The view takes a moment to know a topic; when it never does, nothing is lost. */
   async #revealTopic(topic: string): Promise<void> {
     for (let attempt = 0; attempt < revealAttempts; attempt++) {
@@ -216,8 +233,10 @@ export class Explorer implements vscode.Disposable {
   /** Those whose offsets are worth asking for; all of them where they are sorted by their records. */
   #shown(topics: readonly TopicInfo[]): readonly TopicInfo[] {
     const wanted = topics.filter((topic) => this.#showInternal || !topic.internal);
-    if (this.#arrangement.sort === 'records') return wanted;
-    return arrangeTopics(wanted, this.#arrangement, () => undefined).shown;
+    const ofRegistry =
+      this.registry.known === undefined ? [] : topics.filter(({ name }) => name === schemasTopic);
+    if (this.#arrangement.sort === 'records') return [...wanted, ...ofRegistry];
+    return [...arrangeTopics(wanted, this.#arrangement, () => undefined).shown, ...ofRegistry];
   }
 
   #draw(): void {
@@ -232,6 +251,7 @@ export class Explorer implements vscode.Disposable {
       arrangement: this.#arrangement,
       activities: this.#activities.running,
       acls: this.#acls.known,
+      registry: this.registry.known,
       security: this.#clusters.security.settings,
       configs: (owner) => this.#configs.get(configsId(owner)),
       mark: (topic, all) => this.#naming.mark(topic, all),

@@ -42,6 +42,8 @@ export interface TopicsInput {
   readonly arrangement: Arrangement;
   /** Of those whose configs were looked at. */
   configs(owner: ConfigOwner): KnownConfigs | undefined;
+  /** The rows of a topic's subjects. */
+  schemas(topic: string): readonly TreeNode[];
   /** undefined = nothing to say about this name. */
   mark(topic: string): NamingMark | undefined;
 }
@@ -113,7 +115,7 @@ function moreNode(left: number, words: Words): TreeNode {
 }
 
 interface Surroundings
-  extends Pick<TopicsInput, 'arrangement' | 'unreachable' | 'held' | 'configs' | 'mark'> {
+  extends Pick<TopicsInput, 'arrangement' | 'unreachable' | 'held' | 'configs' | 'schemas' | 'mark'> {
   readonly offsets: ReadonlyMap<string, PartitionOffsets>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
   readonly moves: ReadonlyMap<string, PartitionMove>;
@@ -165,6 +167,7 @@ function topicNode(topic: TopicInfo, input: Surroundings, words: Words): TreeNod
         partitionNode(name, partition, ranges[index], goals[index] ?? [], input.unreachable, words),
       ),
       ...groups.map((group) => readerNode(name, group, words)),
+      ...input.schemas(name),
       configsNode(owner, input.configs(owner), words),
     ],
   };

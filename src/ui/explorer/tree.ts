@@ -19,6 +19,9 @@ export interface Target {
   /** Who may log in to the embedded cluster. */
   readonly user?: string;
   readonly acl?: AclHolding;
+  /** Of the schema registry. */
+  readonly subject?: string;
+  readonly version?: number;
   /** Something that goes on until it is stopped. */
   readonly activity?: string;
 }
@@ -41,6 +44,8 @@ export interface ItemView {
   readonly command?: string;
   /** What the command gets. */
   readonly argument?: string;
+  /** The command gets the row's target instead. */
+  readonly passesTarget?: true;
 }
 
 export interface TreeNode {

@@ -102,7 +102,7 @@ function parentsIn(roots: readonly TreeNode[]): ReadonlyMap<string, string> {
   return parents;
 }
 
-function toTreeItem({ id, view }: TreeNode): vscode.TreeItem {
+function toTreeItem({ id, target, view }: TreeNode): vscode.TreeItem {
   const item = new vscode.TreeItem(view.label, collapsibleStates[view.collapsible]);
   item.id = id;
   if (view.icon !== undefined) {
@@ -118,7 +118,8 @@ function toTreeItem({ id, view }: TreeNode): vscode.TreeItem {
     item.tooltip = view.tooltip;
   }
   if (view.command !== undefined) {
-    const given = view.argument === undefined ? {} : { arguments: [view.argument] };
+    const argument = view.passesTarget ? target : view.argument;
+    const given = argument === undefined ? {} : { arguments: [argument] };
     item.command = { command: view.command, title: view.label, ...given };
   }
   return item;

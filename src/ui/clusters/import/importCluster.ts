@@ -12,6 +12,7 @@ import {
 } from '../../../connection/import/clientProperties.ts';
 import type { Candidate } from '../../../connection/import/configFile.ts';
 import { locateFiles, type Places } from '../../../connection/import/filePlaces.ts';
+import { importRegistry, isOfRegistry, withRegistry } from '../../../connection/import/importRegistry.ts';
 import { noteText } from '../../../connection/import/importWords.ts';
 import { letterOddityOf } from '../../../connection/import/oddValues.ts';
 import { lookUp, resolvePlaceholders } from '../../../connection/import/placeholders.ts';
@@ -49,7 +50,11 @@ export async function importFromFile(
   if (settings === undefined) return undefined;
   const name = [candidate.profile, candidate.role].filter((part) => part !== undefined).join(' ');
   const kindThere = (path: string) => kindOf(besides(uri, path));
-  const imported = await locateFiles(importCluster(settings), places, kindThere);
+  const cluster = await locateFiles(importCluster(settings), places, kindThere);
+  const imported = withRegistry(
+    cluster,
+    await locateFiles(importRegistry(settings, cluster), places, kindThere),
+  );
   const { connection, secrets } = imported;
   const notes = [...opened.notes, ...imported.notes, ...otherLetters(imported, opened.file, settings)];
   const sentences = notes.map((note) => noteText(note, words, placeOf(note, candidate)));
@@ -146,7 +151,7 @@ function labelOf({ profile, role }: Candidate): string {
 }
 
 /** A value that came from a secret setting is asked for as one. */
-const secretSetting = /password|secret|jaas|\.key$|\.pem$|token/i;
+const secretSetting = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
 
 async function fillPlaceholders(
   { settings, file }: Candidate,
@@ -158,7 +163,7 @@ async function fillPlaceholders(
   for (;;) {
     const known = (name: string) => lookUp(name, { typed, environment, file });
     const resolved = resolvePlaceholders(settings, known, isSpring([file]) ? 'spring' : 'kafka');
-    const next = resolved.missing.find(({ key }) => isOfConnection(key));
+    const next = resolved.missing.find(({ key }) => isOfConnection(key) || isOfRegistry(key));
     if (next === undefined) return resolved.settings;
     const value = await vscode.window.showInputBox({
       title: words.t('Import Cluster'),

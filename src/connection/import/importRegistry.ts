@@ -1,0 +1,112 @@
+/** What the settings of Confluent's serializers say about the schema registry: its URL, login and TLS. Pure. */
+import { endpointProblem } from '../../client/tokenEndpoint.ts';
+import {
+  asRegistrySecrets,
+  parseRegistryUrl,
+  type RegistryAddress,
+  type SavedRegistry,
+} from '../savedRegistry.ts';
+import type { ImportedCluster } from './clientProperties.ts';
+import { importTls } from './importTls.ts';
+import { keyword } from './oddValues.ts';
+import type { Settings } from './settings.ts';
+
+const prefix = 'schema.registry.';
+export const registryUrlKey = `${prefix}url`;
+
+export interface ImportedRegistry extends Omit<ImportedCluster, 'connection'> {
+  /** Without a URL there is no registry. */
+  readonly connection: Partial<SavedRegistry>;
+}
+
+export function isOfRegistry(key: string): boolean {
+  return /^(schema\.registry|basic\.auth|bearer\.auth)\./.test(key);
+}
+
+/** @param cluster what the same settings say of the brokers, whose login the registry may inherit */
+export function importRegistry(settings: Settings, cluster: ImportedCluster): ImportedRegistry {
+  // The servers of a list are one registry.
+  const [first = ''] = (settings.get(registryUrlKey) ?? '')
+    .replace(/^(["'])(.*)\1$/, '$2')
+    .split(/,\s*(?=https?:|$)/i);
+  if (first.trim() === '') return nothing;
+  const address = parseRegistryUrl(first);
+  if (address === undefined) return { ...nothing, notes: [{ kind: 'registryUrl', key: registryUrlKey }] };
+  const written = [...settings].filter(([key]) => isOfRegistry(key));
+  const own = new Map(written.map(([key, value]) => [key.replace(prefix, ''), value]));
+  const tls = importTls(address.url.startsWith('https:') ? own : new Map());
+  const login = bearerLogin(own, cluster) ?? basicLogin(own, address, cluster) ?? nothing;
+  const keys = written.flatMap(([key, value]) => {
+    const name = key.replace(prefix, '');
+    const isKnown = name.endsWith('.credentials.source') ? sources.test(keyword(value)) : known.test(name);
+    return isKnown || tls.used.includes(name) ? [] : [key];
+  });
+  return {
+    connection: { url: address.url, ...tls.connection, ...login.connection },
+    secrets: { ...tls.secrets, ...login.secrets },
+    notes: [
+      ...tls.notes,
+      ...login.notes,
+      ...(keys.length === 0 ? [] : [{ kind: 'unsupported', keys } as const]),
+    ],
+  };
+}
+
+export function withRegistry(
+  cluster: ImportedCluster,
+  { connection, secrets, notes }: ImportedRegistry,
+): ImportedCluster {
+  const { url } = connection;
+  return {
+    connection: { ...cluster.connection, ...(url && { schemaRegistry: { ...connection, url } }) },
+    secrets: { ...cluster.secrets, ...asRegistrySecrets(secrets) },
+    notes: [...notes, ...cluster.notes],
+  };
+}
+
+const nothing: ImportedRegistry = { connection: {}, secrets: {}, notes: [] };
+const sources = /^(URL|USER_INFO|SASL_INHERIT|STATIC_TOKEN|OAUTHBEARER|SASL_OAUTHBEARER_INHERIT)$/;
+const known =
+  /^(url|basic\.auth\.user\.info|bearer\.auth\.(token|issuer\.endpoint\.url|client\.(id|secret)|scope|logical\.cluster|identity\.pool\.id))$/;
+
+function basicLogin(
+  own: Settings,
+  { login }: RegistryAddress,
+  cluster: ImportedCluster,
+): ImportedRegistry | undefined {
+  const source = keyword(own.get('basic.auth.credentials.source') ?? '');
+  const info = source === 'URL' ? null : /^([^:]+):?(.*)$/s.exec(own.get('basic.auth.user.info') ?? '');
+  const [username, password] =
+    source === 'SASL_INHERIT'
+      ? [cluster.connection.username, cluster.secrets.password]
+      : (info?.slice(1) ?? [login?.username, login?.password]);
+  if (username === undefined) return undefined;
+  return { connection: { auth: 'basic', username }, secrets: password ? { password } : {}, notes: [] };
+}
+
+function bearerLogin(own: Settings, cluster: ImportedCluster): ImportedRegistry | undefined {
+  const value = (name: string) => own.get(`bearer.auth.${name}`)?.trim() || undefined;
+  const inherited =
+    keyword(value('credentials.source') ?? '') === 'SASL_OAUTHBEARER_INHERIT' ? cluster : undefined;
+  const token = value('token');
+  const tokenEndpoint = value('issuer.endpoint.url') ?? inherited?.connection.tokenEndpoint;
+  const logicalCluster = value('logical.cluster');
+  const identityPool = value('identity.pool.id') ?? inherited?.connection.extensions?.['identityPoolId'];
+  const bearer = {
+    auth: 'bearer',
+    ...(logicalCluster && { logicalCluster }),
+    ...(identityPool && { identityPool }),
+  } as const;
+  if (tokenEndpoint === undefined)
+    return token === undefined ? undefined : { connection: bearer, secrets: { token }, notes: [] };
+  if (endpointProblem(tokenEndpoint) !== undefined)
+    return { connection: bearer, secrets: {}, notes: [{ kind: 'endpoint', text: tokenEndpoint }] };
+  const clientId = value('client.id') ?? inherited?.connection.clientId ?? '';
+  const clientSecret = value('client.secret') ?? inherited?.secrets.clientSecret;
+  const scope = value('scope') ?? inherited?.connection.scope;
+  return {
+    connection: { ...bearer, tokenEndpoint, clientId, headerUrlencode: false, ...(scope && { scope }) },
+    secrets: clientSecret ? { clientSecret } : {},
+    notes: [],
+  };
+}

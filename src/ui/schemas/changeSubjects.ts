@@ -1,0 +1,70 @@
+/** What changes a registry from the tree, each behind its question: compatibility levels and deletions. */
+import * as vscode from 'vscode';
+import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { placeText, type SchemaPlace, type SubjectPlace } from './findSchema.ts';
+
+/** Of a subject; without one, the registry's default. */
+export async function setLevel(registry: RegistryAdmin, { subject }: SchemaPlace): Promise<void> {
+  const now = await registry.level(subject);
+  const inherited =
+    subject === undefined
+      ? []
+      : [
+          {
+            label: vscode.l10n.t('Default of the registry'),
+            detail: (await registry.level().catch(() => '')) ?? '',
+            level: undefined,
+          },
+        ];
+  const items = [
+    ...inherited,
+    ...Object.entries(levelDetails()).map(([level, detail]) => ({ label: level, detail, level })),
+  ].map((item) => ({ ...item, description: item.level === now ? vscode.l10n.t('current') : '' }));
+  const title =
+    subject === undefined
+      ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
+      : vscode.l10n.t('Compatibility level of {0}', subject);
+  const picked = await vscode.window.showQuickPick(items, { title });
+  if (picked !== undefined && picked.level !== now) await registry.setLevel(subject, picked.level);
+}
+
+export async function deleteSoftly(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
+  const question =
+    place.version === undefined
+      ? vscode.l10n.t('Delete all versions of {0}?', place.subject)
+      : vscode.l10n.t('Delete {0}?', placeText(place));
+  const detail = vscode.l10n.t(
+    'This is a soft delete in {0}. Existing messages can still be read. Producers that look up the schema fail until it is registered again.',
+    registry.url,
+  );
+  if (await isSure(question, detail, vscode.l10n.t('Delete')))
+    await registry.delete(place.subject, place.version, 'softly');
+}
+
+export async function deletePermanently(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
+  const question = vscode.l10n.t('Permanently delete {0}?', placeText(place));
+  const detail = vscode.l10n.t(
+    'Messages that use the schema can no longer be decoded, unless another subject in {0} has the same schema. This cannot be undone.',
+    registry.url,
+  );
+  if (await isSure(question, detail, vscode.l10n.t('Delete Permanently')))
+    await registry.delete(place.subject, place.version, 'permanently');
+}
+
+async function isSure(question: string, detail: string, action: string): Promise<boolean> {
+  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
+}
+
+function levelDetails(): Readonly<Record<string, string>> {
+  const ofAll = (level: string) =>
+    vscode.l10n.t('Like {0}, but checked against all earlier versions.', level);
+  return {
+    BACKWARD: vscode.l10n.t('A new version can read messages of the previous one. Update consumers first.'),
+    BACKWARD_TRANSITIVE: ofAll('BACKWARD'),
+    FORWARD: vscode.l10n.t('The previous version can read messages of a new one. Update producers first.'),
+    FORWARD_TRANSITIVE: ofAll('FORWARD'),
+    FULL: vscode.l10n.t('Both BACKWARD and FORWARD. Update in any order.'),
+    FULL_TRANSITIVE: ofAll('FULL'),
+    NONE: vscode.l10n.t('New versions are not checked.'),
+  };
+}

@@ -1,0 +1,90 @@
+/** Registered schemas as read-only documents, alone or side by side. An address names its registry: ids mean nothing in another. */
+import * as vscode from 'vscode';
+import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { findSchema, placeIn, type SchemaPlace, type SubjectPlace } from './findSchema.ts';
+import { fileNameOf } from './schemaNames.ts';
+
+const scheme = 'eddy-schema';
+
+export class SchemaDocuments implements vscode.TextDocumentContentProvider, vscode.Disposable {
+  readonly #clusters: ClusterAccess;
+  readonly #changed = new vscode.EventEmitter<vscode.Uri>();
+  readonly #registration: vscode.Disposable;
+
+  readonly onDidChange = this.#changed.event;
+
+  constructor(clusters: ClusterAccess) {
+    this.#clusters = clusters;
+    this.#registration = vscode.workspace.registerTextDocumentContentProvider(scheme, this);
+  }
+
+  async provideTextDocumentContent({ query }: vscode.Uri): Promise<string> {
+    const address: { readonly url: string } = JSON.parse(query);
+    const registry = this.#clusters.current?.registry;
+    if (registry?.url !== address.url)
+      throw new Error(
+        vscode.l10n.t(
+          'This schema is in the registry {0}. Start or select its cluster, and try again.',
+          address.url,
+        ),
+      );
+    return await textOf(registry, await findSchema(registry, placeIn(address)));
+  }
+
+  async open(registry: RegistryAdmin, place: SchemaPlace): Promise<void> {
+    await vscode.window.showTextDocument(await this.#load(registry, place));
+  }
+
+  /** A version, or the latest, with the one before it or one that the user selects. The older one is on the left. */
+  async compare(registry: RegistryAdmin, place: SubjectPlace, other: 'previous' | 'selected'): Promise<void> {
+    const { subject } = place;
+    const all = (await registry.versions(subject)).toSorted((one, next) => next - one);
+    const version = place.version ?? all[0] ?? 0;
+    const others = all.filter((one) => (other === 'previous' ? one < version : one !== version));
+    if (others.length === 0)
+      return void vscode.window.showInformationMessage(
+        vscode.l10n.t('{0} has no other version to compare with.', subject),
+      );
+    const second =
+      other === 'previous' || others.length === 1 ? others[0] : await pickVersion(version, others);
+    if (second === undefined) return;
+    const pair = [Math.min(version, second), Math.max(version, second)];
+    const uris = await Promise.all(pair.map((one) => this.#load(registry, { subject, version: one })));
+    await vscode.commands.executeCommand('vscode.diff', ...uris, `${subject} v${pair.join(' ↔ v')}`);
+  }
+
+  dispose(): void {
+    this.#registration.dispose();
+    this.#changed.dispose();
+  }
+
+  async #load(registry: RegistryAdmin, place: SchemaPlace): Promise<vscode.Uri> {
+    const schema = { ...place, ...(await findSchema(registry, place)) };
+    const path = `/${fileNameOf(schema, schema.version === undefined ? '' : `.v${schema.version}`)}`;
+    const uri = vscode.Uri.from({
+      scheme,
+      path,
+      query: JSON.stringify({ url: registry.url, ...placeIn(schema) }),
+    });
+    // A cluster that has started empty gives the same numbers to other schemas.
+    this.#changed.fire(uri);
+    const document = await vscode.workspace.openTextDocument(uri);
+    if (schema.kind === 'AVRO' && document.languageId === 'plaintext')
+      await vscode.languages.setTextDocumentLanguage(document, 'json');
+    return uri;
+  }
+}
+
+/** Set out for people. */
+export async function textOf(registry: RegistryAdmin, schema: RegisteredSchema): Promise<string> {
+  const { readableText } = await import('../../schema/kinds.ts');
+  return readableText(await registry.source(schema));
+}
+
+async function pickVersion(version: number, others: readonly number[]): Promise<number | undefined> {
+  const items = others.map((other) => ({ label: vscode.l10n.t('Version {0}', other), other }));
+  return (
+    await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Compare version {0} with', version) })
+  )?.other;
+}

@@ -1,0 +1,40 @@
+/** From the registry into the workspace: a schema as a file, or `.kafka` blocks that use it. */
+import { homedir } from 'node:os';
+import * as vscode from 'vscode';
+import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { languageId } from '../documents/blocks.ts';
+import { findVersion, type SubjectPlace } from './findSchema.ts';
+import { textOf } from './schemaDocuments.ts';
+import { blocksFor, fileNameOf, topicOfSubject } from './schemaNames.ts';
+
+export async function saveSchema(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
+  const schema = await findVersion(registry, place);
+  const text = await textOf(registry, schema);
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
+  const uri = await vscode.window.showSaveDialog({
+    defaultUri: vscode.Uri.joinPath(folder, fileNameOf(schema)),
+  });
+  if (uri === undefined) return;
+  await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${text.trimEnd()}\n`));
+  await vscode.window.showTextDocument(uri);
+  const subjects = schema.references.map(({ subject }) => subject).join(', ');
+  if (subjects !== '')
+    void vscode.window.showInformationMessage(
+      vscode.l10n.t('The schema refers to other subjects. Save them too: {0}', subjects),
+    );
+}
+
+export async function generateBlocks(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
+  const schema = await findVersion(registry, place);
+  const { readSchema } = await import('../../schema/kinds.ts');
+  const example = readSchema(await registry.source(schema)).example();
+  const content = blocksFor(
+    schema,
+    place.version !== undefined,
+    topicOfSubject(schema.subject) ?? 'my-topic',
+    example,
+  );
+  await vscode.window.showTextDocument(
+    await vscode.workspace.openTextDocument({ language: languageId, content }),
+  );
+}
