@@ -91,7 +91,7 @@ function bearerLogin(own: Settings, cluster: ImportedCluster): ImportedRegistry 
   const token = value('token');
   const tokenEndpoint = value('issuer.endpoint.url') ?? inherited?.connection.tokenEndpoint;
   const logicalCluster = value('logical.cluster');
-  const identityPool = value('identity.pool.id') ?? inherited?.connection.extensions?.['identityPoolId'];
+  const identityPool = value('identity.pool.id') ?? inherited?.connection.extensions?.identityPoolId;
   const bearer = {
     auth: 'bearer',
     ...(logicalCluster && { logicalCluster }),

@@ -219,7 +219,7 @@ function registryNodes(
 ): readonly TreeNode[] {
   if (registry !== undefined) return [schemasNode(registry, arrangement, words)];
   const own = remote === undefined && status.kind === 'running' ? status.schemaRegistry : undefined;
-  return own !== undefined && 'takenPort' in own ? [takenPortNode(own.takenPort, words)] : [];
+  return own?.takenPort !== undefined ? [takenPortNode(own.takenPort, words)] : [];
 }
 
 function clusterNode(

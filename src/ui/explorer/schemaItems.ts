@@ -1,7 +1,8 @@
 /** Rows of a schema registry: subjects, their versions, and what those refer to. Pure. */
 import type { SubjectReference } from '../../client/schemas/registryService.ts';
+import { kindNames } from '../../schema/schema.ts';
 import type { KnownRegistry, KnownVersion } from '../schemas/registryWatch.ts';
-import { kindNames, topicOfSubject } from '../schemas/schemaNames.ts';
+import { topicOfSubject } from '../schemas/schemaNames.ts';
 import { joined, type Words } from '../words.ts';
 import { type Arrangement, matcher } from './arrangement.ts';
 import { muted, notice } from './notices.ts';
@@ -70,7 +71,11 @@ export function subjectsOfTopics(
   known: KnownRegistry | undefined,
   words: Words,
 ): (topic: string) => readonly TreeNode[] {
-  const byTopic = Map.groupBy(known?.list?.subjects ?? [], topicOfSubject);
+  const byTopic = new Map<string, readonly string[]>();
+  for (const subject of known?.list?.subjects ?? []) {
+    const topic = topicOfSubject(subject);
+    if (topic !== undefined) byTopic.set(topic, [...(byTopic.get(topic) ?? []), subject]);
+  }
   return (topic) =>
     (byTopic.get(topic) ?? []).map((subject) => {
       const rest = subject.slice(topic.length + 1);
@@ -90,7 +95,7 @@ function subjectNode(subject: string, { details, list }: KnownRegistry, words: W
     return row(id, { subject }, { ...view, ...warns }, [failureNode(id, detail, words)]);
   const present = detail.versions.filter(({ isDeleted }) => !isDeleted);
   const latest = present[0]?.schema;
-  const summary = latest && joined([kindNames[latest.kind].title, words.t('version {0}', latest.version)]);
+  const summary = latest && joined([kindNames[latest.kind], words.t('version {0}', latest.version)]);
   const level =
     detail.level === undefined
       ? list?.level && words.t('Default compatibility level: {0}', list.level)

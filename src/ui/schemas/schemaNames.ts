@@ -1,17 +1,17 @@
-/** What a schema is called: in words, as a file and in a `.kafka` block, and to which topic its subject leads. Pure. */
+/** What a schema is called: as a file and in a `.kafka` block, and to which topic its subject leads. Pure. */
 import type { RegisteredSchema, SubjectVersion } from '../../client/schemas/registryService.ts';
 import type { SchemaKind } from '../../schema/schema.ts';
 
-export const kindNames = {
-  AVRO: { title: 'Avro', extension: 'avsc', format: 'avro' },
-  PROTOBUF: { title: 'Protobuf', extension: 'proto', format: 'protobuf' },
-  JSON: { title: 'JSON Schema', extension: 'schema.json', format: 'json-schema' },
+const names = {
+  AVRO: { extension: 'avsc', format: 'avro' },
+  PROTOBUF: { extension: 'proto', format: 'protobuf' },
+  JSON: { extension: 'schema.json', format: 'json-schema' },
 } as const satisfies Record<SchemaKind, object>;
 
 /** Without folders, whatever the subject is called. */
 export function fileNameOf({ kind, subject, id }: RegisteredSchema, suffix = ''): string {
   const name = (subject ?? `schema-${id}`).replace(/\.(avsc|proto|(schema\.)?json)$/, '');
-  return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${kindNames[kind].extension}`;
+  return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${names[kind].extension}`;
 }
 
 /** Of `orders-value`, `orders-key` and `orders-shop.Order`. A record's name is known by its capital: `orders-eu` is none. */
@@ -31,7 +31,7 @@ export function blocksFor(
   return [
     `PRODUCER ${topic}`,
     `topic: ${topic}`,
-    `${side}-format: ${kindNames[kind].format}`,
+    `${side}-format: ${names[kind].format}`,
     ...(isNamed ? [`${side}-schema: ${subject}${isPinned ? ` ${version}` : ''}`] : []),
     ...(side === 'key' ? [`key: ${example.replaceAll(/\n\s*/g, ' ')}`, '{}'] : [example]),
     '',

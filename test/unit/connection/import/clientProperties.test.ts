@@ -37,9 +37,7 @@ basic.auth.user.info=SR:SRSECRET`);
       username: 'KEY',
     });
     assert.deepEqual(cluster.secrets, { password: 'SECRET+/x' });
-    assert.deepEqual(cluster.notes, [
-      'Not needed to connect: session.timeout.ms, acks, schema.registry.url, basic.auth.user.info',
-    ]);
+    assert.deepEqual(cluster.notes, ['Not needed to connect: session.timeout.ms, acks']);
   });
 
   it('takes certificates and a key that stand in the file, also on one line', () => {

@@ -37,6 +37,11 @@ const saved: SavedCluster = {
   username: 'me',
 };
 const all: Required<SecretChanges> = {
+  'registry.password': 'hidden-registry-password',
+  'registry.token': 'hidden-registry-token',
+  'registry.clientSecret': 'hidden-registry-clientSecret',
+  'registry.key': 'hidden-registry-key',
+  'registry.passphrase': 'hidden-registry-passphrase',
   password: 'hidden-password',
   token: 'hidden-token',
   clientSecret: 'hidden-client',

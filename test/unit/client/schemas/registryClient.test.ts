@@ -1,0 +1,165 @@
+/** The client of a schema registry against a server with set answers: logins, TLS, older registries, and servers that are none. */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type Server } from 'node:http';
+import { createServer as createSecureServer, type ServerOptions } from 'node:https';
+import type { AddressInfo } from 'node:net';
+import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
+import { makeCertificate } from '../../../../src/connection/certificate.ts';
+
+const schema = { kind: 'AVRO', text: '"int"', references: [] } as const;
+const stored = { subject: 's', version: 2, id: 7, schema: schema.text };
+
+describe('registry client', () => {
+  let server: Server;
+  let requests: IncomingMessage[];
+
+  /** An answer with an `error_code` has the status that the code begins with. */
+  async function serve(answers: Readonly<Record<string, unknown>>, tls?: ServerOptions): Promise<string> {
+    requests = [];
+    server = tls === undefined ? createServer() : createSecureServer(tls);
+    server.on('request', (request, response) => {
+      requests.push(request);
+      const answer = answers[`${request.method} ${request.url}`] ?? { error_code: 404, message: 'Not Found' };
+      const status = Number(String(Object(answer).error_code ?? 200).slice(0, 3));
+      response.writeHead(status, { location: '/moved', connection: 'close' });
+      response.end(typeof answer === 'string' ? answer : JSON.stringify(answer));
+    });
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    return `${tls ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  }
+
+  const clientOf = async (answers: Readonly<Record<string, unknown>>) =>
+    new RegistryClient({ url: await serve(answers) });
+
+  afterEach(() => void server.close());
+
+  it('keeps a subject in one segment, behind the path of the URL', async () => {
+    const url = await serve({
+      'GET /sr/subjects/a%2Fb.proto/versions': [1],
+      'GET /sr/subjects/../versions': [2],
+    });
+    const client = new RegistryClient({ url: `${url}/sr` });
+    assert.deepEqual([await client.versions('a/b.proto'), await client.versions('..')], [[1], [2]]);
+  });
+
+  it('logs in with a password', async () => {
+    const url = await serve({ 'GET /subjects': [] });
+    await new RegistryClient({ url, login: { username: 'me', password: 'p:w' } }).subjects();
+    assert.equal(requests[0]?.headers.authorization, `Basic ${btoa('me:p:w')}`);
+  });
+
+  it('fetches one token for all requests', async () => {
+    const url = await serve({ 'GET /subjects': [], 'POST /token': { access_token: 'abc' } });
+    const login = {
+      mechanism: 'OAUTHBEARER',
+      tokenEndpoint: `${url}/token`,
+      clientId: 'a',
+      clientSecret: 'b',
+    } as const;
+    const client = new RegistryClient({ url, login, logicalCluster: 'lsrc-1' });
+    await Promise.all([client.subjects(), client.subjects()]);
+    const sent = requests
+      .slice(1)
+      .map(({ headers }) => `${headers.authorization} ${headers['target-sr-cluster']}`);
+    assert.deepEqual(sent, ['Bearer abc lsrc-1', 'Bearer abc lsrc-1']);
+  });
+
+  it('checks the certificate, and shows its own', async () => {
+    const made = makeCertificate({
+      name: 'registry',
+      hosts: ['127.0.0.1'],
+      from: Date.now() - 60_000,
+      to: Date.now() + 3_600_000,
+    });
+    const tls = { ...made, ca: made.cert };
+    const url = await serve({ 'GET /subjects': ['s'] }, { ...tls, requestCert: true });
+    await assert.rejects(new RegistryClient({ url }).subjects(), /certificate is not trusted/);
+    await assert.rejects(new RegistryClient({ url, tls: { ca: tls.ca } }).subjects(), {
+      failure: 'unreachable',
+    });
+    assert.deepEqual(await new RegistryClient({ url, tls }).subjects(), ['s']);
+  });
+
+  for (const [answer, failure, message] of [
+    [{ error_code: 401 }, 'unauthorized', /valid login/],
+    [{ error_code: 40301, message: 'No access to s' }, 'unauthorized', /No access to s/],
+    [{ error_code: 50002 }, 'unreachable', /HTTP 500/],
+    [{ error_code: 302 }, 'refused', /redirects/],
+    [{ error_code: 404 }, 'refused', /Check the URL/],
+    ['<html>', 'refused', /Check the URL/],
+    [{ ...stored, references: [1] }, 'refused', /Check the URL/],
+  ] as const) {
+    it(`explains the answer ${JSON.stringify(answer)}`, async () => {
+      const client = await clientOf({ 'GET /subjects/s/versions/2': answer });
+      await assert.rejects(client.version('s', 2), { failure, message });
+      assert.equal(requests.length, 1);
+    });
+  }
+
+  it('does with the routes and answers of an older registry', async () => {
+    const client = await clientOf({
+      'POST /subjects/s/versions': { id: 7 },
+      'POST /subjects/s': stored,
+      'POST /compatibility/subjects/s/versions/latest?verbose=true': { is_compatible: false },
+      'POST /compatibility/subjects/new/versions/latest?verbose=true': { error_code: 40401 },
+      'GET /schemas/ids/7': { schema: schema.text },
+    });
+    assert.equal((await client.register('s', schema)).version, 2);
+    assert.equal((await client.incompatibilities('s', schema)).length, 1);
+    assert.deepEqual(await client.incompatibilities('new', schema), []);
+    assert.deepEqual(await client.named({ type: 'id', id: 7 }), { ...schema, id: 7 });
+    assert.equal(await client.named({ type: 'guid', guid: 'a' }), undefined);
+  });
+
+  it('names the wanted subject of a schema that is in several', async () => {
+    const client = await clientOf({
+      'GET /schemas/ids/7': stored,
+      'GET /schemas/ids/7/versions': [stored, { subject: 't', version: 5 }],
+    });
+    assert.deepEqual(await client.named({ type: 'id', id: 7 }, 't'), {
+      ...schema,
+      id: 7,
+      subject: 't',
+      version: 5,
+    });
+  });
+
+  it('reads each reference once, also in a circle', async () => {
+    const to = (name: string) => ({ references: [{ name, subject: name, version: 1 }] });
+    const client = await clientOf({
+      'GET /subjects/a/versions/1?deleted=true': { ...stored, ...to('b') },
+      'GET /subjects/b/versions/1?deleted=true': { ...stored, ...to('a') },
+    });
+    const { references } = await client.source({ ...schema, ...to('a') });
+    assert.deepEqual(
+      references.map(({ name }) => name),
+      ['b', 'a'],
+    );
+  });
+
+  it("asks Apicurio's own API for an id of 8 bytes", async () => {
+    const url = await serve({ 'GET /apis/registry/v2/ids/globalIds/3': 'message A {}' });
+    const client = new RegistryClient({ url: `${url}/apis/ccompat/v7`, idBytes: 8 });
+    assert.deepEqual(await client.named({ type: 'id', id: 3 }), {
+      kind: 'PROTOBUF',
+      text: 'message A {}',
+      references: [],
+    });
+  });
+
+  it('sends no change to a read-only registry', async () => {
+    const client = new RegistryClient({ url: await serve({ 'POST /subjects/s': stored }) }, 'locked');
+    const changes = [
+      client.register('s', schema),
+      client.setLevel('s', 'NONE'),
+      client.setLevel('s', undefined),
+      client.delete('s', 1, 'softly'),
+    ];
+    await Promise.all(
+      changes.map((change) => assert.rejects(change, { failure: 'readOnly', message: 'locked' })),
+    );
+    assert.equal(requests.length, 0);
+    assert.equal((await client.lookUp('s', schema))?.id, 7);
+  });
+});

@@ -1,0 +1,101 @@
+/** A schema registry from the settings of a client, as far as the profile that connects to it. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readClientConfig } from '../../../../src/cli/clientConfig.ts';
+import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
+import { springClients } from '../../../../src/connection/import/springConfig.ts';
+
+const url = 'schema.registry.url=https://registry.example';
+
+async function read(...lines: readonly string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'eddy-registry-'));
+  const file = join(folder, 'client.properties');
+  writeFileSync(file, ['bootstrap.servers=kafka.example:9092', ...lines].join('\n'));
+  writeFileSync(join(folder, 'ca.pem'), 'the authority');
+  const said: string[] = [];
+  const profile = await readClientConfig(file, undefined, (sentence) => said.push(sentence)).finally(() =>
+    rmSync(folder, { recursive: true }),
+  );
+  return { registry: profile.schemaRegistry, said: said.join('\n') };
+}
+
+describe('import of a schema registry', () => {
+  const sasl = [
+    'security.protocol=SASL_SSL',
+    'sasl.mechanism=PLAIN',
+    'sasl.username=me',
+    'sasl.password=p:w',
+  ];
+  for (const lines of [
+    ['schema.registry.url=https://me:p%3Aw@registry.example/, https://second.example'],
+    ['basic.auth.user.info=me:p:w', 'basic.auth.credentials.source=USER_INFO', url],
+    ['schema.registry.basic.auth.user.info=me:p:w', url],
+    ['basic.auth.credentials.source=SASL_INHERIT', url, ...sasl],
+  ]) {
+    it(`finds the login of ${lines[0]}`, async () => {
+      const registry = {
+        url: 'https://registry.example',
+        login: { username: 'me', password: 'p:w' },
+        tls: {},
+      };
+      assert.deepEqual(await read(...lines), { registry, said: '' });
+    });
+  }
+
+  it("does not give it the brokers' login unless the file says so", async () => {
+    assert.deepEqual((await read(url, ...sasl)).registry, { url: 'https://registry.example', tls: {} });
+  });
+
+  it('takes a token, and a CA beside the file', async () => {
+    const { registry } = await read(
+      url,
+      'bearer.auth.token=t',
+      'schema.registry.ssl.truststore.location=ca.pem',
+    );
+    assert.deepEqual(registry?.login, { mechanism: 'OAUTHBEARER', token: 't' });
+    assert.deepEqual(registry?.tls, { ca: 'the authority' });
+  });
+
+  it('takes a token endpoint', async () => {
+    const settings = [
+      'issuer.endpoint.url=https://id.example',
+      'client.id=a',
+      'client.secret=b',
+      'identity.pool.id=p',
+    ];
+    const { registry } = await read(url, ...settings.map((one) => `bearer.auth.${one}`));
+    assert.partialDeepStrictEqual(registry, {
+      login: { tokenEndpoint: 'https://id.example', clientId: 'a', clientSecret: 'b' },
+      identityPool: 'p',
+    });
+  });
+
+  for (const [line, reason] of [
+    ['schema.registry.url=https://me:12/secret@registry.example', /not a valid HTTP/],
+    ['schema.registry.ssl.truststore.location=trust.jks', /keytool/],
+    [`basic.auth.user.info=\${EDDY_NOT_SET}`, /set the variable/],
+    ['bearer.auth.issuer.endpoint.url=http://id.example', /https/],
+  ] as const) {
+    it(`leaves the brokers usable with ${line}`, async () => {
+      const { registry, said } = await read(url, line);
+      assert.equal(registry, undefined);
+      assert.match(said, reason);
+      assert.doesNotMatch(said, /secret/);
+    });
+  }
+
+  it("gives the registry of Spring's consumers to the clients of the same servers", () => {
+    const lines = ['bootstrap-servers=a:1', `consumer.properties.${url}`, 'admin.bootstrap-servers=b:1'];
+    const text = lines.map((line) => `spring.kafka.${line}`).join('\n');
+    const clients = springClients(readProperties({ name: 'application.properties', text }));
+    assert.deepEqual(
+      clients.map(({ role, settings }) => [role, settings.has('schema.registry.url')]),
+      [
+        [undefined, true],
+        ['admin', false],
+      ],
+    );
+  });
+});
