@@ -8,6 +8,7 @@ import { base64Json, jsonOfBytes, quoted, type ReadMessage, readMessage } from '
 import type { RecordHeader, StoredRecord } from './message.ts';
 
 export const csvHead = 'timestamp,partition,offset,key,value,headers,size';
+export const decodedCsvHead = `${csvHead},exactKey,exactValue`;
 
 type Written = Pick<
   StoredRecord,
@@ -20,6 +21,20 @@ export function writeCsvRow({ timestamp, partition, offset, key, value, headers,
   return [isoTime(timestamp), partition, offset, bytesCell(key), bytesCell(value), headersCell, size].join(
     ',',
   );
+}
+
+/** With JSON for what was decoded, and its bytes in two more cells. */
+export function writeDecodedCsvRow(record: StoredRecord): string {
+  const row = { ...record };
+  const exact = { key: '', value: '' };
+  for (const side of ['key', 'value'] as const) {
+    const json = record.decoded?.[side]?.json;
+    const bytes = record[side];
+    if (json === undefined || bytes === null) continue;
+    row[side] = Buffer.from(json);
+    exact[side] = quotedCell(base64Json(bytes));
+  }
+  return `${writeCsvRow(row)},${exact.key},${exact.value}`;
 }
 
 export function isoTime(timestamp: number): string {
@@ -71,11 +86,12 @@ export function csvReader(head: readonly CsvCell[]): ((row: CsvRow) => ReadMessa
       return { refusal: { template: 'The number of cells is {0}, but the first line has {1}.', values } };
     }
     const at = (name: string): CsvCell | undefined => cells[names.indexOf(name)];
+    const exact = (side: string): CsvCell | undefined => at(at(`exact${side}`)?.text ? `exact${side}` : side);
     return readMessage(() => ({
       partition: plainIn(at('partition')),
       timestamp: plainIn(at('timestamp')),
-      key: bytesIn(at('key')),
-      value: bytesIn(at('value')),
+      key: bytesIn(exact('key')),
+      value: bytesIn(exact('value')),
       headers: at('headers')?.text ? JSON.parse(at('headers')?.text ?? '') : undefined,
     }));
   };

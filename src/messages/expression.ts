@@ -113,6 +113,7 @@ function createEnvironment(): Environment {
     .registerVariable('key', 'dyn')
     .registerVariable(keyAsJson, 'dyn')
     .registerVariable('value', 'dyn')
+    .registerVariable('schema', 'dyn')
     .registerVariable('headers', 'map')
     .registerVariable(everyHeader, 'EveryHeader')
     .registerVariable('offset', 'int')

@@ -1,9 +1,9 @@
 /**
- * What Eddy changes in a parsed expression before the library checks it: a field that is missing is null, and `key` is JSON
- * where it is used as such. Two things are bounded: regular expressions go through RE2, and loops do not stand in each other
- * but over parts of parts.
+ * What Eddy changes in a parsed expression before the library checks it: a field that is missing is null, `key` is JSON
+ * where it is used as such, and so is a decoded number in quotes a number. Two things are bounded: regular expressions go
+ * through RE2, and loops do not stand in each other but over parts of parts.
  */
-import { isInexact } from './json.ts';
+import { isInexact, unquoted } from './json.ts';
 import { everyHeader, keyAsJson } from './recordFields.ts';
 import { WrongType } from './unjudged.ts';
 
@@ -38,6 +38,7 @@ interface Macro {
 
 const loops: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
 const partOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
+const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
 const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>='];
 
 /**
@@ -69,6 +70,35 @@ export function prepare(
     return;
   }
   prepareAll(args, expression, variables);
+  if (wantsNumbers(node)) {
+    for (const operand of nodesIn(args)) takeAsNumber(operand, expression, variables);
+  }
+}
+
+/** `value.id > 5` and `value.id == 5` do; `value.id == "5"` sees the text, as it is shown. */
+function wantsNumbers({ op, args }: Node): boolean {
+  const operands = nodesIn(args);
+  if (['==', '!=', 'in', '+'].includes(op)) return operands.some(isNumber);
+  const hasText = operands.some((one) => one.op === 'value' && typeof one.args === 'string');
+  return !hasText && (comparisons.includes(op) || numberOperators.includes(op));
+}
+
+/** Whether it can be seen to be a number, or a list with one. */
+function isNumber({ op, args }: Node): boolean {
+  if (op === 'value') return typeof args === 'number' || typeof args === 'bigint';
+  if (op === 'id') return args === 'offset' || args === 'partition' || args === 'size';
+  return op === 'list' || op === '+' ? nodesIn(args).some(isNumber) : numberOperators.includes(op);
+}
+
+function takeAsNumber(node: Node, expression: string, variables: readonly string[]): void {
+  const isOfJson = ['value', keyAsJson, ...variables].includes(rootOf(node) ?? '');
+  if (!isOfJson || !['id', '.', '[]'].includes(node.op)) return;
+  const read = exactly(node.op === 'id' ? variable : partOrNull(expression));
+  const evaluate: Evaluate = (evaluator, self, context) => {
+    const part = read(evaluator, self, context);
+    return context.getValue('quotesNumbers') === true ? unquoted(part) : part;
+  };
+  node.setMeta('evaluate', evaluate);
 }
 
 function prepareAll(value: unknown, expression: string, variables: readonly string[]): void {

@@ -4,6 +4,7 @@
  */
 import { RE2JS } from 're2js';
 import { textOf } from './bytes.ts';
+import type { Decoded } from './decoded.ts';
 import { compileExpression } from './expression.ts';
 import type { StoredRecord } from './message.ts';
 import type { Unjudged } from './unjudged.ts';
@@ -69,13 +70,14 @@ function compileRegex(text: string, matchCase: boolean): CompiledFilter {
 }
 
 /** Whether key, value, or the name or value of a header is such a text. */
-function someText({ key, value, headers }: StoredRecord, test: (text: string) => boolean): boolean {
+function someText({ key, value, headers, decoded }: StoredRecord, test: (text: string) => boolean): boolean {
   return (
-    (value !== null && test(textOf(value.subarray(0, searched)))) ||
-    (key !== null && test(textOf(key.subarray(0, searched)))) ||
-    headers.some(
-      (header) =>
-        test(header.key) || (header.value !== null && test(textOf(header.value.subarray(0, searched)))),
-    )
+    (value !== null && test(searchedText(value, decoded?.value))) ||
+    (key !== null && test(searchedText(key, decoded?.key))) ||
+    headers.some((header) => test(header.key) || (header.value !== null && test(searchedText(header.value))))
   );
+}
+
+function searchedText(bytes: Uint8Array, decoded?: Decoded): string {
+  return decoded?.json?.slice(0, searched) ?? textOf(bytes.subarray(0, searched));
 }

@@ -54,6 +54,13 @@ function unmark(whole: Record<string, unknown>): void {
   }
 }
 
+/** The number that a text such as "12.50" is; of a list, those of its items. All else stays. */
+export function unquoted(part: unknown): unknown {
+  if (Array.isArray(part)) return part.map(unquoted);
+  if (typeof part !== 'string' || !/^-?\d{1,100}(?:\.\d+)?$/.test(part)) return part;
+  return part.includes('.') ? Number(part) : wholeNumber(part);
+}
+
 function wholeNumber(digits: string): number | bigint {
   const double = Number(digits);
   return Number.isSafeInteger(double) ? double : BigInt(digits);

@@ -1,9 +1,11 @@
 /**
  * A message as one line of JSON, and back, byte for byte. The same line in exports, in files that are published, and in the
  * terminal: `{"partition":0,"offset":7,"timestamp":1790000000000,"key":"a","value":"…","headers":[["source","web"]]}`.
- * A text is a string, other bytes are `{"base64":"…"}`, null is null.
+ * A text is a string, other bytes are `{"base64":"…"}`, null is null. What was decoded stands there as JSON, with its bytes beside it.
  */
+import type { Side } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
+import { schemaFields } from './decoded.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
 import { membersOf } from './rawJson.ts';
 
@@ -15,12 +17,26 @@ export interface Refusal {
 
 export type ReadMessage = { readonly message: MessageToSend } | { readonly refusal: Refusal };
 
-type Written = Pick<ReceivedRecord, 'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers'>;
+export type Written = Pick<
+  ReceivedRecord,
+  'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers' | 'decoded'
+>;
 
 /** Without a line end. */
-export function writeJsonLine({ partition, offset, timestamp, key, value, headers }: Written): string {
+export function writeJsonLine(record: Written): string {
+  const { partition, offset, timestamp, headers } = record;
   const written = headers.map((header) => `[${quoted(header.key)},${jsonOfBytes(header.value)}]`);
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},"key":${jsonOfBytes(key)},"value":${jsonOfBytes(value)},"headers":[${written.join(',')}]}`;
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},${sideMembers(record, 'key')},${sideMembers(record, 'value')},"headers":[${written.join(',')}]}`;
+}
+
+/** `"value":…`; of one that was decoded also its schema, and the bytes that are sent when the line is published. */
+export function sideMembers(record: Written, side: Side): string {
+  const exact = jsonOfBytes(record[side]);
+  const decoded = record.decoded?.[side];
+  if (decoded?.json === undefined) return `"${side}":${exact}`;
+  const [schemaName, exactName] = side === 'key' ? ['keySchema', 'exactKey'] : ['schema', 'exactValue'];
+  const schema = JSON.stringify(schemaFields(decoded.schema));
+  return `"${side}":${escaped(decoded.json)},"${schemaName}":${escaped(schema)},"${exactName}":${exact}`;
 }
 
 export function jsonOfBytes(bytes: Uint8Array | null): string {
@@ -33,9 +49,13 @@ export function base64Json(bytes: Uint8Array): string {
   return `{"base64":"${bufferOf(bytes).toString('base64')}"}`;
 }
 
-/** What some programs take for the end of a line, and terminals for commands, is written as `\u…`. */
 export function quoted(text: string): string {
-  return JSON.stringify(text).replace(
+  return escaped(JSON.stringify(text));
+}
+
+/** What some programs take for the end of a line, and terminals for commands, is written as `\u…`. */
+function escaped(json: string): string {
+  return json.replace(
     /[\x7f-\x9f\u2028\u2029]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
@@ -53,7 +73,11 @@ export function readJsonLine(line: string): ReadMessage {
 export function isMessageLine(line: string): boolean {
   try {
     const parsed: unknown = JSON.parse(line);
-    return isObject(parsed) && 'value' in parsed && Object.keys(parsed).every((name) => names.has(name));
+    if (!isObject(parsed) || !('value' in parsed)) return false;
+    // Many a value has a "schema" of its own.
+    return Object.keys(parsed).every(
+      (name) => names.has(name) || (name === 'schema' && 'exactValue' in parsed),
+    );
   } catch {
     return false;
   }
@@ -66,6 +90,8 @@ const names: ReadonlySet<string> = new Set([
   'offset',
   'timestamp',
   'key',
+  'keySchema',
+  'exactKey',
   'value',
   'exactValue',
   'headers',
@@ -97,12 +123,12 @@ class Refused extends Error {
 
 function messageOf(parsed: unknown, line: string): MessageToSend {
   if (!isObject(parsed)) throw new Refused('This is not an object with a "value".');
-  const { partition, timestamp, key, value, exactValue = value, headers } = parsed;
+  const { partition, timestamp, key, exactKey = key, value, exactValue = value, headers } = parsed;
   if (value === undefined) throw new Refused('"value" is missing. Write null for a tombstone.');
   return {
     partition: partitionOf(partition),
     timestamp: timestampOf(timestamp),
-    key: bytesOf(key ?? null, 'key', line) ?? undefined,
+    key: bytesOf(exactKey ?? null, 'key', line) ?? undefined,
     value: bytesOf(exactValue, 'value', line),
     headers: headersOf(headers),
   };

@@ -4,10 +4,7 @@
  */
 import { isUtf8 } from 'node:buffer';
 import { exactText } from './bytes.ts';
-import { base64Json, quoted } from './jsonLine.ts';
-import type { ReceivedRecord } from './message.ts';
-
-type Written = Pick<ReceivedRecord, 'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers'>;
+import { base64Json, quoted, type Written, writeJsonLine } from './jsonLine.ts';
 
 /** Bytes that are looked at between two looks for room. */
 const stretch = 16 * 1024;
@@ -39,7 +36,12 @@ export class JsonLines {
   /** Headers have the same few names in most topics. */
   readonly #names = new Map<string, Buffer>();
 
-  add({ partition, offset, timestamp, key, value, headers }: Written): void {
+  add(record: Written): void {
+    if (record.decoded !== undefined) {
+      this.#copy(Buffer.from(`${writeJsonLine(record)}\n`));
+      return;
+    }
+    const { partition, offset, timestamp, key, value, headers } = record;
     this.#ascii(
       `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},"key":`,
     );

@@ -1,4 +1,5 @@
-/** What a message is, as it is sent and as it is read: Kafka calls it a record. Plain data; no imports. */
+/** What a message is, as it is sent and as it is read: Kafka calls it a record. Plain data. */
+import type { DecodedSides } from './decoded.ts';
 
 /** Several may have one name; their order counts. */
 export interface RecordHeader {
@@ -41,6 +42,8 @@ export interface ReceivedRecord {
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
   readonly batch: BatchInfo;
+  /** Only where a decoder has looked at it. */
+  readonly decoded?: DecodedSides | undefined;
 }
 
 /** The batch a record is stored in, as a whole. */

@@ -31,6 +31,7 @@ export function pathsIn(records: readonly StoredRecord[]): readonly string[] {
     add(['value'], fields.value);
     add(['key'], fields[keyAsJson]);
     add(['headers'], fields.headers);
+    add(['schema'], fields.schema ?? {});
   }
   return [...paths];
 }

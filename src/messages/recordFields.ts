@@ -1,5 +1,6 @@
 /** What an expression may name of a message. Each is worked out when it is asked for: most expressions need no JSON. Pure. */
 import { textOf } from './bytes.ts';
+import { type Decoded, isDecoded, schemaFields } from './decoded.ts';
 import { parseExactly } from './json.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
@@ -35,17 +36,30 @@ export class RecordFields {
   }
 
   get key(): string | null {
-    const { key } = this.#record;
-    return key && textOf(key);
+    const { key, decoded } = this.#record;
+    const json = decoded?.key?.json;
+    if (json === undefined) return key && textOf(key);
+    return json.startsWith('"') ? (JSON.parse(json) as string) : json;
   }
 
   get [keyAsJson](): unknown {
-    return jsonOrText(this.#record.key, this.isExact);
+    return jsonOrText(this.#record.key, this.#record.decoded?.key, this.isExact);
   }
 
   get value(): unknown {
-    this.#value ??= jsonOrText(this.#record.value, this.isExact);
+    this.#value ??= jsonOrText(this.#record.value, this.#record.decoded?.value, this.isExact);
     return this.#value;
+  }
+
+  /** The value's. */
+  get schema(): Readonly<Record<string, unknown>> | null {
+    const schema = this.#record.decoded?.value?.schema;
+    return schema === undefined ? null : schemaFields(schema);
+  }
+
+  /** Decoded JSON has Protobuf's 64-bit integers and Avro's decimals in quotes. */
+  get quotesNumbers(): boolean {
+    return isDecoded(this.#record);
   }
 
   get headers(): Readonly<Record<string, string | null>> {
@@ -79,7 +93,10 @@ export class RecordFields {
   }
 }
 
-function jsonOrText(bytes: Uint8Array | null, isExact: boolean): unknown {
+function jsonOrText(bytes: Uint8Array | null, decoded: Decoded | undefined, isExact: boolean): unknown {
+  if (decoded?.json !== undefined) {
+    return isExact ? parseExactly(decoded.json) : JSON.parse(decoded.json);
+  }
   if (bytes === null) {
     return null;
   }

@@ -78,6 +78,15 @@ export class RecordList {
     this.#bytes = this.all.reduce((sum, record) => sum + costOf(record), 0);
   }
 
+  /** Puts others of the same partition and offset in the place of records. */
+  replace(others: ReadonlyMap<StoredRecord, StoredRecord>): void {
+    const other = (record: StoredRecord): StoredRecord => others.get(record) ?? record;
+    this.#leaving = this.#leaving.map(other);
+    this.shown = this.shown.map(other);
+    this.all = this.all.map(other);
+    this.#bytes = this.all.reduce((sum, record) => sum + costOf(record), 0);
+  }
+
   sort(order: RecordOrder): void {
     const everything = this.shown === this.all;
     this.#order = order;
@@ -119,8 +128,8 @@ export class RecordList {
   }
 }
 
-function costOf(record: StoredRecord): number {
-  return record.size + recordOverhead;
+function costOf({ size, decoded }: StoredRecord): number {
+  return size + (decoded?.key?.json?.length ?? 0) + (decoded?.value?.json?.length ?? 0) + recordOverhead;
 }
 
 /** By time, and records of one moment by partition and offset: a total order. */

@@ -1,8 +1,15 @@
 /** Records as JSON or CSV, written piece by piece: neither the text nor the file is ever held as a whole. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { exactText } from '../../../messages/bytes.ts';
-import { csvHead, isoTime, writeCsvRow } from '../../../messages/csvRow.ts';
-import { isBase64, jsonOfBytes, quoted, writeJsonLine } from '../../../messages/jsonLine.ts';
+import {
+  csvHead,
+  decodedCsvHead,
+  isoTime,
+  writeCsvRow,
+  writeDecodedCsvRow,
+} from '../../../messages/csvRow.ts';
+import { isDecoded } from '../../../messages/decoded.ts';
+import { isBase64, jsonOfBytes, quoted, sideMembers, writeJsonLine } from '../../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import { uncommittedOf } from './recordViews.ts';
 
@@ -26,8 +33,7 @@ export async function writeRecords(
   target: ExportTarget,
   onProgress: (done: number) => void,
 ): Promise<void> {
-  const marks = format === 'csv' && records.some(uncommittedOf);
-  const { head, foot, between, text } = formats[marks ? 'markedCsv' : format];
+  const { head, foot, between, text } = format === 'csv' ? csvLayout(records) : layouts[format];
   let gathered: string = head;
   for (const [index, record] of records.entries()) {
     gathered += `${index === 0 ? '' : between}${text(record)}`;
@@ -41,18 +47,29 @@ export async function writeRecords(
   await target.write(gathered + foot);
 }
 
-const formats = {
+interface Layout {
+  readonly head: string;
+  readonly between: string;
+  readonly foot: string;
+  readonly text: (record: StoredRecord) => string;
+}
+
+const layouts = {
   json: { head: '[\n', between: ',\n', foot: '\n]\n', text: jsonOf },
   jsonl: { head: '', between: '\n', foot: '\n', text: lineOf },
-  csv: { head: `${marked}${csvHead}\r\n`, between: '\r\n', foot: '\r\n', text: writeCsvRow },
-  /** With one more column, only where it is needed: a script may count columns. */
-  markedCsv: {
-    head: `${marked}${csvHead},transaction\r\n`,
+} as const;
+
+/** With more columns only where they are needed: a script may count columns. */
+function csvLayout(records: readonly StoredRecord[]): Layout {
+  const [head, row] = records.some(isDecoded) ? [decodedCsvHead, writeDecodedCsvRow] : [csvHead, writeCsvRow];
+  const marks = records.some(uncommittedOf);
+  return {
+    head: `${marked}${head}${marks ? ',transaction' : ''}\r\n`,
     between: '\r\n',
     foot: '\r\n',
-    text: (record: StoredRecord) => `${writeCsvRow(record)},${uncommittedOf(record) ?? ''}`,
-  },
-} as const;
+    text: marks ? (record) => `${row(record)},${uncommittedOf(record) ?? ''}` : row,
+  };
+}
 
 /** As `writeJsonLine` has it. Only a message of an aborted or open transaction names it. */
 function lineOf(record: StoredRecord): string {
@@ -66,14 +83,14 @@ function lineOf(record: StoredRecord): string {
  * text are `{"base64": …}`. `exactValue` is there only where that does not tell the bytes.
  */
 export function jsonOf(record: StoredRecord): string {
-  const { partition, offset, timestamp, key, value, headers } = record;
+  const { partition, offset, timestamp, value, headers, decoded } = record;
   const uncommitted = uncommittedOf(record);
   const fields = [
     `"partition":${partition}`,
     `"offset":${offset}`,
     `"timestamp":${timestamp < 0 ? 'null' : JSON.stringify(isoTime(timestamp))}`,
-    `"key":${jsonOfBytes(key)}`,
-    ...valueFields(value),
+    sideMembers(record, 'key'),
+    ...(decoded?.value?.json === undefined ? valueFields(value) : [sideMembers(record, 'value')]),
     `"headers":[${headers.map((header) => `{"key":${quoted(header.key)},"value":${jsonOfBytes(header.value)}}`).join(',')}]`,
     ...(uncommitted === null ? [] : [`"transaction":"${uncommitted}"`]),
   ];
