@@ -102,6 +102,10 @@ ${connecting}`,
   --max N                   ends after so many messages
   --follow                  goes on with those that come, until Ctrl+C
   --format text             text, json or csv; publish takes the JSON back
+  --value-schema SCHEMA     decodes with this .avsc, .proto or .json file, or this subject ('orders-value 3'); else with what
+                            the nearest .eddy/schemas.json or each message names
+  --value-message NAME      the Protobuf message; --key-schema and --key-message are the same for keys
+  --raw                     decodes nothing
 ${withRegistry}
 A time is 2026-11-22T14:05, 14:05 (today), -10m (ago; s, m, h or d) or milliseconds since 1970.
 `,

@@ -16,7 +16,18 @@ type LineOf = (record: StoredRecord) => string;
 /** A line each. */
 export function messageText(screen: Screen | undefined): (records: readonly StoredRecord[]) => string {
   const lineOf = screen === undefined ? wholeText : fittingText(screen);
-  return (records) => records.map((record) => `${lineOf(record)}\n`).join('');
+  return (records) => records.map((record) => `${lineOf(readable(record))}\n`).join('');
+}
+
+/** With the JSON in the place of what was decoded. */
+function readable(record: StoredRecord): StoredRecord {
+  const { key, value } = record.decoded ?? {};
+  if (key === undefined && value === undefined) return record;
+  return {
+    ...record,
+    key: key?.json === undefined ? record.key : Buffer.from(key.json),
+    value: value?.json === undefined ? record.value : Buffer.from(value.json),
+  };
 }
 
 /** With tabs between the fields, which are whole. */

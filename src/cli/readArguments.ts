@@ -1,6 +1,7 @@
 /** What `read` is asked for. */
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type RecordsFilter } from '../messages/filter.ts';
+import type { Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { formatOf } from './formats.ts';
@@ -19,6 +20,15 @@ export interface ReadArguments {
   readonly max: number;
   readonly follow: boolean;
   readonly format: 'text' | 'json' | 'csv';
+  /** Nothing is decoded. */
+  readonly raw: boolean;
+  readonly schemas: Readonly<Record<Side, NamedSchema>>;
+}
+
+interface NamedSchema {
+  /** A file, or a subject with its version. */
+  readonly schema: string | undefined;
+  readonly message: string | undefined;
 }
 
 const options = {
@@ -30,6 +40,11 @@ const options = {
   max: { type: 'string' },
   follow: { type: 'boolean', default: false },
   format: { type: 'string' },
+  raw: { type: 'boolean', default: false },
+  'key-schema': { type: 'string' },
+  'key-message': { type: 'string' },
+  'value-schema': { type: 'string' },
+  'value-message': { type: 'string' },
 } as const;
 
 /** @throws {UsageError} */
@@ -52,6 +67,11 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount(values.max),
     follow: values.follow,
     format: formatOf(values.format, ['text', 'json', 'csv']),
+    raw: values.raw,
+    schemas: {
+      key: { schema: values['key-schema'], message: values['key-message'] },
+      value: { schema: values['value-schema'], message: values['value-message'] },
+    },
   };
 }
 

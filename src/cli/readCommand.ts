@@ -1,9 +1,11 @@
 /** `read`: the messages of a topic, the oldest first, up to where the topic ends now; with `--follow` those that come, too. */
 import type { ClusterService } from '../client/clusterService.ts';
-import { csvHead, writeCsvRow } from '../messages/csvRow.ts';
+import type { RegistryService } from '../client/schemas/registryService.ts';
+import { csvHead, decodedCsvHead, writeCsvRow, writeDecodedCsvRow } from '../messages/csvRow.ts';
 import { JsonLines } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
+import { decodingFor } from './decoding.ts';
 import { followRanges } from './following.ts';
 import { messageText } from './messageText.ts';
 import { readInOrder } from './orderedReading.ts';
@@ -14,17 +16,22 @@ import { Selection } from './selection.ts';
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
-  return await withCluster(query.cluster, (service) => read(service, query));
+  return await withCluster(query.cluster, (service, registry) => read(service, registry, query));
 }
 
-async function read(service: ClusterService, query: ReadArguments): Promise<number> {
+async function read(
+  service: ClusterService,
+  registry: RegistryService | undefined,
+  query: ReadArguments,
+): Promise<number> {
+  const decode = await decodingFor(query, registry);
   const { ranges, leaderless } = await rangesOf(service, query);
   const selection = new Selection(query);
-  const textOf = textIn(query.format);
+  const textOf = textIn(query.format, decode !== undefined);
   // The same as an export: with the mark, Excel reads every language.
-  if (query.format === 'csv') await write(`\uFEFF${csvHead}\r\n`);
+  if (query.format === 'csv') await write(`\uFEFF${decode === undefined ? csvHead : decodedCsvHead}\r\n`);
   const take = async (records: readonly StoredRecord[]): Promise<boolean> => {
-    await write(textOf(selection.of(records)));
+    await write(textOf(selection.of((await decode?.(records)) ?? records)));
     return !selection.isFull;
   };
   const isWhole = await readInOrder(service, ranges, take);
@@ -38,12 +45,14 @@ async function read(service: ClusterService, query: ReadArguments): Promise<numb
 
 type TextOf = (records: readonly StoredRecord[]) => string | Uint8Array;
 
-function textIn(format: ReadArguments['format']): TextOf {
+function textIn(format: ReadArguments['format'], decodes: boolean): TextOf {
   switch (format) {
     case 'text':
       return messageText(screen());
-    case 'csv':
-      return (records) => records.map((record) => `${writeCsvRow(record)}\r\n`).join('');
+    case 'csv': {
+      const rowOf = decodes ? writeDecodedCsvRow : writeCsvRow;
+      return (records) => records.map((record) => `${rowOf(record)}\r\n`).join('');
+    }
     case 'json': {
       const lines = new JsonLines();
       return (records) => {

@@ -22,7 +22,8 @@ import {
 } from './recordsActions.ts';
 import type { ValueFormat } from './recordsState.ts';
 import { scrollToRow, uncommittedTag } from './recordTable.ts';
-import { formatOf, isJson, valueView } from './valueView.ts';
+import { kindNames, schemaLine } from './schemaLine.ts';
+import { formatOf, isJson, readable, valueView } from './valueView.ts';
 
 export interface DetailInput {
   readonly strings: PanelStrings;
@@ -84,7 +85,7 @@ function keyPart({ strings, numbers, detail }: DetailInput): TemplateResult {
       <h3 class="grow cut">${strings.key} <span class="muted thin">${key === null ? strings.noKey : kindWords(key, false, strings, numbers)}</span></h3>
       ${key === null ? nothing : iconButton({ icon: 'copy', label: strings.copyKey, onPress: () => copy('key') })}
     </div>
-    ${key === null ? nothing : html`<div class="mono key">${keyText(key)}</div>`}`;
+    ${key === null ? nothing : html`${schemaLine('key', key, strings)}<div class="mono key">${keyText(readable(key))}</div>`}`;
 }
 
 function headersPart({ strings, detail }: DetailInput): TemplateResult {
@@ -108,15 +109,17 @@ function valuePart(input: DetailInput): TemplateResult {
   }
   const json = isJson(detail);
   const format = formatOf(detail, input.format);
-  const isCut = value.bytes.length < value.size;
+  const shown = format === 'hex' ? value : readable(value);
+  const isCut = shown.bytes.length < shown.size;
   return html`<div class="sec">
       <h3 class="grow cut">${strings.value} <span class="muted thin">${kindWords(value, json, strings, numbers)}</span></h3>
-      ${formatChoice(format, json, value, strings)}
+      ${formatChoice(format, json, readable(value), strings)}
       ${iconButton({ icon: 'copy', label: strings.copyValue, onPress: () => copy('value') })}
     </div>
+    ${schemaLine('value', value, strings)}
     ${
       isCut
-        ? html`<div class="cut-note"><span class="muted">${fill(strings.firstOf, bytes(value.bytes.length, numbers), bytes(value.size, numbers))}</span>
+        ? html`<div class="cut-note"><span class="muted">${fill(strings.firstOf, bytes(shown.bytes.length, numbers), bytes(shown.size, numbers))}</span>
             ${button({ label: strings.showAll, onPress: () => showAll(detail) })}</div>`
         : nothing
     }
@@ -162,11 +165,12 @@ function formatChoice(
 }
 
 function kindWords(
-  { text, size }: RecordBytes,
+  { text, size, decoding }: RecordBytes,
   json: boolean,
   strings: PanelStrings,
   numbers: Numbers,
 ): string {
+  if (decoding?.json && decoding.schema) return `${kindNames[decoding.schema.kind]}, ${bytes(size, numbers)}`;
   const words = json ? strings.ofJson : text ? strings.ofText : strings.ofBinary;
   return fill(words, bytes(size, numbers));
 }

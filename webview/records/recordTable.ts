@@ -10,6 +10,7 @@ import { type Numbers, size } from '../words.ts';
 import { columnStyles, header } from './columns.ts';
 import { follow, scrolled, select } from './recordsActions.ts';
 import * as state from './recordsState.ts';
+import { undecodedMark } from './schemaLine.ts';
 import { isSameDay, shortDate, timeOfDay } from './timeText.ts';
 
 export interface TableInput {
@@ -115,8 +116,8 @@ function cells(row: RecordRow, day: boolean, { strings, numbers }: TableInput): 
   return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${strings.newRow} </span>` : nothing}${rowTime(row.timestamp, day, strings)}</span
     ><span role="gridcell" class="num">${row.partition}</span
     ><span role="gridcell" class="num mono">${row.offset}</span
-    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}">${row.key ?? strings.keyPlaceholder}</span
-    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut">${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${uncommittedTag(row.uncommitted, strings)}${value(row, strings)}</span
+    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${row.undecoded?.key ?? nothing}>${undecodedMark(row.undecoded?.key)}${row.key ?? strings.keyPlaceholder}</span
+    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${row.undecoded?.value ?? nothing}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${uncommittedTag(row.uncommitted, strings)}${undecodedMark(row.undecoded?.value)}${value(row, strings)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }

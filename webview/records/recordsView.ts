@@ -22,6 +22,7 @@ import { recordDetail } from './recordDetail.ts';
 import type { ValueFormat } from './recordsState.ts';
 import * as state from './recordsState.ts';
 import { recordTable } from './recordTable.ts';
+import { schemaBand } from './schemaLine.ts';
 import { toolbar } from './toolbar.ts';
 
 export interface RecordsInput {
@@ -48,6 +49,7 @@ export function recordsView(input: RecordsInput): TemplateResult {
       ${toolbar(input)}
       <div class="progress ${loading ? 'busy' : ''}" aria-hidden="true"></div>
       ${histogramPart(input)}
+      ${schemaBand(records, input.strings)}
     </div>
     <div class="main split ${input.detail === null ? '' : 'with-detail'}" id="view" role="tabpanel" aria-labelledby="tab-messages">
       ${list(input, loading)}

@@ -20,6 +20,11 @@ interface Prepared {
 
 let prepared: Prepared | undefined;
 
+/** What a schema has made of the bytes, else these. */
+export function readable(part: RecordBytes): RecordBytes {
+  return part.decoding?.json ?? part;
+}
+
 /** Whether the value is JSON; one that is cut may be, if it begins like it. */
 export function isJson(detail: RecordDetail): boolean {
   return preparedFor(detail).json;
@@ -27,7 +32,7 @@ export function isJson(detail: RecordDetail): boolean {
 
 /** The form to show when a person has chosen none that fits. */
 export function formatOf(detail: RecordDetail, chosen: ValueFormat | undefined): ValueFormat {
-  if (detail.value?.text !== true) {
+  if (detail.value === null || !readable(detail.value).text) {
     return chosen === 'raw' ? 'raw' : 'hex';
   }
   const fits = chosen !== undefined && (chosen !== 'pretty' || isJson(detail));
@@ -67,8 +72,9 @@ export function valueView(
 function preparedFor(detail: RecordDetail): Prepared {
   if (prepared?.detail !== detail) {
     prepared?.maker?.stop();
-    const text = detail.value === null ? '' : new TextDecoder().decode(detail.value.bytes);
-    prepared = { detail, text, json: looksLikeJson(text, detail.value), format: undefined, maker: undefined };
+    const value = detail.value && readable(detail.value);
+    const text = value === null ? '' : new TextDecoder().decode(value.bytes);
+    prepared = { detail, text, json: looksLikeJson(text, value), format: undefined, maker: undefined };
   }
   return prepared;
 }

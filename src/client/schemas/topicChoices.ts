@@ -3,8 +3,9 @@
  * stranger's repository, so it is only data, and what it names is read inside its folder.
  */
 import { readFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve, sep } from 'node:path';
 import { type JsonNode, memberOf, parseJson, plainValue } from '../../schema/exactJson.ts';
+import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
 
 export const choicesPath = '.eddy/schemas.json';
@@ -85,6 +86,28 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
     .flatMap((entry) => choicesOfEntry(entry, refuse))
     .map((one) => ({ ...one, ...(one.file && { file: resolve(root, one.file) }), root, protoPaths }));
   return { choices, protoPaths, problems };
+}
+
+/** The text of a file without problems, with this choice in the topic's entry. */
+export function withChoice(text: string, root: string, choice: TopicChoice): string {
+  const { topic, side, subject, version, message, frame } = choice;
+  const file = choice.file && relative(root, choice.file).replaceAll(sep, '/');
+  const isFileOnly = file !== undefined && (subject ?? message ?? frame) === undefined;
+  const written = isFileOnly ? file : { file, subject, version, message, frame };
+  const content: { readonly topics?: readonly { readonly topic: string }[] } = JSON.parse(
+    text.trim() || '{}',
+  );
+  const topics = [...(content.topics ?? [])];
+  const index = topics.findIndex((entry) => entry.topic === topic);
+  topics[index < 0 ? topics.length : index] = { topic, ...topics[index], [side]: written };
+  return `${JSON.stringify({ ...content, topics }, null, 2)}\n`;
+}
+
+/** What a `.kafka` file or the command line names; undefined where that is no more than "the registry". */
+export function choiceOf(origin: SchemaOrigin, folder: string): SchemaChoice | undefined {
+  if (origin.type !== 'subject') return { file: resolve(folder, origin.path) };
+  const { subject, version } = origin;
+  return subject === undefined ? undefined : { subject, ...(version !== 'latest' && { version }) };
 }
 
 const mostProblems = 10;

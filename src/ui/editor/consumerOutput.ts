@@ -29,8 +29,8 @@ export class ConsumerOutput {
     return this.#received;
   }
 
-  get text(): string {
-    return this.#history.text();
+  async text(): Promise<string> {
+    return await this.#history.text();
   }
 
   /** A new run in the same document. */
@@ -92,9 +92,9 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
     );
   }
 
-  provideTextDocumentContent(uri: vscode.Uri): string {
+  async provideTextDocumentContent(uri: vscode.Uri): Promise<string> {
     return (
-      this.#outputs.get(uri.path)?.text ??
+      (await this.#outputs.get(uri.path)?.text()) ??
       `— ${vscode.l10n.t('This consumer has not run in this session.')}\n`
     );
   }

@@ -14,7 +14,9 @@ import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess
 import { type BlockReference, idOf } from '../documents/blocks.ts';
 import { openBlock } from '../documents/openBlock.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
+import { workspaceChoices } from '../schemaChoices.ts';
 import { showsUtc } from '../timeZone.ts';
+import { consumerDecoder } from './consumerDecoder.ts';
 import { type ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { Failures } from './failures.ts';
@@ -141,7 +143,13 @@ export class Consumers implements vscode.Disposable {
     };
     this.#set(starting);
     this.#last.set(idOf(reference), output);
-    output.begin({ ...plan, utc: showsUtc() }, readingHeader(plan, service.profile.name, vscode.l10n));
+    const team = await workspaceChoices();
+    const decoder = consumerDecoder(plan, vscode.Uri.parse(reference.uri), team, connection.registry);
+    output.begin(
+      { ...plan, decoder, utc: showsUtc() },
+      readingHeader(plan, service.profile.name, vscode.l10n),
+    );
+    for (const problem of team.problems) output.line(problem);
     await output.show();
     const wanted = isThere ? plan : await this.#awaitTopic(starting, plan);
     if (wanted === undefined) return;

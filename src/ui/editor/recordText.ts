@@ -1,18 +1,24 @@
 /** A consumed record as a few readable lines. Pure: words come through the localizer, bytes by their formats. */
+import type { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { Localizer } from '../../connection/localizer.ts';
-import { decode, type Format } from '../../kafkaFile/formats.ts';
+import { decode, type Format, plainText } from '../../kafkaFile/formats.ts';
 import type { Problem } from '../../kafkaFile/syntax.ts';
+import { hexOf, isReadable } from '../../messages/bytes.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
+import type { Side } from '../../schema/wire.ts';
 
 export interface RecordFormats {
   readonly keyFormat: Format;
   readonly valueFormat: Format;
+  /** For whoever puts records into words: `recordText` takes them decoded. */
+  readonly decoder?: Pick<RecordDecoder, 'decode'>;
   /** Times are in UTC, else local. */
   readonly utc?: boolean;
 }
 
 /** More of one value than this is a matter for the Messages view. */
 const longestText = 16_384;
+const longestHex = 256;
 
 /** Partition, offset and time on the first line; key, headers and value below, as far as there are any. */
 export function recordText(record: ReceivedRecord, formats: RecordFormats, l10n: Localizer): string {
@@ -25,21 +31,31 @@ export function recordText(record: ReceivedRecord, formats: RecordFormats, l10n:
   };
   add(
     l10n.t('key'),
-    formats.keyFormat.name === 'none' ? undefined : bytesText(record.key, formats.keyFormat, l10n),
+    formats.keyFormat.name === 'none' ? undefined : sideText(record, 'key', formats.keyFormat, l10n),
   );
   add(l10n.t('headers'), headersText(record));
   if (formats.valueFormat.name !== 'none') {
     const value =
-      record.value === null ? l10n.t('(tombstone)') : bytesText(record.value, formats.valueFormat, l10n);
+      record.value === null ? l10n.t('(tombstone)') : sideText(record, 'value', formats.valueFormat, l10n);
     add(l10n.t('value'), value);
   }
   return lines.join('\n');
 }
 
-function bytesText(bytes: Uint8Array | null, format: Format, l10n: Localizer): string | undefined {
-  if (bytes === null) {
-    return undefined;
-  }
+function sideText(record: ReceivedRecord, side: Side, format: Format, l10n: Localizer): string | undefined {
+  const bytes = record[side];
+  const decoded = record.decoded?.[side];
+  if (bytes === null) return undefined;
+  if (decoded === undefined && format.name !== 'schema') return bytesText(bytes, format, l10n);
+  if (decoded?.json !== undefined) return bytesText(Buffer.from(decoded.json), plainText, l10n);
+  const reason =
+    decoded?.reason ??
+    l10n.t('The bytes do not name a schema. Add "{0}-schema:" with a file or subject.', side);
+  const shown = isReadable(bytes) ? bytesText(bytes, plainText, l10n) : hexOf(bytes, longestHex);
+  return `${shown}\n${l10n.t('Not decoded: {0}', reason)}`;
+}
+
+function bytesText(bytes: Uint8Array, format: Format, l10n: Localizer): string {
   const isLong = format.name === 'string' && bytes.length > longestText;
   const read = decode(isLong ? bytes.subarray(0, longestText) : bytes, format);
   if ('problem' in read) {

@@ -28,6 +28,7 @@ import { chooseExport } from './records/exportDialog.ts';
 import { pickColumn } from './records/pickColumn.ts';
 import { pickFilter } from './records/pickFilter.ts';
 import { sendBackDialogs } from './records/sendBackDialog.ts';
+import { topicSchemas } from './records/topicSchemas.ts';
 import { PanelSession } from './session.ts';
 import type { ShownInPanel } from './shownInPanel.ts';
 import { panelStrings } from './strings.ts';
@@ -238,6 +239,7 @@ function sessionFor(
     memory,
     pickFilter,
     pickColumn,
+    topicSchemas: topicSchemas(memory, () => dependencies.clusters.current?.registry),
     copyText: async (text) => await vscode.env.clipboard.writeText(text),
     changed: dependencies.changed,
     now: () => Date.now(),

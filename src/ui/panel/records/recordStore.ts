@@ -10,10 +10,14 @@ import { inSlices } from '../../slices.ts';
 /** Milliseconds for which a record that came is new. */
 const newFor = 10_000;
 
+/** The same records in the same order, with what schemas make of them. It never rejects. */
+type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
+
 export class RecordStore {
   readonly bounds: RecordBounds;
   readonly list: RecordList;
   readonly #now: () => number;
+  readonly #decode: Decode;
   /** When records came into the list that were not there before. */
   readonly #arrivals = new WeakMap<StoredRecord, number>();
   #waiting = new RecordList();
@@ -31,11 +35,13 @@ export class RecordStore {
     test: RecordTest | undefined,
     order: RecordOrder = byTime,
     now: () => number = Date.now,
+    decode: Decode = async (records) => records,
   ) {
     this.bounds = bounds;
     this.list = new RecordList(order);
     this.#test = test;
     this.#now = now;
+    this.#decode = decode;
   }
 
   /** Records that came, those that have left included. */
@@ -76,7 +82,7 @@ export class RecordStore {
    * @param came false for what was there before
    */
   async add(records: readonly StoredRecord[], came = true): Promise<void> {
-    const turn = this.#turn.then(() => this.#add(records, came));
+    const turn = this.#turn.then(async () => this.#add(await this.#decode(records), came));
     this.#turn = turn;
     await turn;
   }
@@ -109,6 +115,20 @@ export class RecordStore {
     const turn = this.#turn.then(() => this.#refilter(test, wish));
     this.#turn = turn.then(() => undefined);
     return await turn;
+  }
+
+  /** Decodes all that is here anew. The filter is to be asked again afterwards. */
+  async decodeAgain(): Promise<void> {
+    this.#turn = this.#turn.then(async () => {
+      const before = [...this.list.all, ...this.#waiting.all];
+      const after = await this.#decode(before);
+      const others = new Map(before.map((record, index) => [record, after[index] ?? record]));
+      for (const list of [this.list, this.#waiting]) {
+        list.replace(others);
+        list.bound(this.bounds);
+      }
+    });
+    await this.#turn;
   }
 
   async #refilter(test: RecordTest | undefined, wish: number): Promise<boolean> {

@@ -1,7 +1,9 @@
 /** A record as the webview gets it: a row of the table, or all of it. Pure. */
 import { hexOf, isReadable, textOf, wholeCharacters } from '../../../messages/bytes.ts';
 import { originalTopicOf } from '../../../messages/deadLetter.ts';
+import type { Decoded } from '../../../messages/decoded.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
+import type { InspectedSides } from './recordsDecoding.ts';
 import type { RecordBytes, RecordDetail, RecordRow, Uncommitted, ValueKind } from './recordsProtocol.ts';
 
 const shownKey = 120;
@@ -20,7 +22,10 @@ export function rowOf(
   cells: readonly (string | null)[] = [],
   sentBack = false,
 ): RecordRow {
-  const { partition, offset, timestamp, key, value, headers, size } = record;
+  const { partition, offset, timestamp, headers, size, decoded } = record;
+  const key = beginningOf(decoded?.key) ?? record.key;
+  const value = beginningOf(decoded?.value) ?? record.value;
+  const undecoded = { key: decoded?.key?.reason, value: decoded?.value?.reason };
   const binaryKey = key !== null && !isReadable(key);
   const kind = kindOf(value);
   return {
@@ -32,6 +37,7 @@ export function rowOf(
     binaryKey,
     value: value === null ? '' : kind === 'binary' ? hexOf(value, shownHex) : oneLine(value, shownValue),
     kind,
+    ...((undecoded.key ?? undecoded.value) && { undecoded }),
     cells,
     sentBack,
     headers: headers.length,
@@ -46,7 +52,7 @@ export function uncommittedOf({ transaction }: StoredRecord): Uncommitted | null
 }
 
 /** `all` = more than the first 256 KB of key and value. */
-export function detailOf(record: StoredRecord, all: boolean): RecordDetail {
+export function detailOf(record: StoredRecord, all: boolean, inspected: InspectedSides = {}): RecordDetail {
   const { batch, headers } = record;
   const most = all ? mostBytes : firstBytes;
   return {
@@ -60,13 +66,27 @@ export function detailOf(record: StoredRecord, all: boolean): RecordDetail {
     codec: batch.compression,
     leaderEpoch: batch.leaderEpoch,
     transactional: batch.transactional,
-    key: record.key && bytesOf(record.key, most),
+    key: record.key && sideOf(record.key, inspected.key, most),
     headers: headers
       .slice(0, mostHeaders)
       .map(({ key, value }) => ({ key, value: value && headerText(value) })),
     originalTopic: originalTopicOf(record) ?? null,
     moreHeaders: Math.max(0, headers.length - mostHeaders),
-    value: record.value && bytesOf(record.value, most),
+    value: record.value && sideOf(record.value, inspected.value, most),
+  };
+}
+
+function beginningOf(decoded: Decoded | undefined): Uint8Array | undefined {
+  return decoded?.json === undefined ? undefined : Buffer.from(decoded.json.slice(0, shownValue));
+}
+
+function sideOf(bytes: Uint8Array, inspected: InspectedSides['key'], most: number): RecordBytes {
+  if (inspected === undefined) return bytesOf(bytes, most);
+  const { schema = null, reason = null, json: text } = inspected.decoded;
+  const json = text === undefined ? null : bytesOf(Buffer.from(text), most);
+  return {
+    ...bytesOf(bytes, most),
+    decoding: { schema, json, reason, unknownFields: inspected.unknownFields },
   };
 }
 

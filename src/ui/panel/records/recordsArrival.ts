@@ -49,6 +49,7 @@ export function parseRecordsRequest(value: unknown): RecordsRequest | undefined 
     case 'holdRecords':
       return typeof value.held === 'boolean' ? { type: 'holdRecords', held: value.held } : undefined;
     case 'cancelRecords':
+    case 'decodeAgain':
     case 'exportRecords':
       return { type: value.type };
     case 'recordsRange': {
@@ -81,6 +82,11 @@ function parseRecordRequest(value: Readonly<Record<string, unknown>>): RecordsRe
     }
     case 'copyRecord':
       return place && isPart(value.part) ? { type: 'copyRecord', place, part: value.part } : undefined;
+    case 'decodeAs':
+    case 'openSchema':
+      return value.side === 'key' || value.side === 'value'
+        ? { type: value.type, side: value.side }
+        : undefined;
     case 'resendRecord':
       return place && { type: 'resendRecord', place };
     case 'sendBack':

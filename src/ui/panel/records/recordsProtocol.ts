@@ -1,12 +1,16 @@
 /** What the Messages view and its host say to each other. Types only: the validators are in `recordsArrival.ts`. */
 import type { TimeRange } from '../../../messages/buckets.ts';
+import type { SchemaInfo } from '../../../messages/decoded.ts';
 import type { FilterError, RecordsFilter } from '../../../messages/filter.ts';
 import type { Unjudged } from '../../../messages/unjudged.ts';
+import type { Side } from '../../../schema/wire.ts';
 import type { Draft } from '../publish/publishProtocol.ts';
 
 export type { TimeRange } from '../../../messages/buckets.ts';
+export type { SchemaInfo } from '../../../messages/decoded.ts';
 export type { FilterError, RecordsFilter } from '../../../messages/filter.ts';
 export type { Unjudged } from '../../../messages/unjudged.ts';
+export type { Side } from '../../../schema/wire.ts';
 
 /** From the webview. */
 export type RecordsRequest =
@@ -31,6 +35,10 @@ export type RecordsRequest =
   | { readonly type: 'exportRecords' }
   /** To the topic that its headers name; null = all that are shown. */
   | { readonly type: 'sendBack'; readonly place: RecordPlace | null }
+  /** Of the selected record: has another schema chosen for its topic, or opens the one it has. */
+  | { readonly type: 'decodeAs' | 'openSchema'; readonly side: Side }
+  /** Asks for the schemas anew. */
+  | { readonly type: 'decodeAgain' }
   | ColumnsRequest;
 
 /** Of the topic that is read: the host remembers them. */
@@ -140,6 +148,8 @@ export interface RecordsState {
   readonly span: TimeRange | null;
   /** What could not be read as asked, one for each partition at most. */
   readonly problems: readonly RecordsProblem[];
+  /** What is wrong with the schema registry or with `.eddy/schemas.json`. */
+  readonly schemaTrouble: string | null;
 }
 
 export interface UnjudgedRecords {
@@ -189,6 +199,8 @@ export interface RecordRow extends RecordPlace {
   /** The beginning, in one line: text, or bytes in hex. */
   readonly value: string;
   readonly kind: ValueKind;
+  /** Why key or value is not decoded, though it seems to have a schema. */
+  readonly undecoded?: { readonly [side in Side]: string | undefined };
   /** What stands in the columns that were added; null = missing. */
   readonly cells: readonly (string | null)[];
   /** To its original topic, since the panel was opened. */
@@ -228,6 +240,16 @@ export interface RecordBytes {
   readonly size: number;
   /** False when it is no UTF-8 text. */
   readonly text: boolean;
+  /** Absent where nothing says that it has a schema. */
+  readonly decoding?: RecordDecoding;
+}
+
+export interface RecordDecoding {
+  readonly schema: SchemaInfo | null;
+  /** null where there is a reason. */
+  readonly json: RecordBytes | null;
+  readonly reason: string | null;
+  readonly unknownFields: number;
 }
 
 /** Records per stretch of time, from the offsets at its borders: nothing is read for it. */

@@ -14,6 +14,7 @@ import { identityOf, partitionsOf } from './queriedTopic.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore } from './recordStore.ts';
 import { parseRecordsRequest } from './recordsArrival.ts';
+import { type InspectedSides, RecordsDecoding, type TopicSchemas } from './recordsDecoding.ts';
 import type {
   RecordPlace,
   RecordsOrder,
@@ -28,6 +29,7 @@ import { detailOf, rowOf } from './recordViews.ts';
 
 export interface RecordsDependencies extends UsesDependencies, ColumnsDependencies, DeadLetterDependencies {
   readonly shown: ShownInPanel;
+  readonly topicSchemas: TopicSchemas;
 }
 
 const megabyte = 1024 * 1024;
@@ -49,6 +51,8 @@ const noQuery: RecordsQuery = {
 export class RecordsSession implements ViewSession {
   readonly #frame: PanelFrame;
   readonly #shown: ShownInPanel;
+  readonly #decoding: RecordsDecoding;
+  readonly #saves: { dispose(): void };
   readonly #uses: RecordUses;
   readonly #deadLetters: DeadLetters;
   readonly #histogram: HistogramWatch;
@@ -76,7 +80,9 @@ export class RecordsSession implements ViewSession {
   constructor(frame: PanelFrame, dependencies: RecordsDependencies) {
     this.#frame = frame;
     this.#shown = dependencies.shown;
-    this.#uses = new RecordUses(frame, dependencies);
+    this.#decoding = new RecordsDecoding(dependencies.topicSchemas);
+    this.#saves = dependencies.topicSchemas.onDidSave(() => void this.#decodeAgain());
+    this.#uses = new RecordUses(frame, dependencies, this.#decoding);
     this.#deadLetters = new DeadLetters(frame, dependencies);
     this.#histogram = new HistogramWatch(frame);
     this.#columns = new RecordColumns(dependencies);
@@ -146,6 +152,7 @@ export class RecordsSession implements ViewSession {
   }
 
   async close(): Promise<void> {
+    this.#saves.dispose();
     clearTimeout(this.#timer);
     await this.#inTurn(() => this.#end());
   }
@@ -187,6 +194,12 @@ export class RecordsSession implements ViewSession {
       case 'sendBack':
         await this.#deadLetters.sendBack(request.place, this.#list.list, this.#state());
         return this.#postRows();
+      case 'decodeAs':
+        return (await this.#decoding.choose(this.#selected, request.side)) ? this.#decodeAgain() : undefined;
+      case 'decodeAgain':
+        return await this.#decodeAgain();
+      case 'openSchema':
+        return await this.#decoding.open(this.#selected, request.side);
       case 'addColumn':
       case 'chooseColumn':
       case 'removeColumn':
@@ -251,16 +264,19 @@ export class RecordsSession implements ViewSession {
     });
     this.#reading = reading;
     this.#changed();
+    await this.#decoding.begin(topic);
     await reading.run();
   }
 
   #newStore(bounds: RecordBounds): RecordStore {
-    return new RecordStore(bounds, this.#filter.test, orders[this.#order], () => this.#frame.now());
+    const decode = (records: readonly StoredRecord[]) => this.#decoding.decode(records);
+    return new RecordStore(bounds, this.#filter.test, orders[this.#order], () => this.#frame.now(), decode);
   }
 
   async #end(): Promise<void> {
     const reading = this.#reading;
     this.#reading = undefined;
+    this.#decoding.end();
     await reading?.interrupt();
     this.#changed();
   }
@@ -268,6 +284,15 @@ export class RecordsSession implements ViewSession {
   /** Empty while the topic is not known. */
   #identity(): string {
     return identityOf(this.#frame.cluster, this.#query);
+  }
+
+  /** The list and the selection stay. */
+  async #decodeAgain(): Promise<void> {
+    await this.#inTurn(() => this.#decoding.begin(this.#query.topic));
+    await this.#store.decodeAgain();
+    this.#selected &&= this.#find(this.#selected);
+    this.#postDetail(false);
+    await this.#refilter();
   }
 
   async #refilter(): Promise<void> {
@@ -338,7 +363,12 @@ export class RecordsSession implements ViewSession {
 
   #postDetail(all: boolean): void {
     const record = this.#selected;
-    this.#frame.post({ type: 'recordDetail', detail: record === undefined ? null : detailOf(record, all) });
+    const post = (inspected?: InspectedSides): void => {
+      const detail = record === undefined ? null : detailOf(record, all, inspected);
+      if (record === this.#selected) this.#frame.post({ type: 'recordDetail', detail });
+    };
+    if (record?.decoded === undefined) post();
+    else void this.#decoding.inspect(record).then(post);
   }
 
   #state(): RecordsState {
@@ -350,6 +380,7 @@ export class RecordsSession implements ViewSession {
       selected: this.#selected,
       filter: this.#filter,
       columns: this.#columns.paths,
+      schemaTrouble: this.#decoding.trouble,
     });
   }
 

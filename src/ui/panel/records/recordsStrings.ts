@@ -128,6 +128,11 @@ function detail(l10n: Localizer) {
     asHex: l10n.t('hex'),
     firstOf: l10n.t('first {0} of {1}'),
     showAll: l10n.t('Show all'),
+    decodeAs: l10n.t('Decode as…'),
+    openSchema: l10n.t('Open the schema'),
+    subjectVersion: l10n.t('{0}, version {1}'),
+    notDecoded: l10n.t('Not decoded'),
+    unknownFields: l10n.t('Fields that are not in the schema: {0}'),
   };
 }
 

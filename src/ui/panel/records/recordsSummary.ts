@@ -18,10 +18,11 @@ interface Summarized {
   readonly selected: StoredRecord | undefined;
   readonly filter: FilterInForce;
   readonly columns: readonly string[];
+  readonly schemaTrouble: string | null;
 }
 
 export function summaryOf(parts: Summarized): RecordsState {
-  const { query, reading, isMissing, store, selected, filter, columns } = parts;
+  const { query, reading, isMissing, store, selected, filter, columns, schemaTrouble } = parts;
   const { list } = store;
   return {
     query,
@@ -51,6 +52,7 @@ export function summaryOf(parts: Summarized): RecordsState {
     unjudged: filter.unjudged(list.all),
     span: spanOf(list),
     problems: reading?.problems ?? [],
+    schemaTrouble,
   };
 }
 

@@ -16,6 +16,7 @@ import { ShownInPanel } from '../../../../src/ui/panel/shownInPanel.ts';
 import { countingFunctions } from '../../kafkaFile/functions.ts';
 import { strings } from '../../webview/fixtures/story.ts';
 import { FakeCluster } from './fakeCluster.ts';
+import { noSchemas } from './records/noSchemas.ts';
 import { noDialogs } from './records/story.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
@@ -146,6 +147,7 @@ describe('the panel session', () => {
       abortTransaction: async () => undefined,
       openJson: async () => undefined,
       faultWords: ({ api }) => api,
+      topicSchemas: noSchemas,
       chooseExport: async () => undefined,
       sendBackDialogs: noDialogs,
       memory: { get: () => undefined, update: async () => undefined },

@@ -8,6 +8,7 @@ import { RecordsSession } from '../../../../../src/ui/panel/records/recordsSessi
 import { ShownInPanel } from '../../../../../src/ui/panel/shownInPanel.ts';
 import type { PanelFrame } from '../../../../../src/ui/panel/viewSession.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { noSchemas } from './noSchemas.ts';
 import { noDialogs, record } from './story.ts';
 
 const place = (offset: number, partition = 0) => ({ partition, offset });
@@ -45,6 +46,7 @@ describe('the session of the Messages view', () => {
     session = new RecordsSession(frame, {
       shown: new ShownInPanel(),
       copyText: async (text) => void copied.push(text),
+      topicSchemas: noSchemas,
       chooseExport: async (offer) => {
         offered.push(offer);
         return undefined;

@@ -11,6 +11,7 @@ import type {
 } from '../../../../../src/ui/panel/records/sendBack.ts';
 import { ShownInPanel } from '../../../../../src/ui/panel/shownInPanel.ts';
 import { FakeCluster } from '../fakeCluster.ts';
+import { noSchemas } from './noSchemas.ts';
 import { record } from './story.ts';
 
 const topic = 'orders.DLT';
@@ -65,6 +66,7 @@ describe('sending dead letters back', () => {
       {
         shown: new ShownInPanel(),
         copyText: async () => undefined,
+        topicSchemas: noSchemas,
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
         memory: { get: () => undefined, update: async () => undefined },

@@ -1,0 +1,73 @@
+/** Which schemas `read` decodes with, and what it says where it cannot. */
+import { existsSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
+import type { RegistryService } from '../client/schemas/registryService.ts';
+import {
+  choiceFor,
+  choiceOf,
+  choicesPath,
+  readTopicChoices,
+  type SchemaChoice,
+} from '../client/schemas/topicChoices.ts';
+import type { StoredRecord } from '../messages/message.ts';
+import { readOrigin } from '../schema/origin.ts';
+import type { Side } from '../schema/wire.ts';
+import { UsageError } from '../server/usageError.ts';
+import { printable } from '../text/textWidth.ts';
+import { inEnglish } from './english.ts';
+import { complain } from './output.ts';
+import type { ReadArguments } from './readArguments.ts';
+
+type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
+
+/** Each is told once, with the first message that has it. */
+const mostReasons = 5;
+
+/** undefined where there is no schema to decode with. @throws {UsageError} */
+export async function decodingFor(
+  query: ReadArguments,
+  registry: RegistryService | undefined,
+): Promise<Decode | undefined> {
+  if (query.raw) return undefined;
+  const team = await readTopicChoices(nearestRoot(resolve()));
+  for (const problem of team.problems) complain(printable(problem));
+  const choose = (side: Side): SchemaChoice | undefined => {
+    const { schema, message } = query.schemas[side];
+    const choice =
+      schema === undefined
+        ? choiceFor(team, query.topic, side)
+        : { ...choiceOf(readOrigin(schema), resolve()), protoPaths: team.protoPaths };
+    if (schema !== undefined && choice?.file !== undefined && !existsSync(choice.file)) {
+      throw new UsageError(`--${side}-schema ${schema}: there is no such file`);
+    }
+    return message === undefined ? choice : { ...choice, message };
+  };
+  const choices = { key: choose('key'), value: choose('value') };
+  // A program that takes JSON or CSV needs no hint at a registry, and gets its messages sooner.
+  if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
+  const decoder = new RecordDecoder({ registry, choices, l10n: inEnglish });
+  const told = new Set<string>();
+  return async (records) => {
+    const decoded = await decoder.decode(records);
+    for (const record of decoded) tellFailures(record, told);
+    return decoded;
+  };
+}
+
+function tellFailures({ partition, offset, decoded }: StoredRecord, told: Set<string>): void {
+  for (const side of ['key', 'value'] as const) {
+    const reason = decoded?.[side]?.reason;
+    if (reason === undefined || told.has(reason) || told.size > mostReasons) continue;
+    complain(
+      told.add(reason).size > mostReasons
+        ? 'more messages are not decoded, for other reasons'
+        : `${side} not decoded, first at ${partition}:${offset}: ${printable(reason)}`,
+    );
+  }
+}
+
+function nearestRoot(folder: string): readonly string[] {
+  if (existsSync(join(folder, choicesPath))) return [folder];
+  return dirname(folder) === folder ? [] : nearestRoot(dirname(folder));
+}

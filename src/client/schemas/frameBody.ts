@@ -1,0 +1,78 @@
+/** The bytes that a schema decodes, behind all of their frame; for Protobuf also which message of the file they are. */
+import { inflateSync } from 'node:zlib';
+import { textOf } from '../../messages/bytes.ts';
+import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
+import { type Schema, SchemaError } from '../../schema/schema.ts';
+import { type Frame, readMessageIndexes } from '../../schema/wire.ts';
+
+export interface Body {
+  readonly schema: Schema;
+  readonly bytes: Uint8Array;
+}
+
+const mostInflated = 16 * 1024 * 1024;
+
+export function isProtobuf(schema: Schema): schema is ProtobufSchema {
+  return schema.kind === 'PROTOBUF';
+}
+
+/**
+ * @param whole the key or value
+ * @param message chosen by a person: it wins over the one that the frame names
+ * @throws when the frame is damaged, or the schema has no such message
+ */
+export function bodyOf(schema: Schema, whole: Uint8Array, frame: Frame | undefined, message?: string): Body {
+  const bytes = frame?.compressed
+    ? inflateSync(frame.body, { maxOutputLength: mostInflated })
+    : (frame?.body ?? whole);
+  if (!isProtobuf(schema)) return { schema, bytes };
+  const named = frame && (glueMessage(schema, frame, bytes) ?? apicurioMessage(schema, bytes));
+  const indexed = frame && named === undefined && hasIndexes(frame) ? readMessageIndexes(frame) : undefined;
+  const body = named?.body ?? indexed?.body ?? bytes;
+  const name = message ?? named?.name;
+  if (name !== undefined) return { schema: remembered(schema, name, () => schema.of(name)), bytes: body };
+  if (indexed === undefined) return { schema, bytes };
+  const { indexes } = indexed;
+  const find = (): Schema => schema.at(indexes, body);
+  // Clients count nested messages in two ways, so there each body decides.
+  return { schema: indexes.length > 1 ? find() : remembered(schema, indexes.join(), find), bytes: body };
+}
+
+function hasIndexes({ schema }: Frame): boolean {
+  return schema.type === 'id' || schema.type === 'guid';
+}
+
+interface NamedBody {
+  readonly name: string;
+  readonly body: Uint8Array;
+}
+
+/** A varint: the place of the message among all of the file, sorted by name. */
+function glueMessage({ messages }: ProtobufSchema, frame: Frame, bytes: Uint8Array): NamedBody | undefined {
+  if (frame.schema.type !== 'glue') return undefined;
+  const [low = 0, high = 0] = bytes;
+  const index = low < 0x80 ? low : low - 0x80 + high * 0x80;
+  const name = messages.toSorted()[index];
+  if (name === undefined)
+    throw new SchemaError(`The schema has no message at the place that the value names: ${index}.`);
+  return { name, body: bytes.subarray(low < 0x80 ? 1 : 2) };
+}
+
+/** A length, and a small message whose first field is the short name. */
+function apicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): NamedBody | undefined {
+  const [length = 0, tag, nameLength] = bytes;
+  if (tag !== 0x0a || nameLength !== length - 2) return undefined;
+  const short = textOf(bytes.subarray(3, 1 + length));
+  const name = messages.find((full) => `.${full}`.endsWith(`.${short}`));
+  return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
+}
+
+/** To prepare a message takes longer than to decode one. */
+const prepared = new WeakMap<Schema, Map<string, Schema>>();
+
+function remembered(file: Schema, key: string, prepare: () => Schema): Schema {
+  const messages = prepared.get(file) ?? new Map<string, Schema>();
+  const schema = messages.get(key) ?? prepare();
+  prepared.set(file, messages.set(key, schema));
+  return schema;
+}
