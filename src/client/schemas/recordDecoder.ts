@@ -145,7 +145,7 @@ export class RecordDecoder {
     if (named.decoded.json !== undefined) return named;
     // Kafka's long begins like a frame, and many keys are one.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
-    return chosen ?? (isLong ? undefined : named);
+    return chosen ?? (isLong ? undefined : (asPlainJson(frame) ?? named));
   }
 
   async #asChosen(
@@ -194,6 +194,12 @@ function attempt(lookup: Lookup, bytes: Uint8Array, frame: Frame | undefined, me
   } catch (error) {
     return { decoded: { reason: error instanceof Error ? error.message : String(error), schema }, body };
   }
+}
+
+/** Behind the frame of a JSON Schema stands JSON, which needs no schema to be read. */
+function asPlainJson({ body, json }: Frame): Attempt | undefined {
+  const node = body[0] === 0x7b && !json ? parseJson(textOf(body)).node : undefined;
+  return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };
 }
 
 function oneLine(json: Uint8Array): string {

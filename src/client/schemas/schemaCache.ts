@@ -74,8 +74,9 @@ export class SchemaCache {
       };
     }
     const load = async (): Promise<Lookup> => {
+      this.#misses.set(subject, [...misses, this.#now()]);
       const found = await this.#fetch(registry, () => registry.named(name, subject));
-      if (found === undefined) this.#misses.set(subject, [...misses, this.#now()]);
+      if (found !== undefined) this.#misses.set(subject, misses);
       return found ?? { reason: l10n.t('Schema {0} is not in the registry.', id) };
     };
     return this.#resting() ?? (await this.#keep(key, load, true));
@@ -105,7 +106,7 @@ export class SchemaCache {
 
   async #ofFile(file: string, { root, protoPaths = [] }: SchemaChoice): Promise<Lookup> {
     const load = async (): Promise<Lookup> => {
-      const source = await readSchemaFile(file, { protoPaths, ...(root && { root }) });
+      const source = await readSchemaFile(file, { protoPaths, root });
       return await compile(source, { file }).catch((error: Error) => ({
         reason: `${basename(file)}: ${error.message}`,
       }));
@@ -149,8 +150,8 @@ export class SchemaCache {
       const { id, subject, version } = found;
       return await compile(await registry.source(found), { id, subject, version });
     } catch (error) {
-      if (error instanceof RegistryError) {
-        this.trouble = error.message;
+      if (error instanceof RegistryError) this.trouble = error.message;
+      if (error instanceof RegistryError && error.failure !== 'refused') {
         // A wrong password, tried again and again, may lock its account.
         this.#restsUntil =
           error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + holdsFor;

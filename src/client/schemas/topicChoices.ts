@@ -112,7 +112,7 @@ export function choiceOf(origin: SchemaOrigin, folder: string): SchemaChoice | u
 
 const mostProblems = 10;
 
-type Refuse = (place: { readonly start: number }, message: string) => readonly never[];
+type Refuse = (place: { readonly start: number }, message: string) => never[];
 
 async function choicesIn(root: string): Promise<TopicChoices> {
   try {

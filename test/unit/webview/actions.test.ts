@@ -388,6 +388,7 @@ function recordsState(): RecordsState {
     filterError: null,
     filtering: false,
     unjudged: null,
+    schemaTrouble: null,
     columns: [],
     span: { from: 1, until: 1 },
     problems: [],

@@ -49,6 +49,8 @@ export class RecordsReading {
   /** Of the reading that counts; one that was interrupted says nothing any more. */
   #turn = 0;
   #begun = false;
+  /** Records on their way into the store, which may wait for a schema: the positions are behind them only afterwards. */
+  #taking: Promise<unknown> = Promise.resolve();
 
   constructor(options: ReadingOptions) {
     this.#options = options;
@@ -81,6 +83,7 @@ export class RecordsReading {
   async run(): Promise<void> {
     const turn = ++this.#turn;
     try {
+      await this.#taking;
       const ends = await this.#ends();
       if (!this.#begun) await this.#begin(ends);
       if (turn !== this.#turn) return;
@@ -274,7 +277,9 @@ export class RecordsReading {
         for (const { partition, batch } of records) {
           if (batch.timestampType === 'LogAppendTime') this.#stamped.add(partition);
         }
-        isEnough = !(await take(records));
+        const taking = take(records);
+        this.#taking = taking;
+        isEnough = !(await taking);
         this.#problems.delete(null); // It works again.
         onChange();
         if (isEnough) void this.#reading?.close(); // It cannot wait for its end within itself.

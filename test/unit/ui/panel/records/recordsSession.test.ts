@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
+import { inEnglish } from '../../../../../src/cli/english.ts';
+import { RecordDecoder } from '../../../../../src/client/schemas/recordDecoder.ts';
 import type { Transaction } from '../../../../../src/messages/message.ts';
 import type { PanelNews, PanelRequest, PanelView } from '../../../../../src/ui/panel/panelProtocol.ts';
 import type { ExportOffer } from '../../../../../src/ui/panel/records/exportChosen.ts';
@@ -7,6 +9,7 @@ import type { RecordsFrom, RecordsState } from '../../../../../src/ui/panel/reco
 import { RecordsSession } from '../../../../../src/ui/panel/records/recordsSession.ts';
 import { ShownInPanel } from '../../../../../src/ui/panel/shownInPanel.ts';
 import type { PanelFrame } from '../../../../../src/ui/panel/viewSession.ts';
+import { avroOrder, bytes, FakeRegistry, orderJson } from '../../../client/schemas/orders.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, record } from './story.ts';
@@ -18,6 +21,7 @@ describe('the session of the Messages view', () => {
   let session: RecordsSession;
   let said: PanelNews[];
   let copied: string[];
+  let registry: FakeRegistry;
   let offered: ExportOffer[];
   let stored: Map<string, unknown>;
   let fields: readonly string[];
@@ -28,6 +32,7 @@ describe('the session of the Messages view', () => {
     cluster.topics.set('orders', [0, 0]);
     said = [];
     copied = [];
+    registry = new FakeRegistry();
     offered = [];
     stored = new Map();
     const post = (message: PanelNews): void => void said.push(structuredClone(message));
@@ -46,7 +51,13 @@ describe('the session of the Messages view', () => {
     session = new RecordsSession(frame, {
       shown: new ShownInPanel(),
       copyText: async (text) => void copied.push(text),
-      topicSchemas: noSchemas,
+      topicSchemas: {
+        ...noSchemas,
+        decoderFor: async () => ({
+          decoder: new RecordDecoder({ registry, choices: {}, l10n: inEnglish }),
+          problems: [],
+        }),
+      },
       chooseExport: async (offer) => {
         offered.push(offer);
         return undefined;
@@ -101,6 +112,33 @@ describe('the session of the Messages view', () => {
     assert.ok(found !== undefined, `no ${type} was said`);
     return found as Extract<PanelNews, { type: T }>;
   }
+
+  it('decodes what is there when the registry is back, and keeps selection and filter', async () => {
+    registry.failure = 'unreachable';
+    await cluster.add([record(0, { value: bytes(`00 00000001 ${avroOrder}`) }), record(1)]);
+    await read();
+    assert.equal(state().schemaTrouble, 'unreachable');
+    assert.equal(last('recordRows').rows.items[1]?.undecoded?.value, 'unreachable');
+    await send({ type: 'selectRecord', place: place(0), all: false });
+    await send({
+      type: 'filterRecords',
+      filter: { text: 'value.name == "Kim"', mode: 'expression', matchCase: false },
+    });
+    assert.deepEqual(rows(), []);
+    registry.failure = undefined;
+    await send({ type: 'decodeAgain' });
+    assert.deepEqual([state().schemaTrouble, state().selected?.index, state().unjudged], [null, 0, null]);
+    assert.deepEqual(
+      last('recordRows').rows.items.map(({ value }) => value),
+      [orderJson],
+    );
+    await send({ type: 'copyRecord', place: place(0), part: 'value' });
+    await send({ type: 'resendRecord', place: place(0) });
+    assert.deepEqual(copied, [orderJson]);
+    assert.equal(last('recordDetail').detail?.value?.decoding?.schema?.name, 'shop.Order');
+    const { valueFormat, valueSchema } = last('draft').draft;
+    assert.deepEqual([valueFormat, valueSchema], ['avro', 'orders-value 1']);
+  });
 
   it('shows what there is and then what comes, the newest first', async () => {
     await cluster.add([0, 1, 2].map((offset) => record(offset)));

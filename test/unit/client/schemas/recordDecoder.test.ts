@@ -1,0 +1,164 @@
+/** Which schema decodes a message, what is said when none does, and how often a registry is asked. */
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { deflateSync } from 'node:zlib';
+import { inEnglish } from '../../../../src/cli/english.ts';
+import { RecordDecoder, undecoded } from '../../../../src/client/schemas/recordDecoder.ts';
+import type { SchemaChoice } from '../../../../src/client/schemas/topicChoices.ts';
+import type { StoredRecord } from '../../../../src/messages/message.ts';
+import { record } from '../../ui/panel/records/story.ts';
+import { avroOrder, avroText, bytes, FakeRegistry, orderJson, protoOrder, protoText } from './orders.ts';
+
+const protoJson = '{"id":"9007199254740993","name":"Kim"}';
+const uuid = '11'.repeat(16);
+const framedAvro = `00 00000001 ${avroOrder}`;
+const framedProto = `00 00000002 0202 ${protoOrder}`;
+
+function message(value: string, headers: Readonly<Record<string, string>> = {}): StoredRecord {
+  const all = Object.entries(headers).map(([key, hex]) => ({ key, value: bytes(hex) }));
+  return { ...record(0, { value: bytes(value) }), headers: all };
+}
+
+describe('the decoder of records', () => {
+  let root: string;
+  let registry: FakeRegistry;
+  let now: number;
+
+  before(() => {
+    root = mkdtempSync(join(tmpdir(), 'eddy-decoder-'));
+    writeFileSync(join(root, 'order.avsc'), avroText);
+    writeFileSync(join(root, 'order.proto'), protoText);
+  });
+  after(() => rmSync(root, { recursive: true }));
+  beforeEach(() => {
+    registry = new FakeRegistry();
+    now = 0;
+  });
+
+  const decoder = (value?: SchemaChoice): RecordDecoder =>
+    new RecordDecoder({ registry, choices: { value }, l10n: inEnglish, now: () => now, skipsLarge: true });
+  const byFile = (name: string, more?: SchemaChoice): RecordDecoder =>
+    decoder({ file: join(root, name), root, ...more });
+
+  async function shown(one: StoredRecord, by = decoder()): Promise<string> {
+    const value = (await by.decode([one]))[0]?.decoded?.value;
+    return value?.json ?? value?.reason ?? '';
+  }
+
+  it('takes the schema that bytes or headers name', async () => {
+    assert.equal(await shown(message(framedAvro)), orderJson);
+    assert.equal(await shown(message(avroOrder, { __value_schema_id: `01${uuid}` })), orderJson);
+    assert.equal(
+      await shown(message(avroOrder, { 'apicurio.value.contentId': '00000000 00000001' })),
+      orderJson,
+    );
+    assert.equal(await shown(message(framedProto)), protoJson);
+    assert.equal(await shown(message(`00 00000002 070a05 4f72646572 ${protoOrder}`)), protoJson);
+  });
+
+  it('decodes a key by itself, and leaves plain messages as they are', async () => {
+    const plain = record(1);
+    const [keyed, same] = await decoder().decode([record(0, { key: bytes(framedAvro), value: null }), plain]);
+    const schema = { kind: 'AVRO', name: 'shop.Order', id: 1, subject: 'orders-value', version: 1 };
+    assert.deepEqual(keyed?.decoded, { key: { json: orderJson, schema }, value: undefined });
+    assert.equal(same, plain);
+  });
+
+  it('decodes with a file behind any frame or none, and asks no registry', async () => {
+    const zipped = deflateSync(bytes(avroOrder)).toString('hex');
+    for (const hex of [
+      avroOrder,
+      framedAvro,
+      `0305${uuid}${zipped}`,
+      `00000000${'61'.repeat(32)}${avroOrder}`,
+    ]) {
+      assert.equal(await shown(message(hex), byFile('order.avsc')), orderJson);
+    }
+    assert.equal(await shown(message('00 064b696d'), byFile('order.avsc')), '{"id":0,"name":"Kim"}');
+    assert.equal(
+      await shown(message(protoOrder), byFile('order.proto', { message: 'shop.Order' })),
+      protoJson,
+    );
+    assert.equal(await shown(message(`0300${uuid} 00 ${protoOrder}`), byFile('order.proto')), protoJson);
+    assert.equal(registry.requests, 0);
+  });
+
+  it('prefers a choice, and takes the named schema where that does not fit', async () => {
+    assert.equal(await shown(message(avroOrder), decoder({ subject: 'orders-value' })), orderJson);
+    assert.equal(await shown(message(framedProto), decoder({ message: 'shop.Refund' })), '{"full":false}');
+    assert.equal(await shown(message(framedProto), byFile('order.avsc')), protoJson);
+    assert.equal(await shown(message(framedAvro), decoder(undecoded)), '');
+  });
+
+  it('reads framed JSON without its schema', async () => {
+    assert.equal(await shown(message('00 00000009 7b207d')), '{}');
+  });
+
+  it('says why it cannot', async () => {
+    assert.equal(await shown(message('00 00000009 02')), 'Schema 9 is not in the registry.');
+    assert.match(await shown(message(`0300${uuid}02`)), /AWS Glue/);
+    assert.match(await shown(message(avroOrder), byFile('gone.avsc')), /gone\.avsc/);
+    assert.match(await shown(message(avroOrder), byFile('order.avsc', { frame: 'glue' })), /frame "glue"/);
+    for (let length = 5; length < bytes(framedAvro).length; length++) {
+      const [cut] = await decoder().decode([record(0, { value: bytes(framedAvro).subarray(0, length) })]);
+      assert.ok(cut?.decoded?.value?.reason, `cut at ${length}`);
+    }
+  });
+
+  it('asks once for a schema, and again later for one that was missing', async () => {
+    const one = decoder();
+    const records = [framedAvro, '00 00000009', framedAvro, '00 00000009'].map((hex) => message(hex));
+    await one.decode(records);
+    assert.equal(registry.requests, 2);
+    now += 30_000;
+    await one.decode(records);
+    assert.equal(registry.requests, 3);
+  });
+
+  it('neither floods the registry nor warns for keys that are longs', async () => {
+    const longs = Array.from({ length: 100 }, (_, index) =>
+      record(index, { key: bytes(`000001${1000 + index}000000`) }),
+    );
+    const all = await decoder().decode([...longs, message(framedAvro)]);
+    assert.deepEqual(
+      all.flatMap(({ decoded }) => (decoded ? [decoded.value?.json] : [])),
+      [orderJson],
+    );
+    assert.equal(registry.requests, 21);
+  });
+
+  for (const [failure, later] of [
+    ['unreachable', orderJson],
+    ['unauthorized', 'unauthorized'],
+  ] as const) {
+    it(`leaves a registry alone after the failure "${failure}"`, async () => {
+      const one = decoder();
+      registry.failure = failure;
+      await one.decode([message(framedAvro), message(framedProto)]);
+      assert.deepEqual([registry.requests, one.trouble], [1, failure]);
+      registry.failure = undefined;
+      now += 30_000;
+      assert.equal(await shown(message(framedAvro), one), later);
+    });
+  }
+
+  it('leaves a few bytes that stand for much to the detail', async () => {
+    const nulls = message('00 00000003 808001 00');
+    assert.match(await shown(nulls), /^Too large/);
+    assert.equal(JSON.parse((await decoder().inspect(nulls, 'value'))?.decoded.json ?? '').length, 8_192);
+  });
+
+  it('offers JSON for editing only where nothing is lost by it', async () => {
+    const inspect = (one: StoredRecord) => decoder().inspect(one, 'value');
+    assert.deepEqual((await inspect(message(framedProto)))?.origin, {
+      type: 'subject',
+      subject: 'proto',
+      version: 1,
+    });
+    const newer = await inspect(message(`${framedProto} 1801`));
+    assert.deepEqual([newer?.unknownFields, newer?.origin], [1, undefined]);
+    assert.equal((await inspect(message(avroOrder, { __value_schema_id: `01${uuid}` })))?.origin, undefined);
+  });
+});

@@ -1,0 +1,45 @@
+/** What `.eddy/schemas.json` says of a topic, what is wrong in it, and how a choice is written into it. */
+import assert from 'node:assert/strict';
+import { join, resolve } from 'node:path';
+import { choiceFor, parseTopicChoices, withChoice } from '../../../../src/client/schemas/topicChoices.ts';
+
+const root = resolve('shop');
+
+describe('the schema choices of a team', () => {
+  it('takes the exact name before the first pattern, for each side', () => {
+    const topics = [
+      { topic: 'orders.*.v*', key: 'key.avsc', value: 'any.avsc' },
+      { topic: 'orders.eu.v1', value: { subject: 'eu', version: 2 } },
+    ];
+    const team = parseTopicChoices(JSON.stringify({ topics, protoPaths: ['proto'] }), root);
+    assert.equal(choiceFor(team, 'orders.eu.v1', 'value')?.subject, 'eu');
+    assert.equal(choiceFor(team, 'orders.eu.v1', 'key')?.file, join(root, 'key.avsc'));
+    assert.equal(choiceFor(team, 'orders.v1', 'value'), undefined);
+    assert.deepEqual([team.protoPaths, team.problems], [[join(root, 'proto')], []]);
+  });
+
+  it('names the line of each mistake, and keeps the rest', () => {
+    const text =
+      '{"topics": [\n{"topic": "a", "value": {"version": 0}},\n{"topic": "b", "vaule": "x", "key": "k.avsc"}]}';
+    const { choices, problems } = parseTopicChoices(text, root);
+    assert.deepEqual(problems, [
+      '.eddy/schemas.json:2: "version" must be a number from 1.',
+      '.eddy/schemas.json:3: Expected "key" or "value", not "vaule".',
+    ]);
+    assert.equal(choices.length, 1);
+    assert.match(parseTopicChoices('{', root).problems.join(), /:1: Invalid JSON/);
+  });
+
+  it('writes a choice beside what is there', () => {
+    const first = withChoice('', root, {
+      topic: 'a',
+      side: 'value',
+      file: join(root, 'avro', 'a.avsc'),
+      root,
+    });
+    const second = withChoice(first, root, { topic: 'a', side: 'key', subject: 'ids' });
+    assert.deepEqual(JSON.parse(second), {
+      topics: [{ topic: 'a', value: 'avro/a.avsc', key: { subject: 'ids' } }],
+    });
+  });
+});

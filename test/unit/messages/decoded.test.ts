@@ -1,0 +1,59 @@
+/** Filters see what was decoded, and exports show it without losing the bytes. */
+import assert from 'node:assert/strict';
+import { compileFilter, type RecordsFilter } from '../../../src/messages/filter.ts';
+import { isMessageLine } from '../../../src/messages/jsonLine.ts';
+import type { StoredRecord } from '../../../src/messages/message.ts';
+import { messagesIn } from '../../../src/messages/messageFile.ts';
+import { writeRecords } from '../../../src/ui/panel/records/exportRecords.ts';
+import { record } from '../ui/panel/records/story.ts';
+
+const json = '{"id":"9007199254740993","price":"12.50","low":"9","high":"10","ids":["7"],"name":"Kim"}';
+const decoded: StoredRecord = {
+  ...record(0, { key: Buffer.of(0, 1), value: Buffer.of(0, 255) }),
+  decoded: {
+    key: { json: '"k-1"', schema: { kind: 'AVRO', file: '/home/key.avsc' } },
+    value: {
+      json,
+      schema: { kind: 'PROTOBUF', name: 'shop.Order', id: 7, subject: 'orders-value', version: 3 },
+    },
+  },
+};
+
+function verdict(text: string, one = decoded, mode: RecordsFilter['mode'] = 'expression'): unknown {
+  const compiled = compileFilter({ text, mode, matchCase: false });
+  return 'test' in compiled ? compiled.test?.(one) : compiled.error;
+}
+
+describe('a decoded message', () => {
+  for (const expression of [
+    'value.name == "Kim" && key == "k-1"',
+    'schema.id == 7 && schema.version > 2 && schema.name == "shop.Order" && schema.subject == "orders-value"',
+    'value.id == 9007199254740993 && value.id != 9007199254740992 && value.id == "9007199254740993"',
+    'value.price > 12 && value.price * 2 == 25 && value.low + 1 == 10 && -value.low < 0',
+    'value.low < value.high && value.low > "10"',
+    '7 in value.ids && value.low in [8, 9] && value.ids.exists(id, id > 6)',
+  ]) {
+    it(`passes ${expression}`, () => assert.equal(verdict(expression), true));
+  }
+
+  it('is searched as JSON', () => assert.equal(verdict('"name":"kim"', decoded, 'text'), true));
+
+  it('changes nothing for plain JSON', () => {
+    assert.equal(verdict('value.low != 9 && schema.id == null', record(0, { value: json })), true);
+    assert.equal(isMessageLine('{"schema":"v1","value":3}'), false);
+  });
+
+  for (const format of ['json', 'jsonl', 'csv'] as const) {
+    it(`is readable in an export as ${format}, and comes back byte for byte`, async () => {
+      const records = [decoded, record(1)];
+      const pieces: string[] = [];
+      await writeRecords(records, format, { write: async (piece) => void pieces.push(piece) }, () => {});
+      const text = pieces.join('');
+      assert.ok(text.replaceAll('""', '"').includes(json) && !text.includes('/home'));
+      assert.deepEqual(
+        Array.from(messagesIn(text), (read) => 'message' in read && [read.message.key, read.message.value]),
+        records.map(({ key, value }) => [key, value]),
+      );
+    });
+  }
+});
