@@ -60,7 +60,7 @@ const code: readonly Recogniser[] = [
     libraries: goLibraries,
     neutral: goNeutral,
     paths: /\.go$/,
-    gate: /kafka|sarama|goka|kgo/i,
+    gate: /kafka|sarama|goka|\bkgo/i,
     grammar: 'go',
     syntax: goSyntax,
   }),

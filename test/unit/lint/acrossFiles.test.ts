@@ -288,6 +288,17 @@ describe('topic names across files', () => {
     });
   }
 
+  it('are asked for only where they are declared, however many files use them', async () => {
+    const user = (index: number) => `package main\nfunc use${index}() {\n\ttopicOf("x")\n}\n`;
+    folder.write({
+      ...Object.fromEntries([1, 2, 3, 4, 5, 6].map((index) => [`use${index}.go`, user(index)])),
+      'names.go': 'package main\nfunc topicOf(kind string) string { return "orders" }\n',
+      'main.go':
+        'package main\nimport "github.com/segmentio/kafka-go"\nvar config = kafka.ReaderConfig{Topic: topicOf("a")}\n',
+    });
+    assert.deepEqual(await names(), ['names.go:2 orders']);
+  });
+
   it('say how they were found', async () => {
     folder.write({
       'send.ts': `${producerTs}import { Topics } from './topics';\n${sendTs('Topics.letters')}`,

@@ -49,7 +49,10 @@ export class Outside {
     return this.meantBy(root.name, nextOf(expression)).flatMap(({ path, names }) => {
       const file = this.#folder.read(path);
       if (file === undefined) return [];
-      const at = file.scopes.outermost(names[0] ?? nextOf(expression) ?? '');
+      const name = names[0] ?? nextOf(expression) ?? '';
+      const at = file.scopes.outermost(name);
+      // An outline may name what its file only uses. Such files would pass the question on to each other, in every order.
+      if (!file.scopes.knows({ kind: 'reference', name, at }) && !isImported(name, file.program)) return [];
       const own = (argument: Expression): Expression => ({
         kind: 'choice',
         options: textsOf(argument).map((text) => ({
@@ -68,7 +71,7 @@ export class Outside {
   }
 
   #isOutside(root: Reference): boolean {
-    return !this.#scopes.knows(root) || this.#view.imports.some(({ local }) => local === root.name);
+    return !this.#scopes.knows(root) || isImported(root.name, this.#view);
   }
 
   /** The files in which a name is declared that this one does not declare. */
@@ -107,6 +110,10 @@ export function rootOf(expression: Expression): Reference | undefined {
   let one = expression;
   while (one.kind === 'member' || one.kind === 'call') one = one.kind === 'member' ? one.of : one.callee;
   return one.kind === 'reference' ? one : undefined;
+}
+
+function isImported(name: string, { imports }: Pick<Program, 'imports'>): boolean {
+  return imports.some(({ local }) => local === name);
 }
 
 /** What follows that name. */
