@@ -75,7 +75,7 @@ const builds = {
   },
   lint: {
     ...node,
-    entryPoints: { lint: 'src/lint/runLint.ts' },
+    entryPoints: { lint: 'src/lint/runLint.ts', parserWorker: 'src/lint/parserWorker.ts' },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
     plugins: [lazyBundles('treeSitter'), sharedEncodings()],
   },

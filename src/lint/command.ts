@@ -12,7 +12,7 @@ import { serviceTopics } from '../naming/topicMap.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
 import { decodeText } from '../text/decodeText.ts';
 import { type FolderNames, FolderScan } from './folderScan.ts';
-import type { Grammars } from './grammars.ts';
+import type { Parser } from './grammars.ts';
 import { workTreeOf } from './ignoreRules.ts';
 import { jsonReport } from './report/jsonReport.ts';
 import type { JudgedName, Report } from './report/judgedName.ts';
@@ -42,14 +42,14 @@ export interface CommandOutput {
  */
 export async function lintCommand(
   args: readonly string[],
-  grammars: Grammars,
+  parser: Parser,
   version: string,
   { terminal, out, complain }: CommandOutput,
 ): Promise<number> {
   try {
     const { paths, format, all, failOn, config } = readArguments(args);
     const start = performance.now();
-    const report = await lint(paths, grammars, config);
+    const report = await lint(paths, parser, config);
     if (format === 'json') out(jsonReport(report, all));
     else if (format === 'mermaid') out(mermaidDiagram(serviceTopics(report.topics)));
     else if (format === 'asyncapi') out(asyncApiDocument(titleOf(paths), serviceTopics(report.topics)));
@@ -142,7 +142,7 @@ interface LoadedConfig {
 
 async function lint(
   paths: readonly string[],
-  grammars: Grammars,
+  parser: Parser,
   configFile: string | undefined,
 ): Promise<Report> {
   const explicit = configFile === undefined ? undefined : await load(configFile);
@@ -153,7 +153,7 @@ async function lint(
     const folder = isFile ? dirname(resolve(given)) : resolve(given);
     const config = explicit ?? (await nearestConfig(folder, loaded));
     const only = isFile ? { paths: [basename(given)] } : {};
-    targets.push({ given, folder, isFile, found: await new FolderScan(folder, grammars).scan(only), config });
+    targets.push({ given, folder, isFile, found: await new FolderScan(folder, parser).scan(only), config });
   }
   const configs = [...new Set(targets.map(({ config }) => config))];
   // One file does not tell what others do.

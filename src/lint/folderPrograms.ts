@@ -16,8 +16,9 @@ import { Scopes } from '../naming/source/code/scopes.ts';
 import { Values } from '../naming/source/code/values.ts';
 import type { Wrapper } from '../naming/source/code/wrappers.ts';
 import { recogniserOf } from '../naming/source/recognisers.ts';
+import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
 import { decodeText } from '../text/decodeText.ts';
-import type { Grammars } from './grammars.ts';
+import type { Parser } from './grammars.ts';
 
 /** A name leads from file to file at most so often. */
 const mostRounds = 8;
@@ -46,7 +47,7 @@ export class FolderPrograms implements Folder {
     passing: (family: Family) => this.#declaring(`${family} `),
   };
   readonly #folder: string;
-  readonly #grammars: Grammars;
+  readonly #parser: Parser;
   #paths: readonly string[] = [];
   readonly #outlined = new Map<string, Outlined>();
   /** By family and name; undefined until somebody asks. */
@@ -59,10 +60,11 @@ export class FolderPrograms implements Folder {
   readonly #asked = new Set<string>();
   /** Which files have looked for a name in others. */
   readonly #readers = new Map<string, Set<string>>();
+  #lastSearch: Promise<unknown> | undefined;
 
-  constructor(folder: string, grammars: Grammars) {
+  constructor(folder: string, parser: Parser) {
     this.#folder = folder;
-    this.#grammars = grammars;
+    this.#parser = parser;
   }
 
   /**
@@ -100,18 +102,28 @@ export class FolderPrograms implements Folder {
     return meantBy(name, next, from, this.#outlines);
   }
 
-  async find(
+  /** Texts are parsed at once, and searched in the order of the calls: what is found does not depend on who is faster. */
+  find(path: string, text: string, language: Language, said: SaidByOthers): Promise<FoundInProgram> {
+    const tree = this.#parser.parse(language.grammar, text);
+    const found = Promise.allSettled([tree, this.#lastSearch]).then(async () =>
+      this.#search(path, await tree, language, said),
+    );
+    this.#lastSearch = found;
+    return found;
+  }
+
+  async #search(
     path: string,
-    text: string,
+    tree: SyntaxTree,
     language: Language,
     { questions, modules }: SaidByOthers,
   ): Promise<FoundInProgram> {
-    const program = await this.#parse(text, language);
+    const program = readProgram(tree, language.syntax);
     const whole = { ...program, imports: [...program.imports, ...modules.map((module) => ({ module }))] };
     const view = viewOf(path, whole);
     const found = await this.#answer(() => findNames(whole, language, { view, folder: this, questions }));
     const wrappers = found.wrappers.map((wrapper) =>
-      wrapper.owner === undefined ? wrapper : { ...wrapper, above: typesAbove(wrapper.owner, text) },
+      wrapper.owner === undefined ? wrapper : { ...wrapper, above: typesAbove(wrapper.owner, tree.text) },
     );
     return { ...found, wrappers };
   }
@@ -169,8 +181,8 @@ export class FolderPrograms implements Folder {
     this.#files.delete(oldest);
   }
 
-  #parse(text: string, { grammar, syntax }: Language): Promise<Program> {
-    return this.#grammars.parse(grammar, text, (root) => readProgram(root, syntax));
+  async #parse(text: string, { grammar, syntax }: Language): Promise<Program> {
+    return readProgram(await this.#parser.parse(grammar, text), syntax);
   }
 
   #declaring(key: string): readonly Outline[] {
@@ -199,7 +211,8 @@ export class FolderPrograms implements Folder {
     const stamp = stampOf(join(this.#folder, path));
     const known = this.#outlined.get(path);
     if (known?.stamp === stamp) return known.outline;
-    const outline = outlineOf(path, this.#textOf(path));
+    // A copy: a part of a text would keep all of it in memory.
+    const outline = structuredClone(outlineOf(path, this.#textOf(path)));
     this.#outlined.set(path, { stamp, outline });
     return outline;
   }

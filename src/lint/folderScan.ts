@@ -10,7 +10,7 @@ import { withoutCalled } from '../naming/source/code/wrappers.ts';
 import { recogniserOf } from '../naming/source/recognisers.ts';
 import { decodeText, type TextEncoding } from '../text/decodeText.ts';
 import { FolderPrograms, stampOf } from './folderPrograms.ts';
-import type { Grammars } from './grammars.ts';
+import type { Parser } from './grammars.ts';
 import { Hearsay, type Sayings } from './hearsay.ts';
 import { type FoundInFile, namesInFile, type PassedBy } from './namesInFile.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
@@ -71,7 +71,7 @@ const mostRounds = 4;
 
 export class FolderScan {
   readonly #folder: string;
-  readonly #grammars: Grammars;
+  readonly #parser: Parser;
   readonly #programs: FolderPrograms;
   readonly #hearsay: Hearsay;
   #known = new Map<string, Known>();
@@ -79,10 +79,10 @@ export class FolderScan {
   #topicProperties: ReadonlySet<string> = new Set();
   #projects: readonly string[] = [];
 
-  constructor(folder: string, grammars: Grammars) {
+  constructor(folder: string, parser: Parser) {
     this.#folder = folder;
-    this.#grammars = grammars;
-    this.#programs = new FolderPrograms(folder, grammars);
+    this.#parser = parser;
+    this.#programs = new FolderPrograms(folder, parser);
     this.#hearsay = new Hearsay(this.#programs);
   }
 
@@ -162,25 +162,32 @@ export class FolderScan {
     skipped: Skipped[],
     { signal, progress }: ScanOptions,
   ): Promise<void> {
+    // The next files are begun early, so that a parser in another thread has work.
+    const begin = (path: string) =>
+      this.#look(path).catch(
+        (error: unknown): Skipped => ({ path, reason: 'failed', detail: messageOf(error) }),
+      );
+    const begun: Promise<Known | Skipped>[] = [];
     for (const [index, path] of paths.entries()) {
       if (index % atAStretch === 0) {
         if (index > 0) progress?.(index);
         await setImmediate();
         signal?.throwIfAborted();
       }
-      const reason = await this.#look(path).catch((error: unknown): Skipped => {
-        return { path, reason: 'failed', detail: messageOf(error) };
-      });
-      if (reason !== undefined) skipped.push(reason);
+      begun.push(...paths.slice(index + begun.length, index + atAStretch).map(begin));
+      const look = await (begun.shift() ?? begin(path));
+      if ('reason' in look) skipped.push(look);
+      else this.#known.set(path, look);
     }
     progress?.(paths.length);
   }
 
   /** Looks at a file unless it is as it was; tells why not, where it may not be looked at. */
-  async #look(path: string): Promise<Skipped | undefined> {
+  async #look(path: string): Promise<Known | Skipped> {
     const file = join(this.#folder, path);
     const stamp = this.#stamps.get(path) ?? '';
-    if (this.#known.get(path)?.stamp === stamp) return undefined;
+    const known = this.#known.get(path);
+    if (known?.stamp === stamp) return known;
     let bytes: Buffer;
     try {
       if (statSync(file).size > largestFile) return { path, reason: 'large' };
@@ -196,13 +203,12 @@ export class FolderScan {
     if (passedBy !== undefined) return { path, reason: passedBy };
     const placed = placedIn(path, text, said, this.#topicProperties);
     const sayings = { elsewhere, wrappers, shared, ...(isGuessed ? { encoding } : {}) };
-    this.#known.set(path, { stamp, topicProperties, ...placed, ...sayings });
-    return undefined;
+    return { stamp, topicProperties, ...placed, ...sayings };
   }
 
   #find(path: string, text: string): Promise<FoundInFile> {
     const source = { path, text, topicProperties: this.#topicProperties };
-    return namesInFile(this.#grammars, source, {
+    return namesInFile(this.#parser, source, {
       programs: this.#programs,
       said: this.#hearsay.of(path, text),
     });

@@ -5,7 +5,7 @@ import type { Example, Found, Occurrence, Recogniser, Source } from '../naming/s
 import { recogniserOf } from '../naming/source/recognisers.ts';
 import { moved } from '../naming/source/text/names.ts';
 import type { FolderPrograms, SaidByOthers } from './folderPrograms.ts';
-import type { Grammars } from './grammars.ts';
+import type { Parser } from './grammars.ts';
 import type { Sayings } from './hearsay.ts';
 
 const nothing: Found = { names: [] };
@@ -32,8 +32,8 @@ export interface Neighbours {
 
 /** `path` is relative to the folder that is looked through; a file of no kind that can hold a name has none. */
 export async function namesInFile(
-  grammars: Grammars,
-  source: Omit<Source, 'root'>,
+  parser: Parser,
+  source: Omit<Source, 'tree'>,
   neighbours?: Neighbours,
 ): Promise<FoundInFile> {
   const recogniser = recogniserOf(source.path);
@@ -47,11 +47,10 @@ export async function namesInFile(
     const { programs, said = unsaid } = neighbours;
     return programs.find(source.path, source.text, language, said);
   }
-  const found =
-    grammar === undefined
-      ? find(source)
-      : await grammars.parse(grammar, source.text, (root) => find({ ...source, root }));
-  const examples = await Promise.all((found.examples ?? []).map((one) => namesInExample(grammars, one)));
+  const found = find(
+    grammar === undefined ? source : { ...source, tree: await parser.parse(grammar, source.text) },
+  );
+  const examples = await Promise.all((found.examples ?? []).map((one) => namesInExample(parser, one)));
   return { ...found, names: [...found.names, ...examples.flat()].sort((a, b) => a.start - b.start) };
 }
 
@@ -61,9 +60,9 @@ function whyPassedBy({ grammar, largest = largestText }: Recogniser, text: strin
 }
 
 async function namesInExample(
-  grammars: Grammars,
+  parser: Parser,
   { path, text, start: by }: Example,
 ): Promise<readonly Occurrence[]> {
-  const { names } = await namesInFile(grammars, { path, text, topicProperties: new Set() });
+  const { names } = await namesInFile(parser, { path, text, topicProperties: new Set() });
   return names.map((name) => ({ ...moved(name, by), mention: true }));
 }

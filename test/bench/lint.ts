@@ -1,130 +1,46 @@
 /**
- * What it costs to lint a large folder: `cli.cjs lint --all` on some thousand generated files, as a ratio to `rg -l kafka`
- * on the same files in the same run. Most files have nothing to do with Kafka, as in real repositories. Before that, what
- * long files cost: see `lintLongFiles.ts`.
+ * What it costs to lint a large folder: `cli.cjs lint` on some thousand generated files, as a ratio to `rg -il kafka` on the same
+ * files in the same run. Before that, what long files cost. `EDDY_CLI` names another build's `cli.cjs` to compare with.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { measureLongFiles } from './lintLongFiles.ts';
-import { medianAndSpread, say } from './say.ts';
+import { generate, generatedFolders } from './lintFolders.ts';
+import { costOf, measureLongFiles } from './lintLongFiles.ts';
+import { heading, mebibyte, mebibytes, median, milliseconds, say } from './say.ts';
 
-const folders = 60;
-const filesPerFolder = 60;
-/** One file in so many produces or consumes. */
-const everyNth = 12;
-const rounds = 5;
-const kinds: readonly ((id: string, topic: string | undefined) => SourceFile)[] = [
-  java,
-  typescript,
-  python,
-  yaml,
-  text,
-];
-const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
+const rounds = 3;
+const cli = process.env.EDDY_CLI ?? join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
+const hasRipgrep = spawnSync('rg', ['--version']).status === 0;
 
 if (!existsSync(cli)) throw new Error('build first: npm run build');
 measureLongFiles(cli);
-const root = mkdtempSync(join(tmpdir(), 'eddy-bench-lint-'));
-try {
-  generate(root);
-  measure(root);
-} finally {
-  rmSync(root, { recursive: true, force: true });
+heading('lint of a folder', 'time', 'memory', 'ripgrep', 'ratio');
+for (const folder of generatedFolders) {
+  const root = mkdtempSync(join(tmpdir(), 'eddy-bench-lint-'));
+  try {
+    generate(root, folder);
+    say(`${folder.files.toLocaleString('en')} files ${folder.what}`, ...measure(root));
+  } finally {
+    rmSync(root, { recursive: true, force: true });
+  }
 }
 
-function measure(folder: string): void {
-  if (spawnSync('rg', ['--version']).status !== 0) {
-    say('lint --all against rg', 'skipped: rg is not installed');
-    return;
-  }
+function measure(folder: string): readonly string[] {
   const lint: number[] = [];
+  const memory: number[] = [];
   const search: number[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    lint.push(timeOf(process.execPath, [cli, 'lint', '--all', '--format=json', folder]));
-    search.push(timeOf('rg', ['-l', 'kafka', folder]));
+    lint.push(timeOf(() => memory.push(costOf(cli, folder).mebibytes * mebibyte)));
+    search.push(timeOf(() => spawnSync('rg', ['-il', 'kafka', folder], { maxBuffer: 2 ** 28 })));
   }
-  say(`lint --all on ${(folders * filesPerFolder).toLocaleString('en')} files`, medianAndSpread(lint));
-  say('rg -l kafka on the same files', medianAndSpread(search));
-  say('lint as a multiple of rg', (median(lint) / median(search)).toFixed(1));
+  const peer = [milliseconds(median(search)), `${(median(lint) / median(search)).toFixed(1)} times`];
+  return [milliseconds(median(lint)), mebibytes(median(memory)), ...(hasRipgrep ? peer : ['not installed'])];
 }
 
-function timeOf(command: string, args: readonly string[]): number {
+function timeOf(work: () => unknown): number {
   const began = performance.now();
-  const { status, stderr } = spawnSync(command, args, { maxBuffer: 2 ** 28, encoding: 'utf8' });
-  // 1 is what both say of their findings, not of themselves.
-  if (status !== 0 && status !== 1) throw new Error(`${command}: ${stderr}`);
+  work();
   return performance.now() - began;
-}
-
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
-}
-
-function generate(folder: string): void {
-  for (let index = 0; index < folders; index += 1) {
-    const module = join(folder, `module${index}`, 'src');
-    mkdirSync(module, { recursive: true });
-    for (let number = 0; number < filesPerFolder; number += 1) {
-      const kind = kinds[number % kinds.length] ?? typescript;
-      const topic = number % everyNth !== 0 ? undefined : `shop.area${index}.event.thing_${number}.v1`;
-      const { name, text } = kind(`${index}x${number}`, topic);
-      writeFileSync(join(module, name), text);
-    }
-  }
-}
-
-interface SourceFile {
-  readonly name: string;
-  readonly text: string;
-}
-
-function java(id: string, topic: string | undefined): SourceFile {
-  const methods = Array.from(
-    { length: 40 },
-    (_, index) =>
-      `  int sum${index}(int a, int b) {\n    if (a > b) return a - b + ${index};\n    return a + b;\n  }\n`,
-  );
-  const kafka =
-    topic === undefined
-      ? ''
-      : `  @org.springframework.kafka.annotation.KafkaListener(topics = "${topic}")\n  void on(String value) {}\n`;
-  const name = `Service${id}`;
-  return { name: `${name}.java`, text: `package shop;\n\nclass ${name} {\n${methods.join('')}${kafka}}\n` };
-}
-
-function typescript(id: string, topic: string | undefined): SourceFile {
-  const functions = Array.from(
-    { length: 40 },
-    (_, index) =>
-      `export function add${index}(a: number, b: number): number {\n  return a + b * ${index};\n}\n`,
-  );
-  const [imported, sent] =
-    topic === undefined
-      ? ['', '']
-      : [
-          "import { Kafka } from 'kafkajs';\nconst producer = new Kafka({ brokers: [] }).producer();\n",
-          `await producer.send({ topic: '${topic}', messages: [] });\n`,
-        ];
-  return { name: `service${id}.ts`, text: `${imported}${functions.join('')}${sent}` };
-}
-
-function python(id: string, topic: string | undefined): SourceFile {
-  const functions = Array.from(
-    { length: 40 },
-    (_, index) => `def add_${index}(a, b):\n    return a + b * ${index}\n\n\n`,
-  );
-  const sent =
-    topic === undefined ? '' : `from kafka import KafkaProducer\nKafkaProducer().send('${topic}', b'x')\n`;
-  return { name: `service_${id}.py`, text: `${functions.join('')}${sent}` };
-}
-
-function yaml(id: string): SourceFile {
-  const keys = Array.from({ length: 60 }, (_, index) => `  key${index}: value ${index}\n`);
-  return { name: `service${id}.yml`, text: `service:\n${keys.join('')}` };
-}
-
-function text(id: string): SourceFile {
-  return { name: `notes${id}.txt`, text: 'Nothing in here is a program.\n'.repeat(60) };
 }

@@ -91,9 +91,11 @@ process.on('exit', () => {
   writeSync(2, '\\n' + (userCPUTime + systemCPUTime) + ' ' + maxRSS);
 });`;
 
-function costOf(cli: string, path: string): Cost {
+export function costOf(cli: string, path: string): Cost {
   const args = ['--import', `data:text/javascript,${encodeURIComponent(tell)}`, cli, 'lint', path];
-  const { stderr } = spawnSync(process.execPath, args, { maxBuffer: 2 ** 28, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, args, { maxBuffer: 2 ** 28, encoding: 'utf8' });
+  // 1 is what it says of its findings, not of itself.
+  if (status !== 0 && status !== 1) throw new Error(`lint: ${stderr}`);
   const [microseconds = Number.NaN, kibibytes = Number.NaN] = (stderr.split('\n').at(-1) ?? '')
     .split(' ')
     .map(Number);

@@ -3,7 +3,7 @@
  * and it judges no name; `recognisers.ts` lists them all.
  */
 import type { Language } from './code/codeRecogniser.ts';
-import type { SyntaxNode } from './syntaxNode.ts';
+import type { SyntaxTree } from './syntaxTree.ts';
 
 /** A topic name where it is written. */
 export interface Occurrence {
@@ -41,7 +41,7 @@ export interface Source {
   readonly path: string;
   readonly text: string;
   /** The syntax tree, for recognisers with a grammar. */
-  readonly root?: SyntaxNode;
+  readonly tree?: SyntaxTree;
   /**
    * Keys of Spring's properties, such as `app.topics.orders`, whose values are topic names because code elsewhere in
    * the folder says `${app.topics.orders}` where a topic belongs.

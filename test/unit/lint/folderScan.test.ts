@@ -8,7 +8,7 @@ import { Grammars } from '../../../src/lint/grammars.ts';
 import { placedNames } from '../../../src/lint/placedName.ts';
 import type { GrammarName } from '../../../src/naming/source/recogniser.ts';
 import { recogniserOf } from '../../../src/naming/source/recognisers.ts';
-import type { SyntaxNode } from '../../../src/naming/source/syntaxNode.ts';
+import type { SyntaxTree } from '../../../src/naming/source/syntaxTree.ts';
 import { producerOf, TestFolder, whileClosed } from './files.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
 
@@ -22,9 +22,9 @@ class WatchedGrammars extends Grammars {
     );
   }
 
-  override parse<T>(grammar: GrammarName, text: string, use: (root: SyntaxNode) => T): Promise<T> {
+  override parse(grammar: GrammarName, text: string): Promise<SyntaxTree> {
     this.texts.push(text);
-    return super.parse(grammar, text, use);
+    return super.parse(grammar, text);
   }
 
   /** How many texts have been read since this was last asked. */

@@ -23,6 +23,6 @@ export function codeRecogniser(language: Language): Recogniser {
     mayName: (text) => grammar === 'ruby' || hasWords(text) || projectWide?.said.test(text) === true,
     grammar,
     language,
-    find: ({ root }) => (root === undefined ? { names: [] } : findNames(readProgram(root, syntax), language)),
+    find: ({ tree }) => (tree === undefined ? { names: [] } : findNames(readProgram(tree, syntax), language)),
   };
 }

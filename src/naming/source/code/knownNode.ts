@@ -1,61 +1,51 @@
-/**
- * A syntax node as languages' readers have it: it leaves out comments, and remembers what it was asked. The parser's own nodes
- * are made anew for every question, and look for their parent from the root down: too dear where every declaration asks what is
- * around it.
- */
-import type { SyntaxNode } from '../syntaxNode.ts';
-
-/** What is the same for all nodes of a type: each question to the parser costs more than this map. */
-type Kinds = Map<number, Pick<SyntaxNode, 'type' | 'isNamed'>>;
+/** A node of a syntax tree as languages' readers have it. Each is made once, when its parent is first asked for its children. */
+import { column, rowLength, type SyntaxTree } from '../syntaxTree.ts';
 
 export class KnownNode {
+  /** Where its row begins in the tree. */
   readonly id: number;
-  readonly typeId: number;
   readonly type: string;
-  readonly startIndex: number;
   readonly isNamed: boolean;
   readonly parent: KnownNode | undefined;
-  readonly #node: SyntaxNode;
-  readonly #kinds: Kinds;
+  readonly #tree: SyntaxTree;
   /** Its place among its parent's children. */
   readonly #index: number;
-  /** Made for those that are asked for one: most of a program's nodes never are. */
-  #fields: Map<string, readonly KnownNode[]> | undefined;
   #children: readonly KnownNode[] | undefined;
   #named: readonly KnownNode[] | undefined;
-  #text: string | undefined;
-  #endIndex: number | undefined;
 
-  constructor(node: SyntaxNode, parent?: KnownNode, index = 0) {
-    this.#node = node;
+  constructor(tree: SyntaxTree, id = 0, parent?: KnownNode, index = 0) {
+    this.#tree = tree;
     this.#index = index;
+    this.id = id;
     this.parent = parent;
-    this.#kinds = parent === undefined ? new Map() : parent.#kinds;
-    this.id = node.id;
-    this.typeId = node.typeId;
-    const kind = this.#kinds.get(this.typeId) ?? { type: node.type, isNamed: node.isNamed };
-    this.#kinds.set(this.typeId, kind);
-    this.type = kind.type;
-    this.isNamed = kind.isNamed;
-    this.startIndex = node.startIndex;
+    const kind = tree.kinds.get(this.#cell(column.kind));
+    this.type = kind?.type ?? '';
+    this.isNamed = kind?.isNamed ?? false;
+  }
+
+  get startIndex(): number {
+    return this.#cell(column.start);
   }
 
   get endIndex(): number {
-    this.#endIndex ??= this.#node.endIndex;
-    return this.#endIndex;
+    return this.#cell(column.end);
   }
 
   get text(): string {
-    this.#text ??= this.#node.text;
-    return this.#text;
+    return this.#tree.text.slice(this.startIndex, this.endIndex);
   }
 
   /** With the words and signs between those that have a name in the grammar. */
   get children(): readonly KnownNode[] {
-    this.#children ??= this.#node.children
-      .filter((child) => child !== null && !child.type.includes('comment'))
-      .map((child, index) => new KnownNode(child as SyntaxNode, this, index));
-    return this.#children;
+    if (this.#children !== undefined) return this.#children;
+    const children: KnownNode[] = [];
+    for (let row = this.id + rowLength; row < this.#cell(column.after); ) {
+      const child = new KnownNode(this.#tree, row, this, children.length);
+      children.push(child);
+      row = child.#cell(column.after);
+    }
+    this.#children = children;
+    return children;
   }
 
   get named(): readonly KnownNode[] {
@@ -72,13 +62,7 @@ export class KnownNode {
   }
 
   fields(name: string): readonly KnownNode[] {
-    const known = this.#fields?.get(name);
-    if (known !== undefined) return known;
-    const ids = new Set(this.#node.childrenForFieldName(name).map((child) => child?.id));
-    const found = ids.size === 0 ? [] : this.children.filter(({ id }) => ids.has(id));
-    this.#fields ??= new Map();
-    this.#fields.set(name, found);
-    return found;
+    return this.children.filter((child) => this.#tree.fields[child.#cell(column.field)] === name);
   }
 
   /** The nodes of some types, itself among them, in the order of the text; `closed` ones are not entered. */
@@ -91,5 +75,9 @@ export class KnownNode {
       for (const child of node.named.toReversed()) waiting.push(child);
     }
     return found;
+  }
+
+  #cell(place: number): number {
+    return this.#tree.nodes[this.id + place] ?? 0;
   }
 }

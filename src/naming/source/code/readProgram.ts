@@ -1,5 +1,5 @@
 /** Walks a syntax tree once and gathers a `Program`, by what a language's syntax says of each node. */
-import type { SyntaxNode } from '../syntaxNode.ts';
+import type { SyntaxTree } from '../syntaxTree.ts';
 import { callsByName } from './handedOver.ts';
 import { KnownNode } from './knownNode.ts';
 import { named } from './nodes.ts';
@@ -33,7 +33,7 @@ export interface Notes {
 /** Deeper nesting than this is a machine's text, not a program's: it is not read, so that no stack overflows. */
 const deepestExpression = 150;
 
-export function readProgram(root: SyntaxNode, { expression, note }: Syntax): Program {
+export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Program {
   const imports: Import[] = [];
   const declarations = new Map<string, Declaration[]>();
   const calls: Call[] = [];
@@ -62,7 +62,7 @@ export function readProgram(root: SyntaxNode, { expression, note }: Syntax): Pro
       package_ ??= name;
     },
   };
-  for (const node of nodesBelow(new KnownNode(root))) {
+  for (const node of nodesBelow(new KnownNode(tree))) {
     note(node, notes, of);
     const read = of(node);
     if (read.kind === 'call' && read.at === node.startIndex) calls.push(read);

@@ -30,7 +30,7 @@ const syntaxes = {
 } satisfies Record<GrammarName, Syntax>;
 
 function programOf(grammar: GrammarName, text: string): Promise<Program> {
-  return installedGrammars.parse(grammar, text, (root) => readProgram(root, syntaxes[grammar]));
+  return installedGrammars.parse(grammar, text).then((tree) => readProgram(tree, syntaxes[grammar]));
 }
 
 /** `local = module`, `* = module` for a wildcard. */

@@ -1,0 +1,57 @@
+/** Parses in a thread of its own, so that a second processor works while names are looked for. It starts with the first text. */
+import { Worker } from 'node:worker_threads';
+import type { GrammarName } from '../naming/source/recogniser.ts';
+import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
+import type { Parser } from './grammars.ts';
+
+export interface ParseRequest {
+  readonly id: number;
+  readonly grammar: GrammarName;
+  readonly text: string;
+}
+
+export interface ParseAnswer {
+  readonly id: number;
+  readonly result: SyntaxTree | Error;
+}
+
+export class ParserThread implements Parser {
+  readonly #file: string;
+  readonly #waiting = new Map<number, (result: ParseAnswer['result']) => void>();
+  #worker: Worker | undefined;
+  #lastId = 0;
+
+  /** @param file the bundle of `parserWorker.ts` */
+  constructor(file: string) {
+    this.#file = file;
+  }
+
+  parse(grammar: GrammarName, text: string): Promise<SyntaxTree> {
+    this.#lastId += 1;
+    const request: ParseRequest = { id: this.#lastId, grammar, text };
+    this.#worker ??= this.#start();
+    this.#worker.postMessage(request);
+    return new Promise((resolve, reject) => {
+      this.#waiting.set(request.id, (result) => (result instanceof Error ? reject(result) : resolve(result)));
+    });
+  }
+
+  async close(): Promise<void> {
+    await this.#worker?.terminate();
+  }
+
+  #start(): Worker {
+    // Nothing that it makes lives long.
+    return new Worker(this.#file, { resourceLimits: { maxYoungGenerationSizeMb: 4 } })
+      .on('message', (answer: ParseAnswer) => this.#settle(answer))
+      .on('error', (error) => {
+        this.#worker = undefined;
+        for (const id of this.#waiting.keys()) this.#settle({ id, result: error });
+      });
+  }
+
+  #settle({ id, result }: ParseAnswer): void {
+    this.#waiting.get(id)?.(result);
+    this.#waiting.delete(id);
+  }
+}
