@@ -71,18 +71,18 @@ const builds = {
     ...node,
     entryPoints: { extension: 'src/extension.ts' },
     external: ['vscode'],
-    plugins: [lazyBundles(), sharedEncodings()],
+    plugins: [lazyBundles(), sharedLibraries()],
   },
   lint: {
     ...node,
     entryPoints: { lint: 'src/lint/runLint.ts', parserWorker: 'src/lint/parserWorker.ts' },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
-    plugins: [lazyBundles('treeSitter'), sharedEncodings()],
+    plugins: [lazyBundles('treeSitter'), sharedLibraries()],
   },
   lintWorker: {
     ...node,
     entryPoints: { lintWorker: 'src/lint/worker.ts' },
-    plugins: [lazyBundles('treeSitter'), sharedEncodings()],
+    plugins: [lazyBundles('treeSitter'), sharedLibraries()],
   },
   encodings: {
     ...node,
@@ -92,8 +92,13 @@ const builds = {
   },
   yaml: { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' } },
   faker: { ...node, entryPoints: { faker: 'node_modules/@faker-js/faker/dist/locale/en.js' } },
-  worker: { ...node, entryPoints: { worker: 'src/server/worker.ts' }, plugins: [lazyBundles('schemas')] },
-  schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' } },
+  worker: {
+    ...node,
+    entryPoints: { worker: 'src/server/worker.ts' },
+    plugins: [lazyBundles('schemas'), sharedLibraries()],
+  },
+  schemas: { ...node, entryPoints: { schemas: 'src/schema/kinds.ts' }, plugins: [sharedLibraries()] },
+  re2: { ...node, entryPoints: { re2: 'node_modules/re2js/build/index.js' } },
   cli: {
     ...node,
     entryPoints: { cli: 'src/cli/cli.ts' },
@@ -190,12 +195,13 @@ function lazyBundles(...names) {
   };
 }
 
-/** Older encodings load with the bundles that read files, since texts are decoded at once, but there is one copy of them. */
-function sharedEncodings() {
+/** These load with the bundles that import them, but there is one copy of each. */
+function sharedLibraries() {
   return {
-    name: 'shared-encodings',
+    name: 'shared-libraries',
     setup(build) {
       build.onResolve({ filter: /^iconv-lite$/ }, () => ({ path: './encodings.cjs', external: true }));
+      build.onResolve({ filter: /^re2js$/ }, () => ({ path: './re2.cjs', external: true }));
     },
   };
 }

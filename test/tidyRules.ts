@@ -69,7 +69,7 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
   [/^@vscode\/webview-ui-toolkit/, ['webview/controls.ts']],
   [/^@vscode\/tree-sitter-wasm$/, ['src/lint']],
   [/^iconv-lite$/, ['src/text']],
-  [/^(@bufbuild\/protobuf|@cfworker\/json-schema)/, ['src/schema']],
+  [/^@bufbuild\/protobuf/, ['src/schema']],
   [/^(yaml|jsonc-parser|ignore)$/, ['src/naming', 'src/lint', 'src/connection']],
   [/^@marcbachmann\/cel-js$/, ['src/messages']],
   [/^re2js$/, ['src/messages', 'src/broker', 'src/schema']],

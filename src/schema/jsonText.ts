@@ -13,11 +13,19 @@ export function readableJson({ text }: SchemaSource): string {
   return `${printJson(treeOf(text), 'lines')}\n`;
 }
 
+export function textOf(node: JsonNode | undefined): string | undefined {
+  return node?.type === 'string' ? node.value : undefined;
+}
+
+export function childOf(node: JsonNode, step: string): JsonNode | undefined {
+  return node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
+}
+
 /** The value at the end of a path, or the last one on it that is there. */
 export function nodeAt(root: JsonNode, path: readonly string[]): JsonNode {
   let node = root;
   for (const step of path) {
-    const next = node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
+    const next = childOf(node, step);
     if (next === undefined) break;
     node = next;
   }

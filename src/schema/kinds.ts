@@ -2,6 +2,7 @@
  * Schemas of any kind. This is the entry of the bundle `schemas.cjs`: load it with `import()`, and hand it to pure code.
  */
 import { avro } from './avro/avroKind.ts';
+import { jsonSchema } from './jsonSchema/jsonSchemaKind.ts';
 import type { Kind } from './kind.ts';
 import type { ProtobufSchema } from './protobuf/protobuf.ts';
 import { protobuf } from './protobuf/protobufKind.ts';
@@ -21,7 +22,7 @@ export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
 /** This module, for code that has it handed in. */
 export type SchemaKinds = typeof import('./kinds.ts');
 
-const kinds: Readonly<Partial<Record<SchemaKind, Kind>>> = { AVRO: avro, PROTOBUF: protobuf };
+const kinds: Readonly<Record<SchemaKind, Kind>> = { AVRO: avro, PROTOBUF: protobuf, JSON: jsonSchema };
 
 /**
  * @param message full name of a Protobuf message; without it, the first of the file
@@ -90,7 +91,5 @@ function kindOf({ kind, text, references }: SchemaSource): Kind {
   if (references.reduce((sum, one) => sum + one.text.length, text.length) > limits.characters) {
     throw new SchemaError(`The schema and its references have more than ${limits.characters} characters.`);
   }
-  const known = kinds[kind];
-  if (known === undefined) throw new SchemaError(`${kindNames[kind]} is not supported.`);
-  return known;
+  return kinds[kind];
 }

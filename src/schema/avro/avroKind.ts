@@ -1,12 +1,12 @@
 /** Avro as one of the kinds of schemas. */
 import { type JsonNode, memberOf, printJson } from '../exactJson.ts';
-import { nodeAt, readableJson, treeOf, withSortedNames } from '../jsonText.ts';
+import { nodeAt, readableJson, textOf, treeOf, withSortedNames } from '../jsonText.ts';
 import type { Kind } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
 import { readAvro } from './avro.ts';
 import { type AvroIncompatibility, findAvroIncompatibilities } from './compatibility.ts';
 import { FullNames } from './fullNames.ts';
-import { parseAvroSchema, textOf } from './parseSchema.ts';
+import { parseAvroSchema } from './parseSchema.ts';
 import type { AvroType } from './types.ts';
 
 export const avro: Kind = {

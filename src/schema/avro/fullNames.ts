@@ -1,6 +1,7 @@
 /** An Avro schema's JSON with every name in full. Clients write one schema in many ways, and these become equal. */
 import { arrayNode, type JsonNode, type JsonObject, memberOf, objectNode, stringNode } from '../exactJson.ts';
-import { fullName, textOf } from './parseSchema.ts';
+import { textOf } from '../jsonText.ts';
+import { fullName } from './parseSchema.ts';
 import { primitives } from './types.ts';
 
 export class FullNames {

@@ -3,6 +3,7 @@
  * What others made wrong, and Avro ignores, is ignored here too: a logical type that does not fit its type.
  */
 import { type JsonNode, type JsonString, memberOf, parseJson, printJson } from '../exactJson.ts';
+import { textOf } from '../jsonText.ts';
 import { limits, SchemaError, type SchemaReference, type TextPlace } from '../schema.ts';
 import { logicalTypeOf } from './logicalTypes.ts';
 import { type AvroField, type AvroRecord, type AvroType, nameOfType, primitives } from './types.ts';
@@ -191,10 +192,6 @@ class SchemaParser {
 
 export function fullName(name: string, space: string): string {
   return name.includes('.') || space === '' ? name : `${space}.${name}`;
-}
-
-export function textOf(node: JsonNode | undefined): string | undefined {
-  return node?.type === 'string' ? node.value : undefined;
 }
 
 function textsOf(node: JsonNode | undefined): readonly string[] {

@@ -1,0 +1,111 @@
+/** A JSON Schema that has been read: the keywords of draft 2020-12 whatever its own draft, and each `$ref` resolved. */
+import { type JsonNode, nodeOf } from '../exactJson.ts';
+import type { TextPlace } from '../schema.ts';
+
+export class Subschema {
+  /** As written, with annotations such as `default`. */
+  readonly node: JsonNode;
+  /** Of its name in the schema's own text; undefined in a reference. */
+  readonly place: TextPlace | undefined;
+  /** Keywords that hold plain values. */
+  readonly values = new Map<string, JsonNode>();
+  /** Keywords that hold subschemas: by name, by index, or a single one under ''. */
+  readonly parts = new Map<string, ReadonlyMap<string, Subschema>>();
+
+  constructor(node: JsonNode, place?: TextPlace) {
+    this.node = node;
+    this.place = place && { start: place.start, end: place.end };
+  }
+
+  get isFalse(): boolean {
+    return this.node.type === 'boolean' && !this.node.value;
+  }
+
+  get keywords(): readonly string[] {
+    return [...this.values.keys(), ...this.parts.keys()];
+  }
+
+  /** The types that it allows. */
+  get types(): readonly string[] {
+    return this.values.has('type') ? this.texts('type') : typeNames;
+  }
+
+  allows(type: string): boolean {
+    const { types } = this;
+    return types.includes(type) || (type === 'integer' && types.includes('number'));
+  }
+
+  /** The values of `const` or `enum`. */
+  get choices(): readonly JsonNode[] | undefined {
+    const only = this.values.get('const');
+    return only ? [only] : this.values.has('enum') ? this.items('enum') : undefined;
+  }
+
+  part(keyword: string, name = ''): Subschema | undefined {
+    return this.parts.get(keyword)?.get(name);
+  }
+
+  list(keyword: string): readonly Subschema[] {
+    return [...(this.parts.get(keyword)?.values() ?? [])];
+  }
+
+  number(keyword: string): number | bigint | undefined {
+    const node = this.values.get(keyword);
+    return node?.type === 'number' ? node.value : undefined;
+  }
+
+  /** A single value counts as a list of one. */
+  items(keyword: string): readonly JsonNode[] {
+    const node = this.values.get(keyword);
+    return node === undefined ? [] : node.type === 'array' ? node.items : [node];
+  }
+
+  texts(keyword: string): readonly string[] {
+    return this.items(keyword).flatMap((item) => (item.type === 'string' ? item.value : []));
+  }
+}
+
+export const anything = new Subschema(nodeOf(true));
+
+export const typeNames: readonly string[] = [
+  'object',
+  'array',
+  'string',
+  'number',
+  'integer',
+  'boolean',
+  'null',
+];
+
+export interface Bound {
+  readonly keyword: string;
+  /** The type whose value or size is bound. */
+  readonly type: JsonNode['type'];
+  readonly words: 'at least' | 'at most' | 'more than' | 'less than';
+}
+
+export const bounds: readonly Bound[] = [
+  { keyword: 'minimum', type: 'number', words: 'at least' },
+  { keyword: 'maximum', type: 'number', words: 'at most' },
+  { keyword: 'exclusiveMinimum', type: 'number', words: 'more than' },
+  { keyword: 'exclusiveMaximum', type: 'number', words: 'less than' },
+  { keyword: 'minLength', type: 'string', words: 'at least' },
+  { keyword: 'maxLength', type: 'string', words: 'at most' },
+  { keyword: 'minItems', type: 'array', words: 'at least' },
+  { keyword: 'maxItems', type: 'array', words: 'at most' },
+  { keyword: 'minProperties', type: 'object', words: 'at least' },
+  { keyword: 'maxProperties', type: 'object', words: 'at most' },
+];
+
+export function isWithin(value: number | bigint, { words }: Bound, limit: number | bigint): boolean {
+  switch (words) {
+    case 'at least':
+      return value >= limit;
+    case 'at most':
+      return value <= limit;
+    case 'more than':
+      return value > limit;
+    case 'less than':
+      return value < limit;
+  }
+}

@@ -1,0 +1,54 @@
+/** What JSON Schema asks of single values: equality and multiples with every digit, and the formats that Eddy checks. */
+import type { JsonNode, JsonNumber } from '../exactJson.ts';
+
+/** The same text for equal values: `1.0` is `1`, and the order of names does not count. */
+export function identityOf(node: JsonNode): string {
+  switch (node.type) {
+    case 'null':
+      return 'null';
+    case 'number':
+      return decimalOf(node).join('e');
+    case 'array':
+      return `[${node.items.map(identityOf)}]`;
+    case 'object':
+      return `{${node.members.map(({ name, value }) => `${identityOf(name)}:${identityOf(value)}`).sort()}}`;
+    default:
+      return JSON.stringify(node.value);
+  }
+}
+
+export function typeOf(node: JsonNode): string {
+  return node.type === 'number' && decimalOf(node)[1] >= 0 ? 'integer' : node.type;
+}
+
+export function isMultiple(value: JsonNumber, of: JsonNumber): boolean {
+  const [digits, exponent] = decimalOf(value);
+  const [step, stepExponent] = decimalOf(of);
+  // More zeros than the step has bits change nothing.
+  const zeros = Math.min(exponent - stepExponent, 4 * of.text.length);
+  return digits === 0n || (zeros >= 0 && (digits * 10n ** BigInt(zeros)) % step === 0n);
+}
+
+/** The digits have no zero at their end. */
+function decimalOf({ text }: JsonNumber): readonly [digits: bigint, exponent: number] {
+  const [mantissa = '', power = '0'] = text.split(/e/i);
+  const [whole = '', fraction = ''] = mantissa.split('.');
+  const digits = /^.*[1-9]/.exec(whole + fraction)?.[0];
+  return digits === undefined ? [0n, 0] : [BigInt(digits), Number(power) + whole.length - digits.length];
+}
+
+const date = /\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/.source;
+const time = /([01]\d|2[0-3]):[0-5]\d:([0-5]\d|60)(\.\d+)?(Z|[+-]\d\d:\d\d)/.source;
+
+/** All other formats are annotations. */
+export const formats: ReadonlyMap<string, { readonly shape: RegExp; readonly example: string }> = new Map([
+  ['date', { shape: new RegExp(`^${date}$`), example: '2025-01-31' }],
+  ['time', { shape: new RegExp(`^${time}$`, 'i'), example: '12:00:00Z' }],
+  ['date-time', { shape: new RegExp(`^${date}T${time}$`, 'i'), example: '2025-01-31T12:00:00Z' }],
+  ['email', { shape: /^[^@]+@[^@\s]+$/, example: 'name@example.com' }],
+  ['uri', { shape: /^[a-z][a-z\d+.-]*:\S*$/i, example: 'https://example.com' }],
+  [
+    'uuid',
+    { shape: /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, example: '00000000-0000-4000-8000-000000000000' },
+  ],
+]);
