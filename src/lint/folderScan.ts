@@ -162,23 +162,27 @@ export class FolderScan {
     skipped: Skipped[],
     { signal, progress }: ScanOptions,
   ): Promise<void> {
-    // The next files are begun early, so that a parser in another thread has work.
-    const begin = (path: string) =>
-      this.#look(path).catch(
-        (error: unknown): Skipped => ({ path, reason: 'failed', detail: messageOf(error) }),
-      );
-    const begun: Promise<Known | Skipped>[] = [];
+    // Several files are under way, so that a parser in another thread has work; they are noted in their order.
+    const noted: Promise<void>[] = [];
     for (const [index, path] of paths.entries()) {
       if (index % atAStretch === 0) {
         if (index > 0) progress?.(index);
         await setImmediate();
-        signal?.throwIfAborted();
+        if (signal?.aborted) break;
       }
-      begun.push(...paths.slice(index + begun.length, index + atAStretch).map(begin));
-      const look = await (begun.shift() ?? begin(path));
-      if ('reason' in look) skipped.push(look);
-      else this.#known.set(path, look);
+      const looking = this.#look(path).catch((error: unknown): Skipped => {
+        return { path, reason: 'failed', detail: messageOf(error) };
+      });
+      noted.push(
+        Promise.all([looking, noted.at(-1)]).then(([look]) => {
+          if ('reason' in look) skipped.push(look);
+          else this.#known.set(path, look);
+        }),
+      );
+      if (noted.length > atAStretch) await noted.shift();
     }
+    await noted.at(-1);
+    signal?.throwIfAborted();
     progress?.(paths.length);
   }
 
