@@ -107,8 +107,7 @@ export function activate(context: vscode.ExtensionContext): void {
       activities,
       shown,
       names: naming,
-      explainNaming: () =>
-        void vscode.commands.executeCommand('workbench.action.openSettings', namingSection),
+      explainNaming,
       changed: () => void topicsChanged(),
     }),
   );
@@ -117,6 +116,10 @@ export function activate(context: vscode.ExtensionContext): void {
   void sayWhatStopped(running.remembered.stopped, clusters, practice);
   registerNaming(context, sources);
   registerTopicsInCode(context, live, clusters, sources, explorer);
+}
+
+function explainNaming(): void {
+  void vscode.commands.executeCommand('workbench.action.openSettings', namingSection);
 }
 
 /** What runs in a thread of its own. */

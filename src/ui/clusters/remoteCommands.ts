@@ -220,8 +220,9 @@ async function examineCluster(
   const elsewhere = isWell ? undefined : elsewhereText(saved, remotes.here, vscode.l10n);
   const lines = [...findings.map((finding) => findingText(finding, vscode.l10n)), elsewhere ?? []].flat();
   for (const line of lines) log.info(`${saved.name}: ${line}`);
-  const ofRegistry = findings.some(({ kind }) => kind === 'registryFailed') ? 'registry' : undefined;
-  return { failed: isWell ? ofRegistry : 'brokers', text: lines.join('\n') };
+  const ofRegistry = findings.find((finding) => finding.kind === 'registryFailed');
+  if (isWell && ofRegistry !== undefined) return { failed: 'registry', text: ofRegistry.reason };
+  return { failed: isWell ? undefined : 'brokers', text: lines.join('\n') };
 }
 
 /** Many a cluster is called by its address, which a finding begins with. */

@@ -1,5 +1,7 @@
 /** What to do with an empty cluster, as rows above its brokers. Pure. */
+
 import type { TopicInfo } from '../../client/model.ts';
+import { schemasTopic } from '../schemas/registryWatch.ts';
 import { joined, type Words } from '../words.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
@@ -10,7 +12,7 @@ export function nextSteps(
   isSecured: boolean,
   words: Words,
 ): readonly TreeNode[] {
-  if (topics.some(({ internal }) => !internal)) return [];
+  if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) return [];
   const servers = bootstrapServers.join(',');
   return [
     step('create', {
