@@ -51,6 +51,11 @@ export async function decodingFor(
   return async (records) => {
     const decoded = await decoder.decode(records);
     for (const record of decoded) tellFailures(record, told);
+    const { trouble } = decoder;
+    if (trouble !== undefined && !told.has(trouble)) {
+      told.add(trouble);
+      complain(printable(trouble));
+    }
     return decoded;
   };
 }

@@ -26,12 +26,10 @@ export function schemaLine(
     ? fill(strings.unknownFields, decoding.unknownFields)
     : decoding?.reason;
   return html`<div class="schema-line" id="${side}-schema-line">
-    <div class="grow">
-      ${decoding === undefined ? html`<span class="muted">${strings.notDecoded}</span>` : nothing}
-      ${decoding?.schema ? schemaWords(side, decoding.schema, strings) : nothing}
-      ${warning ? html`<div>${icon('warning', 'warn')} ${warning}</div>` : nothing}
-    </div>
     <button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>
+    ${decoding === undefined ? html`<span class="muted">${strings.notDecoded}</span>` : nothing}
+    ${decoding?.schema ? schemaWords(side, decoding.schema, strings) : nothing}
+    ${warning ? html`<div>${icon('warning', 'warn')} ${warning}</div>` : nothing}
   </div>`;
 }
 

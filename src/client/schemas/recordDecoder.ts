@@ -4,7 +4,7 @@
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import { bufferOf, textOf } from '../../messages/bytes.ts';
-import type { Decoded, SchemaInfo } from '../../messages/decoded.ts';
+import type { Decoded } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
@@ -55,7 +55,7 @@ export class RecordDecoder {
     this.#schemas = new SchemaCache(options);
   }
 
-  /** Why the registry did not give some schema. */
+  /** What is wrong with the registry or with a chosen schema, even if messages are decoded without it. */
   get trouble(): string | undefined {
     return this.#schemas.trouble;
   }
@@ -103,7 +103,7 @@ export class RecordDecoder {
     // A key in other bytes would go to another partition.
     const isSame =
       again.problems === undefined && (side === 'value' || bufferOf(again.bytes).equals(body.bytes));
-    const origin = isSame && unknownFields === 0 ? this.#originOf(decoded.schema, frame) : undefined;
+    const origin = isSame && unknownFields === 0 ? await this.#originOf(record, side, attempt) : undefined;
     return { decoded, messages, unknownFields, origin };
   }
 
@@ -169,16 +169,20 @@ export class RecordDecoder {
   }
 
   /** Eddy writes a file's bytes bare, and a subject's behind Confluent's frame. */
-  #originOf({ file, id, subject, version }: SchemaInfo, frame: Frame | undefined): SchemaOrigin | undefined {
-    if (frame === undefined) return file === undefined ? undefined : { type: 'file', path: file };
-    const isWritten =
-      frame.schema.type === 'id' &&
-      frame.schema.id === id &&
-      !frame.named &&
-      this.#options.registry?.idBytes === 4;
-    return isWritten && subject !== undefined && version !== undefined
-      ? { type: 'subject', subject, version }
-      : undefined;
+  async #originOf(
+    record: ReceivedRecord,
+    side: Side,
+    { decoded, frame }: Attempt,
+  ): Promise<SchemaOrigin | undefined> {
+    const path = decoded.schema?.file;
+    if (frame === undefined) return path === undefined ? undefined : { type: 'file', path };
+    if (frame.schema.type !== 'id' || frame.named || this.#options.registry?.idBytes !== 4) return undefined;
+    const lookup = await this.#schemas.named(frame.schema, `${record.topic}-${side}`);
+    const named = attempt(lookup, frame.body, frame).decoded;
+    const { subject, version, name } = named.schema ?? {};
+    // A schema that was chosen may read the bytes in another way than the one they name.
+    const isSame = named.json === decoded.json && name === decoded.schema?.name;
+    return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
   }
 }
 

@@ -36,7 +36,7 @@ const patienceSeconds = 5;
 const mostMisses = 20;
 
 export class SchemaCache {
-  /** Why the registry failed, the last time it did. */
+  /** The last failure of the registry, or of a schema that was chosen. */
   trouble: string | undefined;
   readonly #options: CacheOptions;
   readonly #now: () => number;
@@ -85,8 +85,11 @@ export class SchemaCache {
   /** undefined for a choice that leaves the schema to each message. */
   async chosen(choice: SchemaChoice): Promise<Lookup | undefined> {
     const { file, subject, version = 'latest' } = choice;
-    if (file !== undefined) return await this.#ofFile(file, choice);
-    return subject === undefined ? undefined : await this.#ofSubject(subject, version);
+    let lookup: Lookup | undefined;
+    if (file !== undefined) lookup = await this.#ofFile(file, choice);
+    else if (subject !== undefined) lookup = await this.#ofSubject(subject, version);
+    if (lookup !== undefined && 'reason' in lookup) this.trouble ??= lookup.reason;
+    return lookup;
   }
 
   async #ofSubject(subject: string, version: number | 'latest'): Promise<Lookup> {

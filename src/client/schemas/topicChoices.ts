@@ -2,11 +2,12 @@
  * `.eddy/schemas.json`: which schema a team has chosen for the keys and values of its topics. The file may come with a
  * stranger's repository, so it is only data, and what it names is read inside its folder.
  */
-import { readFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { type JsonNode, memberOf, parseJson, plainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
+import { decodeText } from '../../text/decodeText.ts';
 
 export const choicesPath = '.eddy/schemas.json';
 
@@ -116,7 +117,10 @@ type Refuse = (place: { readonly start: number }, message: string) => never[];
 
 async function choicesIn(root: string): Promise<TopicChoices> {
   try {
-    return parseTopicChoices(new TextDecoder().decode(await readFile(join(root, choicesPath))), root);
+    const path = join(root, choicesPath);
+    const decoded = (await stat(path)).isFile() ? decodeText(await readFile(path)) : undefined;
+    if (decoded === undefined) throw new Error('Expected a text file.');
+    return parseTopicChoices(decoded.text, root);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const isMissing = code === 'ENOENT' || code === 'ENOTDIR';

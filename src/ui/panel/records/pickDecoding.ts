@@ -98,7 +98,7 @@ async function fileItems(question: Question): Promise<readonly Item[]> {
       .toSorted((one, other) => one.path.localeCompare(other.path))
       .map((uri) => ({
         label: `${mark(question.own?.file === uri.fsPath)} ${basename(uri.fsPath)}`,
-        description: vscode.workspace.asRelativePath(uri),
+        description: vscode.workspace.asRelativePath(uri).split('/').slice(0, -1).join('/'),
         pick: () => checked(fileChoice(uri), question),
       })),
     { label: `$(folder-opened) ${vscode.l10n.t('Another file…')}`, pick: browse },

@@ -25,6 +25,8 @@ export type InspectedSides = { readonly [side in Side]?: Inspected | undefined }
 export class RecordsDecoding {
   readonly #schemas: TopicSchemas;
   #current: TopicDecoder | undefined;
+  /** Of the records in view, which stay when their reading has ended. */
+  #last: RecordDecoder | undefined;
 
   constructor(schemas: TopicSchemas) {
     this.#schemas = schemas;
@@ -38,6 +40,7 @@ export class RecordsDecoding {
   /** Forgets all schemas and failures. */
   async begin(topic: string): Promise<void> {
     this.#current = await this.#schemas.decoderFor(topic);
+    this.#last = this.#current.decoder;
   }
 
   /** What is being decoded stays as it is. */
@@ -51,7 +54,7 @@ export class RecordsDecoding {
   }
 
   async inspect(record: StoredRecord | undefined): Promise<InspectedSides> {
-    const decoder = this.#current?.decoder;
+    const decoder = this.#last;
     if (decoder === undefined || record?.decoded === undefined) return {};
     return { key: await decoder.inspect(record, 'key'), value: await decoder.inspect(record, 'value') };
   }

@@ -92,6 +92,12 @@ describe('the decoder of records', () => {
     assert.equal(await shown(message(framedAvro), decoder(undecoded)), '');
   });
 
+  it('tells of a chosen file that is missing, though the registry has the schema', async () => {
+    const one = byFile('gone.avsc');
+    assert.equal(await shown(message(framedAvro), one), orderJson);
+    assert.match(one.trouble ?? '', /gone\.avsc/);
+  });
+
   it('reads framed JSON without its schema', async () => {
     assert.equal(await shown(message('00 00000009 7b207d')), '{}');
   });
@@ -157,6 +163,11 @@ describe('the decoder of records', () => {
       subject: 'proto',
       version: 1,
     });
+    const origins = [avroOrder, framedAvro].map((hex) => byFile('order.avsc').inspect(message(hex), 'value'));
+    assert.deepEqual(
+      (await Promise.all(origins)).map((one) => one?.origin?.type),
+      ['file', 'subject'],
+    );
     const newer = await inspect(message(`${framedProto} 1801`));
     assert.deepEqual([newer?.unknownFields, newer?.origin], [1, undefined]);
     assert.equal((await inspect(message(avroOrder, { __value_schema_id: `01${uuid}` })))?.origin, undefined);
