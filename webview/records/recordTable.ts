@@ -5,12 +5,12 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
 import type { PanelStrings, RecordRow, RecordsState, Uncommitted } from '../../src/ui/panel/panelProtocol.ts';
+import { icon } from '../icons.ts';
 import { place } from '../place.ts';
 import { type Numbers, size } from '../words.ts';
 import { columnStyles, header } from './columns.ts';
 import { follow, scrolled, select } from './recordsActions.ts';
 import * as state from './recordsState.ts';
-import { undecodedMark } from './schemaLine.ts';
 import { isSameDay, shortDate, timeOfDay } from './timeText.ts';
 
 export interface TableInput {
@@ -142,6 +142,13 @@ export function uncommittedTag(
   return uncommitted === null
     ? nothing
     : html`<span class="tag">${uncommitted === 'open' ? strings.openTag : strings.abortedTag}</span> `;
+}
+
+/** Before the bytes in a row. */
+function undecodedMark(reason: string | undefined): TemplateResult | typeof nothing {
+  return reason === undefined
+    ? nothing
+    : html`<span class="undecoded" role="img" aria-label=${reason}>${icon('warning', 'warn')}</span>`;
 }
 
 function value(row: RecordRow, strings: PanelStrings): TemplateResult {

@@ -33,13 +33,6 @@ export function schemaLine(
   </div>`;
 }
 
-/** Before the bytes in a row. */
-export function undecodedMark(reason: string | undefined): TemplateResult | typeof nothing {
-  return reason === undefined
-    ? nothing
-    : html`<span class="undecoded" role="img" aria-label=${reason}>${icon('warning', 'warn')}</span>`;
-}
-
 /** Above the list. */
 export function schemaBand(
   records: RecordsState | null,
