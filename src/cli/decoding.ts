@@ -1,15 +1,9 @@
 /** Which schemas `read` decodes with, and what it says where it cannot. */
 import { existsSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import {
-  choiceFor,
-  choiceOf,
-  choicesPath,
-  readTopicChoices,
-  type SchemaChoice,
-} from '../client/schemas/topicChoices.ts';
+import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { readOrigin } from '../schema/origin.ts';
 import type { Side } from '../schema/wire.ts';
@@ -18,6 +12,7 @@ import { printable } from '../text/textWidth.ts';
 import { inEnglish } from './english.ts';
 import { complain } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
+import { nearestChoices } from './schemaOptions.ts';
 
 type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
 
@@ -30,7 +25,7 @@ export async function decodingFor(
   registry: RegistryService | undefined,
 ): Promise<Decode | undefined> {
   if (query.raw) return undefined;
-  const team = await readTopicChoices(nearestRoot(resolve()));
+  const team = await nearestChoices();
   for (const problem of team.problems) complain(printable(problem));
   const choose = (side: Side): SchemaChoice | undefined => {
     const { schema, message } = query.schemas[side];
@@ -70,9 +65,4 @@ function tellFailures({ partition, offset, decoded }: StoredRecord, told: Set<st
         : `${side} not decoded, first at ${partition}:${offset}: ${printable(reason)}`,
     );
   }
-}
-
-function nearestRoot(folder: string): readonly string[] {
-  if (existsSync(join(folder, choicesPath))) return [folder];
-  return dirname(folder) === folder ? [] : nearestRoot(dirname(folder));
 }

@@ -124,6 +124,10 @@ writes it, all must be, and keys, values, headers and timestamps are sent as the
 
   --keep-partition          sends each message to the partition it names; else its key decides, as in Java's producer
   --format json|text        where the first line must not decide
+  --value-schema SCHEMA     encodes JSON with this subject ('orders-value', 'orders-value 3'), or this .avsc, .proto or .json
+                            file; with a registry, the file must be registered in TOPIC-value
+  --value-message NAME      the Protobuf message; --key-schema and --key-message are the same for keys
+  --no-schema-id            encodes with a file alone, although there is a registry
 ${withRegistry}`,
   },
 };

@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { isMessageLine, readJsonLine } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
 import { english } from '../naming/sentence.ts';
+import { encodeMessageLine, encodeValueLine, type LineEncoders } from './lineEncoders.ts';
 import { linesIn } from './lines.ts';
 
 export type LineFormat = 'json' | 'text';
@@ -24,11 +25,13 @@ export interface ReadLines {
 }
 
 export class LineReader {
+  readonly #encoders: LineEncoders;
   #format: LineFormat | undefined;
   #line = 0;
 
   /** @param format undefined = the first line decides for all */
-  constructor(format: LineFormat | undefined) {
+  constructor(format: LineFormat | undefined, encoders: LineEncoders = new Map()) {
+    this.#encoders = encoders;
     this.#format = format;
   }
 
@@ -45,7 +48,20 @@ export class LineReader {
 
   #readNext(block: Buffer): ReadLines {
     this.#format ??= isMessageLine(firstLine(block)) ? 'json' : 'text';
-    return this.#format === 'json' ? this.#readJson(block) : { messages: this.#readValues(block) };
+    if (this.#format === 'json') return this.#readJson(block);
+    return this.#encoders.size === 0 ? { messages: this.#readValues(block) } : this.#encodeValues(block);
+  }
+
+  #encodeValues(block: Buffer): ReadLines {
+    const messages: LineMessage[] = [];
+    for (const bytes of linesIn(block)) {
+      const line = ++this.#line;
+      if (bytes.length === 0) continue;
+      const encoded = encodeValueLine(bytes, this.#encoders);
+      if ('reason' in encoded) return { messages, fault: { line, ...encoded } };
+      messages.push({ line, ...encoded });
+    }
+    return { messages };
   }
 
   #readValues(block: Buffer): readonly LineMessage[] {
@@ -59,7 +75,9 @@ export class LineReader {
       if (text === '') continue;
       const read = text === undefined ? notText : readJsonLine(text);
       if ('refusal' in read) return { messages, fault: { line: this.#line, reason: english(read.refusal) } };
-      messages.push({ line: this.#line, ...read.message });
+      const encoded = encodeMessageLine(text ?? '', read.message, this.#encoders);
+      if ('reason' in encoded) return { messages, fault: { line: this.#line, ...encoded } };
+      messages.push({ line: this.#line, ...encoded });
     }
     return { messages };
   }

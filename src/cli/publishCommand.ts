@@ -7,10 +7,12 @@ import { UsageError } from '../server/usageError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { inEnglish } from './english.ts';
 import { formatOf } from './formats.ts';
+import { loadLineEncoders } from './lineEncoders.ts';
 import { type LineFault, type LineFormat, LineReader } from './lineReader.ts';
 import { blocksOf } from './lines.ts';
 import { complain, write } from './output.ts';
 import { Publishing, type PublishTarget, type Refused } from './publishing.ts';
+import { schemaOptions } from './schemaOptions.ts';
 
 interface PublishArguments extends PublishTarget {
   /** undefined = standard input. */
@@ -25,6 +27,8 @@ const interrupted = 130;
 const options = {
   'keep-partition': { type: 'boolean', default: false },
   format: { type: 'string' },
+  ...schemaOptions,
+  'no-schema-id': { type: 'boolean', default: false },
 } as const;
 
 export async function publishCommand(args: readonly string[]): Promise<number> {
@@ -39,20 +43,26 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
     keepsPartition: values['keep-partition'],
     format: values.format === undefined ? undefined : formatOf(values.format, ['json', 'text']),
   };
-  const fault = await faultIn(query);
-  if (fault === undefined) return await withCluster(values, (service) => publish(service, query));
-  complain(`${query.file}:${fault.line}: ${fault.reason} No message was sent.`);
-  return 1;
+  const onDisk = query.file !== undefined && (await isOnDisk(query.file)) ? query.file : undefined;
+  return await withCluster(values, async (service, registry) => {
+    const encoders = await loadLineEncoders(values, topic, registry);
+    const reader = (): LineReader => new LineReader(query.format, encoders);
+    const fault = onDisk === undefined ? undefined : await faultIn(onDisk, reader());
+    if (fault === undefined) return await publish(service, query, reader());
+    complain(`${query.file}:${fault.line}: ${fault.reason} No message was sent.`);
+    return 1;
+  });
+}
+
+/** What is no file on a disk, such as a pipe, can be read once. */
+async function isOnDisk(file: string): Promise<boolean> {
+  const found = await stat(file).catch(() => undefined);
+  if (found === undefined || found.isDirectory()) throw new UsageError(`there is no file ${file}`);
+  return found.isFile();
 }
 
 /** A file is looked through first: of one that has a fault nothing is sent. */
-async function faultIn({ file, format }: PublishArguments): Promise<LineFault | undefined> {
-  if (file === undefined) return undefined;
-  const found = await stat(file).catch(() => undefined);
-  if (found === undefined || found.isDirectory()) throw new UsageError(`there is no file ${file}`);
-  // What is no file on a disk, such as a pipe, can be read once.
-  if (!found.isFile()) return undefined;
-  const reader = new LineReader(format);
+async function faultIn(file: string, reader: LineReader): Promise<LineFault | undefined> {
   for await (const block of blocksOf(createReadStream(file))) {
     const { fault } = reader.read(block);
     if (fault !== undefined) return fault;
@@ -60,9 +70,12 @@ async function faultIn({ file, format }: PublishArguments): Promise<LineFault | 
   return undefined;
 }
 
-async function publish(service: ClusterService, query: PublishArguments): Promise<number> {
-  const { topic, file, format } = query;
-  const reader = new LineReader(format);
+async function publish(
+  service: ClusterService,
+  query: PublishArguments,
+  reader: LineReader,
+): Promise<number> {
+  const { topic, file } = query;
   const input = file === undefined ? process.stdin : createReadStream(file);
   const interrupt = new AbortController();
   const publishing = new Publishing(service, query, interrupt.signal);

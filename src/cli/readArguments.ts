@@ -6,6 +6,7 @@ import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { formatOf } from './formats.ts';
 import { type Place, parsePlace } from './place.ts';
+import { schemaOptions } from './schemaOptions.ts';
 
 export interface ReadArguments {
   readonly cluster: ClusterArguments;
@@ -41,10 +42,7 @@ const options = {
   follow: { type: 'boolean', default: false },
   format: { type: 'string' },
   raw: { type: 'boolean', default: false },
-  'key-schema': { type: 'string' },
-  'key-message': { type: 'string' },
-  'value-schema': { type: 'string' },
-  'value-message': { type: 'string' },
+  ...schemaOptions,
 } as const;
 
 /** @throws {UsageError} */

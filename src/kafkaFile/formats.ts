@@ -105,15 +105,9 @@ function encodeJson(text: string, encoder: Encoder): Read<Uint8Array> {
   const encoded = encoder.encode(text);
   if (encoded.problems === undefined) return { value: encoded.bytes };
   const first = encoded.problems[0] ?? { start: 0, end: text.length, message: '' };
-  return {
-    problem: problem(
-      'schema-value',
-      'error',
-      first,
-      'The message does not match its schema. {0}',
-      first.message,
-    ),
-  };
+  const template = 'The message does not match its schema. {0} Near: {1}';
+  const found = shortened(text.slice(first.start, first.end + 40).replace(/\s+/g, ' '));
+  return { problem: problem('schema-value', 'error', first, template, first.message, found) };
 }
 
 function encodeText(written: string, encoding: Encoding): Read<Uint8Array> {

@@ -8,6 +8,7 @@ import { nullFormat } from './jsonPragmas.ts';
 import { fieldsOf, type ProducerField, type ProducerFields, type Report } from './producerFields.ts';
 import {
   type ConsumerBlock,
+  isVerbatim,
   type KafkaFileBlock,
   type Problem,
   type ProducerBlock,
@@ -272,8 +273,9 @@ function topicOf(block: KafkaFileBlock, problems: Problem[]): Text {
 }
 
 /** What does not stand in the file letter for letter, as in JSON, is marked as a whole. */
-function placedIn({ text, start, end }: Text, found: Problem): Problem {
-  if (text.length === end - start) return shifted(found, start);
+function placedIn(text: Text, found: Problem): Problem {
+  const { start, end } = text;
+  if (isVerbatim(text)) return shifted(found, start);
   const { fix: _fix, keep: _keep, ...said } = found;
   return { ...said, start, end };
 }

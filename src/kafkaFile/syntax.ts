@@ -140,6 +140,11 @@ export function shifted(found: Problem, offset: number): Problem {
   };
 }
 
+/** Whether it stands in the file letter for letter, and not as JSON in a comment. */
+export function isVerbatim({ text, start, end }: Text): boolean {
+  return text.length === end - start;
+}
+
 /** As much of a text as a sentence about it needs. */
 export function shortened(text: string): string {
   return text.length > 40 ? `${text.slice(0, 40)}…` : text;

@@ -117,11 +117,18 @@ export function unknownCalls(
  * The text with its calls replaced. `now` is in milliseconds since the epoch. Functions may be left out
  * when no call needs them; one that refuses its arguments ends it with a `TemplateFailure`.
  */
-export function renderTemplate(template: Template, now: number, functions?: TemplateFunctions): string {
+export function renderTemplate(
+  template: Template,
+  now: number,
+  functions?: TemplateFunctions,
+  onCall?: (call: Span, result: Span) => void,
+): string {
   let rendered = '';
   let at = 0;
   for (const call of template.calls) {
+    const start = rendered.length + call.start - at;
     rendered += template.text.slice(at, call.start) + textOf(call, now, functions);
+    onCall?.(call, { start, end: rendered.length });
     at = call.end;
   }
   return rendered + template.text.slice(at);

@@ -17,6 +17,14 @@ export const formats: readonly string[] = [
   'float',
 ];
 
+/** For keys and values, whose text is JSON then. */
+export const schemaFormats: readonly string[] = ['avro', 'protobuf', 'json-schema'];
+
+/** `avro` of `avro(order.avsc)`; undefined for a format without a schema. */
+export function schemaFormatIn(format: string): string | undefined {
+  return schemaFormats.find((name) => name === format.split('(')[0]?.trim());
+}
+
 /** Bytes that are written in base64 or hex; undefined in any other format. */
 export function bytesIn(text: string, format: string): number | undefined {
   const { length } = text.replace(/[\s=]/g, '');

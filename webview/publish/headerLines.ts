@@ -52,7 +52,7 @@ function headerLine(
           label: fill(strings.headerFormat, index + 1),
           format,
           text: value,
-          none: nullFormat,
+          more: [nullFormat],
           onChoose: (chosen, text) => change({ format: chosen, value: text }),
         })}${iconButton({
           icon: 'close',

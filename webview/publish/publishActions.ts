@@ -11,6 +11,7 @@ import { isKept, keepLargeValues } from './keptValue.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';
 import { parseDraft } from './savedDraft.ts';
+import { checkWhileTyping, takeSchemaNews } from './schemaState.ts';
 
 const typingPause = 120;
 /** The value before it became a large one. */
@@ -21,6 +22,8 @@ export const publishModel: ViewModel = {
   receive: take,
   begin() {
     inspectWhileTyping();
+    checkWhileTyping('key');
+    checkWhileTyping('value');
     keepLargeValues();
   },
   saved: computed(() => {
@@ -149,6 +152,8 @@ export function explainNaming(): void {
 /** Takes one message of the host, and chooses the topic that it asks for, or the only one there is. */
 function take(message: PanelNews): void {
   state.receive(message);
+  const change = takeSchemaNews(message);
+  if (change !== undefined) changeDraft(change);
   if (message.type === 'largeValue') {
     isKept(message.value);
     changeDraft({ value: message.value });

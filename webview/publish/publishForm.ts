@@ -19,7 +19,7 @@ import { icon } from '../icons.ts';
 import { fill, type Numbers } from '../words.ts';
 import { problemLines } from './draftProblems.ts';
 import { formatChoice } from './formatChoice.ts';
-import { emptyFormat } from './formats.ts';
+import { emptyFormat, schemaFormats } from './formats.ts';
 import { headerLines, literalNote } from './headerLines.ts';
 import { shownValue } from './largeValue.ts';
 import { namingFinding } from './namingFinding.ts';
@@ -32,6 +32,8 @@ import {
   publish,
 } from './publishActions.ts';
 import { optionLine } from './publishOptions.ts';
+import { schemaLines } from './schemaLines.ts';
+import { formatChange } from './schemaState.ts';
 import { outcomeOf, resultLine } from './sendWords.ts';
 import { fieldWithLiteral } from './templates.ts';
 import { valueLine } from './valueLine.ts';
@@ -118,7 +120,8 @@ function existence(facts: DraftFacts, strings: PanelStrings): TemplateResult {
     })}`;
 }
 
-function keyLine({ strings, draft, facts, problems }: FormInput): TemplateResult {
+function keyLine(input: FormInput): TemplateResult {
+  const { strings, draft, facts, problems } = input;
   return html`<div class="line"><label for="key">${strings.key}</label>
     <div>
       ${textField({
@@ -134,12 +137,13 @@ function keyLine({ strings, draft, facts, problems }: FormInput): TemplateResult
         label: strings.keyFormat,
         format: draft.keyFormat,
         text: draft.key,
-        none: emptyFormat,
-        onChoose: (keyFormat, key) => changeDraft({ keyFormat, key }),
+        more: [...schemaFormats, emptyFormat],
+        onChoose: (format, key) => changeDraft({ ...formatChange('key', format), key }),
       })}
     </div>
     ${literalNote(fieldWithLiteral(draft) === 'key', strings)}
-    ${problemLines(problems, 'key', 'keyFormat')}
+    ${schemaLines('key', input)}
+    ${problemLines(problems, 'key', 'keyFormat', 'keySchema')}
   </div>`;
 }
 

@@ -5,7 +5,7 @@ import { fields, isCount, text } from '../saved.ts';
 /** The saved form, with `otherwise` in place of every part that is missing or not what it should be. */
 export function parseDraft(saved: unknown, otherwise: Draft): Draft {
   const draft = fields(saved);
-  const { partition, copies, headers, tombstone } = draft;
+  const { partition, copies, headers, tombstone, keySchema, valueSchema } = draft;
   return {
     topic: text(draft.topic, otherwise.topic),
     key: text(draft.key, otherwise.key),
@@ -22,6 +22,8 @@ export function parseDraft(saved: unknown, otherwise: Draft): Draft {
     copies: isCount(copies, 1) ? copies : otherwise.copies,
     keyFormat: text(draft.keyFormat, ''),
     valueFormat: text(draft.valueFormat, ''),
+    ...(typeof keySchema === 'string' && { keySchema }),
+    ...(typeof valueSchema === 'string' && { valueSchema }),
     timestamp: text(draft.timestamp, ''),
     acks: text(draft.acks, ''),
     every: text(draft.every, ''),

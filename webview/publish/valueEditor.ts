@@ -73,6 +73,15 @@ export function insertAtCaret(id: string, text: string): void {
   area.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
+/** Selects a part of the text. The caret goes there first, since focus scrolls to it and a selection does not. */
+export function selectIn(id: string, start: number, end: number): void {
+  const area = document.getElementById(id);
+  if (!(area instanceof HTMLTextAreaElement)) return;
+  area.setSelectionRange(start, start);
+  area.focus();
+  area.setSelectionRange(start, end);
+}
+
 /** `1\n2\n3`; made anew only when there are more or fewer lines. */
 function lineNumbers(value: string): string {
   let lines = 1;

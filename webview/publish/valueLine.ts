@@ -6,18 +6,21 @@ import { icon } from '../icons.ts';
 import { byteLength, fill, type Numbers } from '../words.ts';
 import { problemLines } from './draftProblems.ts';
 import { formatChoice } from './formatChoice.ts';
-import { bytesIn } from './formats.ts';
+import { bytesIn, schemaFormatIn, schemaFormats } from './formats.ts';
 import { literalNote } from './headerLines.ts';
 import { isLarge } from './largeValue.ts';
 import { changeDraft, removeLargeValue } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
+import { schemaLines } from './schemaLines.ts';
+import { formatChange, schemaFacts } from './schemaState.ts';
 import { templateChoices } from './templateChoices.ts';
 import { fieldWithLiteral, hasTemplate, withoutQuotes } from './templates.ts';
 import { insertAtCaret, valueEditor } from './valueEditor.ts';
 import { valueHint } from './valueHint.ts';
 
 /** @param whole the value, of which the form may show the beginning alone */
-export function valueLine({ strings, numbers, draft, problems }: FormInput, whole: string): TemplateResult {
+export function valueLine(input: FormInput, whole: string): TemplateResult {
+  const { strings, numbers, draft, problems } = input;
   const isWrong = problems.some(({ field }) => field === 'value' || field === 'valueFormat');
   const isCut = isLarge(whole);
   return html`<div class="line vline"><label for="value">${strings.value}</label>
@@ -27,7 +30,7 @@ export function valueLine({ strings, numbers, draft, problems }: FormInput, whol
       value: draft.value,
       disabled: draft.tombstone,
       readOnly: isCut,
-      invalid: isWrong,
+      invalid: isWrong || Boolean(schemaFacts('value')?.problems.length),
       placeholder: strings.valuePlaceholder,
       onInput: (value) => changeDraft({ value }),
     })}</div>
@@ -39,12 +42,14 @@ export function valueLine({ strings, numbers, draft, problems }: FormInput, whol
         label: strings.valueFormat,
         format: draft.valueFormat,
         text: whole,
-        onChoose: (valueFormat, value) => changeDraft({ valueFormat, value }),
+        more: schemaFormats,
+        onChoose: (format, value) => changeDraft({ ...formatChange('value', format), value }),
       })}
     </div>
     ${isCut ? html`<div class="hint problem">${strings.largeValue}</div>` : nothing}
     ${literalNote(fieldWithLiteral(draft) === 'value', strings)}
-    ${problemLines(problems, 'value', 'valueFormat')}
+    ${problemLines(problems, 'value', 'valueFormat', 'valueSchema')}
+    ${schemaLines('value', input)}
   </div>`;
 }
 
@@ -65,12 +70,22 @@ function largeWords(value: string, strings: PanelStrings, numbers: Numbers): Tem
   return html`<span>${fill(strings.characters, numbers.count(value.length))}</span>`;
 }
 
+/** Nothing while it is not known. */
+function schemaWords(strings: PanelStrings, numbers: Numbers): TemplateResult | typeof nothing {
+  const { bytes = null, problems = [] } = schemaFacts('value') ?? {};
+  if (problems.length > 0) return html`<span>${fill(strings.schemaProblems, problems.length)}</span>`;
+  if (bytes === null) return nothing;
+  return html`<span class="fact ok">${icon('check')}${strings.matchesSchema}</span>
+    <span>${fill(strings.bytes, numbers.count(bytes))}</span>`;
+}
+
 function valueWords(draft: Draft, strings: PanelStrings, numbers: Numbers): TemplateResult {
   const { value, valueFormat } = draft;
   const bytes = bytesIn(value, valueFormat);
   const length = html`<span>${fill(strings.bytes, numbers.count(bytes ?? byteLength(withoutQuotes(value))))}</span>`;
   if (bytes !== undefined) return length;
   const differs = hasTemplate(value) ? html`<span class="spare">${strings.templatesDiffer}</span>` : nothing;
+  if (schemaFormatIn(valueFormat) !== undefined) return html`${schemaWords(strings, numbers)}${differs}`;
   const hint = valueHint(value);
   switch (hint.kind) {
     case 'json':

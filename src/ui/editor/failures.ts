@@ -4,6 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import { type Failure, failureOf } from '../../connection/failure.ts';
 import type { KafkaFileBlock, Problem } from '../../kafkaFile/syntax.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -11,6 +12,7 @@ import { readClusterSettings } from '../clusters/settings.ts';
 import { type OpenBlock, showPlace } from '../documents/openBlock.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
+import { registerCommand, registerTitle } from './encoders.ts';
 import { problemText } from './recordText.ts';
 
 export class Failures {
@@ -67,6 +69,13 @@ export class Failures {
     const go = vscode.l10n.t('Go to Line');
     const message = problemText(problem, vscode.l10n);
     if ((await vscode.window.showErrorMessage(message, go)) === go) await showPlace(problem, block);
+  }
+
+  /** A block has no schema to write with; registering one sends nothing yet. */
+  async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
+    const presses = toRegister === undefined ? [] : [registerTitle(toRegister)];
+    if (await vscode.window.showErrorMessage(message, ...presses))
+      await vscode.commands.executeCommand(registerCommand, toRegister);
   }
 
   /** Creates a topic with the settings' partitions and replicas; false when it was refused or failed. */

@@ -13,6 +13,7 @@ import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
 import { Producers } from './producers.ts';
 import { produceSelection } from './produceSelection.ts';
+import { SchemaChecks } from './schemaChecks.ts';
 
 const mostRecordsAtOnce = 100_000;
 
@@ -34,6 +35,7 @@ export function registerKafkaFiles(
     consumers,
     lenses,
     diagnostics,
+    new SchemaChecks(dependencies, owner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],

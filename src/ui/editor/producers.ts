@@ -19,8 +19,10 @@ import type { KnownTopics } from '../naming/knownTopics.ts';
 import { withLateProgress } from '../progress.ts';
 import { zoneOptions } from '../timeZone.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
+import { workspaceEncoder } from './encoders.ts';
 import type { Failures } from './failures.ts';
 import { idleProducer, type ProducerState } from './lenses.ts';
+import { withEncoders } from './planEncoders.ts';
 import { insistsOnAnother, missingPartition } from './preconditions.ts';
 import { problemText } from './recordText.ts';
 import { sentSummary } from './sentSummary.ts';
@@ -198,10 +200,16 @@ export class Producers implements vscode.Disposable {
     if (connection === undefined) {
       return undefined;
     }
-    const { plan } = planned;
-    return (await this.#isAllowed(plan, connection, retry))
-      ? { plan, functions, connection, mistakes: sentByMistake(block) }
-      : undefined;
+    if (!(await this.#isAllowed(planned.plan, connection, retry))) return undefined;
+    const { uri } = found.document;
+    const loaded = await withEncoders(planned.plan, (request) => {
+      const loading = workspaceEncoder(request, connection.registry, uri);
+      vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Loading the schema…')}`, loading);
+      return loading;
+    });
+    if ('plan' in loaded) return { plan: loaded.plan, functions, connection, mistakes: sentByMistake(block) };
+    void this.#failures.showSchemaFailure(loaded.failure);
+    return undefined;
   }
 
   /** What the cluster would refuse is said at once: the client would try for seconds first. */
@@ -231,7 +239,7 @@ export class Producers implements vscode.Disposable {
     return undefined;
   }
 
-  /** undefined when a text does not fit its format, which is then shown. */
+  /** A text that does not fit its format is shown and ends it; undefined when nothing was sent before. */
   async #send(
     { plan, functions, connection }: Ready,
     count: number,
@@ -245,7 +253,7 @@ export class Producers implements vscode.Disposable {
         const read = renderRecord(plan, seed, Date.now(), functions);
         if ('problem' in read) {
           void vscode.window.showErrorMessage(problemText(read.problem, vscode.l10n));
-          return undefined;
+          return sent.length === 0 ? undefined : sent;
         }
         records.push(read.value);
       }

@@ -11,6 +11,7 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { faultWords } from '../clusters/faultChoices.ts';
 import type { LiveCluster } from '../clusters/liveCluster.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
+import { openSchema, register, workspaceEncoder } from '../editor/encoders.ts';
 import { problemText } from '../editor/recordText.ts';
 import type { Templates } from '../editor/templates.ts';
 import { every } from '../every.ts';
@@ -24,6 +25,7 @@ import { pageOf } from './html.ts';
 import type { PanelNews, PanelView } from './panelProtocol.ts';
 import type { NameRules } from './publish/draftFacts.ts';
 import { type LargeValues, largeValueFile } from './publish/largeValueFile.ts';
+import { pickSchema } from './publish/pickSchema.ts';
 import { chooseExport } from './records/exportDialog.ts';
 import { pickColumn } from './records/pickColumn.ts';
 import { pickFilter } from './records/pickFilter.ts';
@@ -213,6 +215,7 @@ function sessionFor(
     explainNaming: dependencies.explainNaming,
     loadTemplates: () => dependencies.templates.load(),
     problemText: (problem) => problemText(problem, vscode.l10n),
+    formSchemas: { l10n: vscode.l10n, load: workspaceEncoder, pick: pickSchema, open: openSchema, register },
     noProducerText: vscode.l10n.t('The clipboard does not contain a PRODUCER block.'),
     readClipboard: async () => await vscode.env.clipboard.readText(),
     openKafkaText: async (text) => await openDocument('kafka', text),

@@ -5,6 +5,7 @@
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterInfo } from '../../client/model.ts';
 import type { StartPracticeConsumer } from '../../client/practiceConsumer.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { PanelNews, PanelView } from './panelProtocol.ts';
 
 export interface SessionConnection {
@@ -21,6 +22,7 @@ export interface SessionConnection {
     | 'admin'
   >;
   readonly startPracticeConsumer: StartPracticeConsumer;
+  readonly registry?: RegistryService | undefined;
 }
 
 /** What a view may know and do outside itself. */

@@ -136,6 +136,7 @@ export class Example {
           signal: new AbortController().signal,
           now: Date.now,
           seed: () => Math.floor(Math.random() * 2 ** 31),
+          problemText: ({ template }) => template,
           onProgress: () => undefined,
         });
         this.#sending = sending;

@@ -1,7 +1,7 @@
 /** Checks the messages of the Publish view on their arrival from the webview. */
 import type { HeaderText } from '../../../kafkaFile/producerText.ts';
 import { isInteger, isObject, isText, nameLength } from '../arrival.ts';
-import type { Draft, PublishRequest } from './publishProtocol.ts';
+import type { Draft, PublishRequest, SchemaAction, SchemaField } from './publishProtocol.ts';
 
 /** Bounds of one form; larger values than the broker takes are refused by the broker, by name. */
 export const draftLimits = {
@@ -12,8 +12,10 @@ export const draftLimits = {
   copies: 10_000,
   stopAfter: 1_000_000,
   partition: 100_000,
-  /** Of a format, a timestamp or an interval as text. */
+  /** Of a header's format, a timestamp or an interval as text. */
   optionLength: 100,
+  /** Of a format or a schema, which may have a path in it. */
+  formatLength: 4096,
 } as const;
 
 /** The message as typed data; undefined when it is another view's, or any part of it is not what it should be. */
@@ -24,9 +26,18 @@ export function parsePublishRequest(value: unknown): PublishRequest | undefined 
   switch (value.type) {
     case 'inspect': {
       const { topic, key, keyFormat } = value;
-      return isText(topic, nameLength) && isText(key, draftLimits.keyLength) && isOption(keyFormat)
+      return isText(topic, nameLength) && isText(key, draftLimits.keyLength) && isFormat(keyFormat)
         ? { type: 'inspect', topic, key, keyFormat }
         : undefined;
+    }
+    case 'checkSchema': {
+      const field = parseField(value.field);
+      return field && { type: 'checkSchema', field };
+    }
+    case 'schemaAction': {
+      const field = parseField(value.field);
+      const action = schemaActions.find((one) => one === value.action);
+      return field && action && { type: 'schemaAction', action, field };
     }
     case 'publish':
     case 'schedule': {
@@ -76,6 +87,8 @@ function parseDraft(value: unknown): Draft | undefined {
     copies,
     keyFormat,
     valueFormat,
+    keySchema = '',
+    valueSchema = '',
     timestamp,
     acks,
     every,
@@ -91,8 +104,10 @@ function parseDraft(value: unknown): Draft | undefined {
     typeof tombstone !== 'boolean' ||
     !(partition === null || isInteger(partition, 0, draftLimits.partition)) ||
     !isInteger(copies, 1, draftLimits.copies) ||
-    !isOption(keyFormat) ||
-    !isOption(valueFormat) ||
+    !isFormat(keyFormat) ||
+    !isFormat(valueFormat) ||
+    !isFormat(keySchema) ||
+    !isFormat(valueSchema) ||
     !isOption(timestamp) ||
     !isOption(acks) ||
     !isOption(every) ||
@@ -101,7 +116,26 @@ function parseDraft(value: unknown): Draft | undefined {
     return undefined;
   }
   const options = { keyFormat, valueFormat, timestamp, acks, every, stopAfter };
-  return { topic, key, value: text, tombstone, headers, partition, copies, ...options };
+  const schemas = { ...(keySchema && { keySchema }), ...(valueSchema && { valueSchema }) };
+  return { topic, key, value: text, tombstone, headers, partition, copies, ...options, ...schemas };
+}
+
+const schemaActions: readonly SchemaAction[] = ['pick', 'open', 'example', 'random', 'register', 'retry'];
+
+function parseField(value: unknown): SchemaField | undefined {
+  if (!isObject(value)) return undefined;
+  const { side, topic, format, schema, text } = value;
+  const isField =
+    (side === 'key' || side === 'value') &&
+    isText(topic, nameLength) &&
+    isFormat(format) &&
+    isFormat(schema) &&
+    (text === null || isText(text, draftLimits.valueLength));
+  return isField ? { side, topic, format, schema, text } : undefined;
+}
+
+function isFormat(value: unknown): value is string {
+  return isText(value, draftLimits.formatLength);
 }
 
 function isOption(value: unknown): value is string {

@@ -2,6 +2,8 @@
 import type { Acks } from '../../../client/model.ts';
 import type { ProducerField } from '../../../kafkaFile/producerFields.ts';
 import type { ProducerText } from '../../../kafkaFile/producerText.ts';
+import type { SchemaProblem } from '../../../schema/schema.ts';
+import type { Side } from '../../../schema/wire.ts';
 
 export type { ProducerField } from '../../../kafkaFile/producerFields.ts';
 
@@ -9,6 +11,9 @@ export type { ProducerField } from '../../../kafkaFile/producerFields.ts';
 export type PublishRequest =
   /** Asks for `facts` about the topic and the key as they stand in the form. */
   | { readonly type: 'inspect'; readonly topic: string; readonly key: string; readonly keyFormat: string }
+  /** Asks for `schemaFacts`. */
+  | { readonly type: 'checkSchema'; readonly field: SchemaField }
+  | { readonly type: 'schemaAction'; readonly action: SchemaAction; readonly field: SchemaField }
   | { readonly type: 'publish'; readonly id: string; readonly draft: Draft }
   /** A part of a value too long for the page's state, and the length of the whole; empty = there is none any more. */
   | { readonly type: 'keepValue'; readonly part: string; readonly from: number; readonly length: number }
@@ -30,6 +35,9 @@ export type PublishRequest =
 /** To the webview. */
 export type PublishNews =
   | { readonly type: 'facts'; readonly facts: DraftFacts }
+  | { readonly type: 'schemaFacts'; readonly about: Omit<SchemaField, 'text'>; readonly facts: SchemaFacts }
+  | { readonly type: 'schemaPicked'; readonly side: Side; readonly format: string; readonly schema: string }
+  | { readonly type: 'schemaExample'; readonly side: Side; readonly text: string }
   /** For a new page: the long value that an earlier one had in the form. */
   | { readonly type: 'largeValue'; readonly value: string }
   /** Nothing was sent, for these reasons. */
@@ -46,6 +54,28 @@ export interface Draft extends ProducerText {
   readonly copies: number;
   /** A schedule ends by itself after so many sends; null = it goes on until it is stopped. */
   readonly stopAfter: number | null;
+}
+
+/** The key or the value of the form, as far as schemas go. */
+export interface SchemaField {
+  readonly side: Side;
+  readonly topic: string;
+  readonly format: string;
+  readonly schema: string;
+  /** null = there is nothing to check, or too much to check at each pause. */
+  readonly text: string | null;
+}
+
+export type SchemaAction = 'pick' | 'open' | 'example' | 'random' | 'register' | 'retry';
+
+/** Of the schema that a field names; for a format without one, of the topic's. */
+export interface SchemaFacts {
+  /** `avro`, `orders-value, version 3`, `shop.Order · ID 7`. */
+  readonly found: { readonly format: string; readonly label: string; readonly detail: string } | null;
+  readonly failure: { readonly message: string; readonly canRegister: boolean } | null;
+  readonly problems: readonly SchemaProblem[];
+  /** Once encoded; null when the text was not checked, or does not match. */
+  readonly bytes: number | null;
 }
 
 /** Why the form cannot be sent. */

@@ -9,9 +9,11 @@ import type { ProducerPlan } from '../../../kafkaFile/record.ts';
 import type { Problem } from '../../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../../kafkaFile/template.ts';
 import type { Activities } from '../../activities/activities.ts';
-import type { Draft, DraftProblem, Schedule, Send } from '../panelProtocol.ts';
+import { withEncoders } from '../../editor/planEncoders.ts';
+import type { Draft, DraftProblem, PanelView, Schedule, Send } from '../panelProtocol.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { factsAbout, type NameRules, type TopicShape } from './draftFacts.ts';
+import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
 import type { LargeValues } from './largeValueFile.ts';
 import { parsePublishRequest } from './publishArrival.ts';
 import { publish } from './publishing.ts';
@@ -24,6 +26,7 @@ export interface PublishDependencies {
   /** The settings' partitions and replicas of a new topic. */
   topicDefaults(): TopicShape;
   explainNaming(): void;
+  readonly formSchemas: FormSchemas;
   /** Functions of templates, loaded when a record first needs them. */
   loadTemplates(): Promise<TemplateFunctions>;
   /** A problem of a template or a format, translated. */
@@ -58,6 +61,7 @@ const activityId = 'schedule';
 export class PublishSession implements ViewSession {
   readonly #frame: PanelFrame;
   readonly #to: PublishDependencies;
+  readonly #schemas: DraftSchemas;
   #inspected = { topic: '', key: '', keyFormat: '' };
   #sends: readonly Send[] = [];
   #schedule: { readonly runs: PublishSchedule; readonly shown: Schedule } | undefined;
@@ -70,6 +74,7 @@ export class PublishSession implements ViewSession {
   constructor(frame: PanelFrame, dependencies: PublishDependencies) {
     this.#frame = frame;
     this.#to = dependencies;
+    this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
@@ -83,10 +88,15 @@ export class PublishSession implements ViewSession {
     this.#postSchedule();
   }
 
+  attend(view: PanelView | null): void {
+    if (view === 'publish') void this.#schemas.checkAnew();
+  }
+
   /** What is sent to one cluster must not go on to another. */
   reconnect(): void {
     this.#schedule?.runs.stop();
     this.#endSchedule();
+    if (!this.#isClosed) void this.#schemas.checkAnew();
   }
 
   async close(): Promise<void> {
@@ -102,6 +112,10 @@ export class PublishSession implements ViewSession {
     switch (request.type) {
       case 'inspect':
         return this.#inspect(request);
+      case 'checkSchema':
+        return await this.#schemas.check(request.field);
+      case 'schemaAction':
+        return await this.#schemas.act(request.action, request.field);
       case 'publish':
         return await this.#publish(request);
       case 'keepValue': {
@@ -168,12 +182,31 @@ export class PublishSession implements ViewSession {
     const texts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)];
     const functions = texts.some(isTemplate) ? await this.#to.loadTemplates() : undefined;
     const planned = planText(draft, functions);
-    if ('plan' in planned) return { id, connection, draft, plan: planned.plan, functions };
+    if ('plan' in planned)
+      return await this.#withSchemas({ id, connection, draft, plan: planned.plan, functions });
     const problems = planned.problems.map(({ field, problem }) => ({
       field,
       message: this.#to.problemText(problem),
     }));
     this.#postProblems(id, problems);
+    return undefined;
+  }
+
+  /** As the registry has them now, which the form then shows, too. Cancel holds while it is asked. */
+  async #withSchemas(ready: Ready): Promise<Ready | undefined> {
+    const { id, plan, connection } = ready;
+    if (plan.keyFormat.name !== 'schema' && plan.valueFormat.name !== 'schema') return ready;
+    const cancel = new AbortController();
+    this.#cancels.set(id, cancel);
+    cancel.signal.addEventListener('abort', () => this.#postProblems(id, []));
+    const loaded = await withEncoders(plan, (request) =>
+      this.#to.formSchemas.load(request, connection.registry),
+    ).finally(() => this.#cancels.delete(id));
+    if (cancel.signal.aborted) return undefined;
+    void this.#schemas.checkAnew();
+    if ('plan' in loaded) return { ...ready, plan: loaded.plan };
+    const message = this.#to.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
+    this.#postProblems(id, [{ field: null, message }]);
     return undefined;
   }
 
@@ -194,6 +227,7 @@ export class PublishSession implements ViewSession {
       signal: cancel.signal,
       now: () => this.#frame.now(),
       seed: () => Math.floor(Math.random() * 2 ** 31),
+      problemText: (problem) => this.#to.problemText(problem),
       onProgress: (sent) => this.#frame.post({ type: 'progress', id, sent, total: draft.copies }),
     }).finally(() => this.#cancels.delete(id));
   }

@@ -2,7 +2,26 @@
 import type { Localizer } from '../strings.ts';
 
 export function publishStrings(l10n: Localizer) {
-  return { ...publishing(l10n), ...choosing(l10n), ...sending(l10n) };
+  return { ...publishing(l10n), ...choosing(l10n), ...sending(l10n), ...schemas(l10n) };
+}
+
+function schemas(l10n: Localizer) {
+  return {
+    schemaOfKey: l10n.t('Key schema'),
+    schemaOfValue: l10n.t('Value schema'),
+    selectSchema: l10n.t('Select a schema'),
+    openFormSchema: l10n.t('Open schema'),
+    schemaExample: l10n.t('Example'),
+    randomExample: l10n.t('Random data'),
+    randomExampleMeans: l10n.t('An example with templates for fields such as id, email, and createdAt'),
+    undoExample: l10n.t('Undo'),
+    topicHasSchema: l10n.t('Plain text is not encoded with the schema of this topic ({0}).'),
+    registerSchema: l10n.t('Register'),
+    checkSchemaAgain: l10n.t('Check again'),
+    problemLine: l10n.t('Line {0}'),
+    matchesSchema: l10n.t('Matches the schema'),
+    schemaProblems: l10n.t('problems: {0}'),
+  };
 }
 
 function publishing(l10n: Localizer) {

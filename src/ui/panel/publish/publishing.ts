@@ -32,6 +32,7 @@ export interface PublishOptions {
   readonly now: () => number;
   /** A new seed for each copy's templates. */
   readonly seed: () => number;
+  readonly problemText: (problem: Problem) => string;
   /** Called after each batch but the last. */
   readonly onProgress: (sent: number) => void;
 }
@@ -51,7 +52,12 @@ export async function publish(
   const batch = batchSize(draft);
   while (sent.length < draft.copies && error === null) {
     const records = recordsOf(options, sent.length, Math.min(batch, draft.copies - sent.length));
-    if ('problem' in records) return records;
+    if ('problem' in records) {
+      if (sent.length === 0) return records;
+      // Random data may miss its schema after many copies, which are in the topic then.
+      error = { name: 'INVALID_RECORD', message: options.problemText(records.problem), retriable: false };
+      break;
+    }
     try {
       sent.push(...(await service.produce(records.value, { acks, onRetry, signal })));
     } catch (thrown) {
@@ -87,7 +93,14 @@ export async function publish(
  * keep a whole batch together, which looks like a mistake in a form that says "3 partitions".
  */
 export function recordsOf(
-  { draft, plan, functions, partitions, seed, now }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress'>,
+  {
+    draft,
+    plan,
+    functions,
+    partitions,
+    seed,
+    now,
+  }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>,
   from: number,
   count: number,
 ): Read<readonly RecordToSend[]> {

@@ -16,6 +16,7 @@ import { ShownInPanel } from '../../../../src/ui/panel/shownInPanel.ts';
 import { countingFunctions } from '../../kafkaFile/functions.ts';
 import { strings } from '../../webview/fixtures/story.ts';
 import { FakeCluster } from './fakeCluster.ts';
+import { formSchemas } from './publish/formSchemas.ts';
 import { noSchemas } from './records/noSchemas.ts';
 import { noDialogs } from './records/story.ts';
 
@@ -118,6 +119,7 @@ describe('the panel session', () => {
         return countingFunctions();
       },
       problemText: ({ code }) => code,
+      formSchemas: formSchemas(),
       noProducerText: 'no producer',
       readClipboard: async () => clipboard,
       openKafkaText: async (text) => void opened.push(text),

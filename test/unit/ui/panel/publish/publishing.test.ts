@@ -85,6 +85,7 @@ const planOf = (change: Partial<Draft>) => {
     signal,
     now,
     seed,
+    problemText: ({ code }: { readonly code: string }) => code,
   };
 };
 
@@ -133,6 +134,19 @@ describe('templates of the form', () => {
     assert.notDeepEqual(one?.key, two?.key);
     assert.deepEqual(one?.value, Buffer.from([1, 2]));
     assert.equal(one?.timestamp, 7);
+  });
+
+  it('that fail in a later copy end the send, which says what went out before', async () => {
+    const sent = await send(new Broker(), {
+      value: '{{number.int(32000)}}',
+      valueFormat: 'short',
+      copies: 1000,
+    });
+    assert.equal(sent.error?.message, 'value-encoding');
+    assert.deepEqual(
+      sent.partitions.map(({ count }) => count),
+      [167, 167, 166],
+    );
   });
 
   it('that make what a format cannot hold are a problem, and nothing is sent', async () => {

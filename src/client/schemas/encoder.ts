@@ -1,0 +1,185 @@
+/**
+ * Finds the schema that a key or value is to be written with, in a file or a registry, and frames what it encodes. It only reads:
+ * a schema that is not registered is a failure, which says what could be registered.
+ */
+import { basename } from 'node:path';
+import { formatOfKind, type WantedSchema } from '../../schema/origin.ts';
+import { type Encoded, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
+import { confluentFrame, type Side } from '../../schema/wire.ts';
+import { lookUpSource } from './registerSource.ts';
+import { RegistryError, type RegistryService, type SubjectVersion } from './registryService.ts';
+import { readSchemaFile } from './schemaFile.ts';
+import { choiceFor, choiceOf, choicesPath, type SchemaChoice, type TopicChoices } from './topicChoices.ts';
+
+export interface EncoderRequest extends WantedSchema {
+  readonly topic: string;
+  readonly side: Side;
+}
+
+export interface EncoderContext {
+  readonly registry: RegistryService | undefined;
+  readonly choices: TopicChoices;
+  /** Paths are relative to it. */
+  readonly folder: string;
+  /** No file is read outside it. */
+  readonly root?: string | undefined;
+  readonly l10n: { t(message: string, ...values: readonly (string | number)[]): string };
+}
+
+export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 'example'> {
+  /** Of a `.proto`; none for the other kinds. */
+  readonly messages: readonly string[];
+  /** Absolute. */
+  readonly file: string | undefined;
+  readonly registered: SubjectVersion | undefined;
+  /** In the frame; undefined when the bytes have none. */
+  readonly id: number | undefined;
+}
+
+export interface EncoderFailure {
+  /** `registry`: it did not answer as it should, so the schema may well be right. */
+  readonly cause: 'schema' | 'noRegistry' | 'registry';
+  readonly message: string;
+  /** What would help, if registering does. */
+  readonly toRegister?: { readonly subject: string; readonly file: string | undefined };
+}
+
+export type LoadedEncoder =
+  | { readonly encoder: TopicEncoder; readonly failure?: undefined }
+  /** A file that is not registered can check values all the same. */
+  | { readonly failure: EncoderFailure; readonly local?: TopicEncoder | undefined };
+
+export async function loadEncoder(request: EncoderRequest, context: EncoderContext): Promise<LoadedEncoder> {
+  const { registry, l10n } = context;
+  const choice = choose(request, context);
+  const { file, frame, mistake, subject = `${request.topic}-${request.side}` } = choice;
+  const wanted = { ...request, message: request.message ?? choice.message };
+  let local: TopicEncoder | undefined;
+  try {
+    if (mistake !== undefined) throw new SchemaError(mistake);
+    if (frame === 'glue') {
+      throw new SchemaError(
+        l10n.t('{0} sets the frame "glue" for this topic, which Eddy can read but not write.', choicesPath),
+      );
+    }
+    const source = file === undefined ? undefined : await readSchemaFile(file, choice);
+    local = source && { ...(await encoderOf(source, wanted, context)), file };
+    if (local !== undefined && (await isBare(choice, subject, registry))) return { encoder: local };
+    if (registry === undefined) {
+      const message = l10n.t(
+        'The cluster has no schema registry. Add one, or use a schema file without a registry.',
+      );
+      return { failure: { cause: 'noRegistry', message }, local };
+    }
+    const registered = await (source === undefined
+      ? registry.version(subject, choice.version ?? 'latest')
+      : lookUpSource(registry, subject, source));
+    if (registered === undefined) return { failure: await notFound(choice, subject, context), local };
+    // Protobuf's indexes count in the schema as it is registered, which may not be as the file has it.
+    const id = frame === 'none' ? undefined : registered.id;
+    const encoder = await encoderOf(await registry.source(registered), wanted, context, id);
+    return { encoder: { ...encoder, file, registered } };
+  } catch (error) {
+    if (!(error instanceof SchemaError || error instanceof RegistryError)) throw error;
+    const cause = error instanceof SchemaError ? 'schema' : 'registry';
+    return { failure: { cause, message: error.message }, local };
+  }
+}
+
+/** What the request names; where it names nothing, what the team has chosen for the topic. */
+function choose(
+  { origin, topic, side }: EncoderRequest,
+  { choices, folder, root }: EncoderContext,
+): SchemaChoice & { readonly mistake?: string | undefined } {
+  const ofTeam = choiceFor(choices, topic, side);
+  const named = choiceOf(origin, folder);
+  if (origin.type === 'subject') {
+    if (named !== undefined) return named;
+    // The entry that could not be read may be this topic's.
+    if (ofTeam === undefined) return { mistake: choices.problems[0] };
+    // One with neither only says how to read.
+    return ofTeam.file !== undefined || ofTeam.subject !== undefined ? ofTeam : {};
+  }
+  return {
+    ...named,
+    frame: origin.type === 'file' ? 'none' : 'confluent',
+    protoPaths: choices.protoPaths,
+    ...(root !== undefined && { root }),
+    ...(ofTeam?.subject !== undefined && { subject: ofTeam.subject }),
+  };
+}
+
+/** A team's file without a word on frames gets one when the topic has a subject: its consumers expect it then. */
+async function isBare(
+  choice: SchemaChoice,
+  subject: string,
+  registry: RegistryService | undefined,
+): Promise<boolean> {
+  if (choice.frame !== undefined || choice.subject !== undefined) return choice.frame === 'none';
+  return registry === undefined || (await registry.versions(subject)).length === 0;
+}
+
+async function notFound(
+  { file, version }: SchemaChoice,
+  subject: string,
+  { registry, l10n }: EncoderContext,
+): Promise<EncoderFailure> {
+  const toRegister = { subject, file };
+  if (file !== undefined) {
+    const message = l10n.t(
+      '{0} is not registered in subject "{1}". Register it first.',
+      basename(file),
+      subject,
+    );
+    return { cause: 'schema', message, toRegister };
+  }
+  const latest = version === undefined ? undefined : await registry?.version(subject, 'latest');
+  if (version !== undefined && latest !== undefined) {
+    const message = l10n.t(
+      'Subject "{0}" has no version {1}. The latest version is {2}.',
+      subject,
+      version,
+      latest.version,
+    );
+    return { cause: 'schema', message };
+  }
+  const message = l10n.t('Subject "{0}" does not exist. Register a schema, or use another subject.', subject);
+  return { cause: 'schema', message, toRegister };
+}
+
+async function encoderOf(
+  source: SchemaSource,
+  { kind = source.kind, message }: WantedSchema,
+  { registry, l10n }: EncoderContext,
+  id?: number,
+): Promise<TopicEncoder> {
+  if (kind !== source.kind) {
+    throw new SchemaError(
+      l10n.t(
+        'The schema is {0}, not {1}. Change the format to {0}.',
+        formatOfKind[source.kind],
+        formatOfKind[kind],
+      ),
+    );
+  }
+  const { isProtobuf, readSchema } = await import('../../schema/kinds.ts');
+  const schema = readSchema(source, message);
+  const { indexes, messages = [] } = isProtobuf(schema) ? schema : {};
+  const encode = (json: string): Encoded => {
+    const encoded = schema.encode(json);
+    if (id === undefined || encoded.problems !== undefined) return encoded;
+    const bytes = confluentFrame(id, encoded.bytes, indexes);
+    // The frame begins with a zero, so four more before it make the id a long.
+    return { bytes: registry?.idBytes === 8 ? Buffer.concat([Buffer.alloc(4), bytes]) : bytes };
+  };
+  return {
+    kind,
+    name: schema.name,
+    messages,
+    id,
+    file: undefined,
+    registered: undefined,
+    encode,
+    example: () => schema.example(),
+  };
+}

@@ -1,0 +1,62 @@
+/** Encoders with the workspace's files and choices, and the presses that open and register their schemas. */
+import { homedir } from 'node:os';
+import { basename, dirname } from 'node:path';
+import * as vscode from 'vscode';
+import {
+  type EncoderFailure,
+  type EncoderRequest,
+  type LoadedEncoder,
+  loadEncoder,
+  type TopicEncoder,
+} from '../../client/schemas/encoder.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
+import { workspaceChoices } from '../schemaChoices.ts';
+
+/** `register`, after which `.kafka` files are checked anew. */
+export const registerCommand = 'eddy.kafkaFile.registerSchema';
+
+export type ToRegister = NonNullable<EncoderFailure['toRegister']>;
+
+/** @param document paths are relative to it; without one, or while it is not saved, to the first folder of the workspace */
+export async function workspaceEncoder(
+  request: EncoderRequest,
+  registry: RegistryService | undefined,
+  document?: vscode.Uri,
+): Promise<LoadedEncoder> {
+  const folder = folderOf(document);
+  const workspace = document && vscode.workspace.getWorkspaceFolder(document)?.uri.fsPath;
+  const root = vscode.workspace.isTrusted ? undefined : (workspace ?? folder);
+  return await loadEncoder(request, {
+    registry,
+    folder,
+    root,
+    choices: await workspaceChoices(),
+    l10n: vscode.l10n,
+  });
+}
+
+export function folderOf(document?: vscode.Uri): string {
+  if (document !== undefined && document.scheme !== 'untitled') return dirname(document.fsPath);
+  return vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir();
+}
+
+export async function openSchema({
+  file,
+  registered,
+}: Pick<TopicEncoder, 'file' | 'registered'>): Promise<void> {
+  if (file !== undefined) return await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file));
+  await vscode.commands.executeCommand('eddy.schemas.open', {
+    subject: registered?.subject,
+    version: registered?.version,
+  });
+}
+
+export function registerTitle({ file, subject }: ToRegister): string {
+  return file === undefined
+    ? vscode.l10n.t('Register a schema in {0}…', subject)
+    : vscode.l10n.t('Register {0} in {1}', basename(file), subject);
+}
+
+export async function register({ file, subject }: ToRegister): Promise<void> {
+  await vscode.commands.executeCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
+}

@@ -1,0 +1,19 @@
+/** Gives a plan the encoders of its schema formats, for blocks and for the form alike. */
+import type { EncoderFailure, EncoderRequest, LoadedEncoder } from '../../client/schemas/encoder.ts';
+import type { ProducerPlan } from '../../kafkaFile/record.ts';
+
+/** A null key or value needs no schema. */
+export async function withEncoders(
+  plan: ProducerPlan,
+  load: (request: EncoderRequest) => Promise<LoadedEncoder>,
+): Promise<{ readonly plan: ProducerPlan } | { readonly failure: EncoderFailure }> {
+  let encoders: NonNullable<ProducerPlan['encoders']> = {};
+  for (const side of ['key', 'value'] as const) {
+    const format = plan[`${side}Format`];
+    if (format.name !== 'schema' || plan[side] === undefined) continue;
+    const loaded = await load({ ...format, topic: plan.topic.text, side });
+    if (loaded.failure !== undefined) return { failure: loaded.failure };
+    encoders = { ...encoders, [side]: loaded.encoder };
+  }
+  return { plan: { ...plan, encoders } };
+}

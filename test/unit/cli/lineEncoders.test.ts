@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict';
+import { loadLineEncoders } from '../../../src/cli/lineEncoders.ts';
+import { LineReader, type ReadLines } from '../../../src/cli/lineReader.ts';
+import { listedRegistry } from '../client/schemas/listedRegistry.ts';
+
+const values = { 'no-schema-id': false, 'value-schema': 'orders-value' };
+const both = { ...values, 'key-schema': 'orders-key' };
+
+async function read(options: typeof values, ...lines: readonly string[]): Promise<ReadLines> {
+  const encoders = await loadLineEncoders(options, 'orders', listedRegistry);
+  return new LineReader(undefined, encoders).read(Buffer.from(`${lines.join('\n')}\n`));
+}
+
+const hex = (bytes: Uint8Array | null | undefined) => bytes && Buffer.from(bytes).toString('hex');
+
+describe('publish with a schema', () => {
+  it('encodes each line with every digit, and ends at the first that does not match', async () => {
+    const { messages, fault } = await read(
+      values,
+      '{"id":9223372036854775807}',
+      '',
+      '{"id":true}',
+      '{"id":1}',
+    );
+    assert.deepEqual(
+      messages.map(({ value }) => hex(value)),
+      ['0000000007feffffffffffffffff01'],
+    );
+    assert.match(`${fault?.line} ${fault?.reason}`, /^3 Character 7: /);
+  });
+
+  it('takes JSON, JSON in a string, and null from the lines of read', async () => {
+    const { messages } = await read(
+      both,
+      '{"key":"a","value":{"id":1}}',
+      '{"value":"{\\"id\\":2}"}',
+      '{"key":"[","value":null}',
+    );
+    assert.deepEqual(
+      messages.map(({ key, value }) => [hex(key), hex(value)]),
+      [
+        ['00000000080261', '000000000702'],
+        [undefined, '000000000704'],
+        ['0000000008025b', null],
+      ],
+    );
+  });
+
+  it('leaves out the old bytes, and the header that names their schema', async () => {
+    const headers = [
+      ['__value_schema_id', { base64: 'AAAAAAE=' }],
+      ['source', 'web'],
+    ];
+    const [message] = (await read(values, JSON.stringify({ value: { id: 1 }, exactValue: 'old', headers })))
+      .messages;
+    assert.equal(hex(message?.value), '000000000702');
+    assert.deepEqual(
+      message?.headers?.map(({ key }) => key),
+      ['source'],
+    );
+  });
+
+  it('refuses options that it could not follow', async () => {
+    await assert.rejects(loadLineEncoders(values, 'orders', undefined), /needs --schema-registry/);
+    await assert.rejects(read({ ...values, 'no-schema-id': true }), /needs a file/);
+    assert.match((await read(both, '{"id":1}')).fault?.reason ?? '', /needs lines with a key/);
+  });
+});

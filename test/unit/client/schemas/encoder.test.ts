@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { inEnglish } from '../../../../src/cli/english.ts';
+import { type EncoderContext, loadEncoder } from '../../../../src/client/schemas/encoder.ts';
+import { RegistryError } from '../../../../src/client/schemas/registryService.ts';
+import { noChoices, parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
+import { schemaFormatOf } from '../../../../src/kafkaFile/schemaUses.ts';
+import { listedRegistry, orderSchema } from './listedRegistry.ts';
+
+describe('the encoder of a topic', () => {
+  let folder: string;
+
+  before(() => {
+    folder = mkdtempSync(join(tmpdir(), 'eddy-encoder-'));
+    mkdirSync(join(folder, 'inner'));
+    writeFileSync(join(folder, 'order.avsc'), orderSchema);
+    writeFileSync(join(folder, 'next.avsc'), orderSchema.replace('long', 'double'));
+    writeFileSync(join(folder, 'order.json'), '{"type":"object","required":["id"]}');
+  });
+
+  after(() => rmSync(folder, { recursive: true }));
+
+  function load(format: string, schema = '', context: Partial<EncoderContext> = {}, topic = 'orders') {
+    const wanted = schemaFormatOf(format, schema);
+    assert.ok(wanted);
+    return loadEncoder(
+      { ...wanted, topic, side: 'value' },
+      { registry: listedRegistry, choices: noChoices, folder, l10n: inEnglish, ...context },
+    );
+  }
+
+  /** `{"id":1}` in hex, or why there is no encoder. */
+  async function written(...asked: Parameters<typeof load>): Promise<string> {
+    const loaded = await load(...asked);
+    if (loaded.failure !== undefined) return `${loaded.failure.cause}: ${loaded.failure.message}`;
+    const encoded = loaded.encoder.encode('{"id":1}');
+    assert.ok(encoded.problems === undefined);
+    return Buffer.from(encoded.bytes).toString('hex');
+  }
+
+  const team = (value: unknown) => ({
+    choices: parseTopicChoices(JSON.stringify({ topics: [{ topic: '*', value }] }), folder),
+  });
+
+  it('frames with the id of the latest version, of a named one, or of a registered file', async () => {
+    assert.equal(await written('avro'), '000000000702');
+    assert.equal(await written('avro', 'orders-value 1'), '000000000602');
+    assert.equal(await written('avro', 'order.avsc'), '000000000702');
+    assert.equal(
+      await written('avro', '', { registry: { ...listedRegistry, idBytes: 8 } }),
+      '00000000000000000702',
+    );
+  });
+
+  it('names the message of a .proto in the frame', async () => {
+    assert.equal(await written('protobuf', 'shop'), '0000000009000801');
+    assert.equal(await written('protobuf(Refund)', 'shop'), '000000000902021001');
+    assert.match(await written('protobuf(Other)', 'shop'), /It has Order, Refund/);
+  });
+
+  it('writes no frame with a file in the format', async () => {
+    assert.equal(await written('avro(order.avsc)'), '02');
+    assert.equal(await written('json-schema(order.json)'), Buffer.from('{"id":1}').toString('hex'));
+  });
+
+  it('registers nothing, says what could be, and still checks values', async () => {
+    const loaded = await load('avro', 'next.avsc');
+    assert.ok(loaded.failure);
+    assert.deepEqual(loaded.failure.toRegister, { subject: 'orders-value', file: join(folder, 'next.avsc') });
+    assert.equal(loaded.local?.encode('{}').problems?.length, 1);
+  });
+
+  it('says why there is none', async () => {
+    assert.match(await written('avro', 'other'), /^schema: Subject "other" does not exist/);
+    assert.match(await written('avro', 'orders-value 3'), /no version 3. The latest version is 2/);
+    assert.match(await written('protobuf'), /Change the format to avro/);
+    assert.match(await written('avro(none.avsc)'), /does not exist/);
+    assert.match(await written('avro(order.avsc)', '', { root: join(folder, 'inner') }), /outside/);
+    assert.match(await written('avro', '', { registry: undefined }), /^noRegistry/);
+    const version = () => Promise.reject(new RegistryError('unreachable', 'away'));
+    assert.equal(await written('avro', '', { registry: { ...listedRegistry, version } }), 'registry: away');
+  });
+
+  it('follows the choice of the team where no schema is named', async () => {
+    assert.equal(await written('avro', '', team('order.avsc')), '000000000702');
+    assert.equal(await written('avro', '', team('order.avsc'), 'without-subject'), '02');
+    assert.equal(await written('avro', '', team({ subject: 'orders-value', frame: 'none' })), '02');
+    assert.equal(await written('avro', 'orders-value 1', team('next.avsc')), '000000000602');
+    assert.match(await written('avro', '', team({ file: 'order.avsc', frame: 'glue' })), /not write/);
+    assert.match(await written('avro', '', team({ fiel: 'order.avsc' })), /schemas.json:1/);
+  });
+});

@@ -1,0 +1,37 @@
+/** A registry that has the listed schemas, and fails a test that tries to change it. */
+import assert from 'node:assert/strict';
+import type { RegistryService, SubjectVersion } from '../../../../src/client/schemas/registryService.ts';
+
+export const orderSchema = '{"type":"record","name":"shop.Order","fields":[{"name":"id","type":"long"}]}';
+
+const order = { kind: 'AVRO', subject: 'orders-value', references: [] } as const;
+
+const listed: readonly SubjectVersion[] = [
+  { ...order, id: 6, version: 1, text: orderSchema.replace('long', 'int') },
+  { ...order, id: 7, version: 2, text: orderSchema },
+  { ...order, id: 8, version: 1, subject: 'orders-key', text: '"string"' },
+  {
+    ...order,
+    id: 9,
+    version: 1,
+    subject: 'shop',
+    kind: 'PROTOBUF',
+    text: 'syntax = "proto3"; message Order { int32 id = 1; } message Refund { int32 id = 2; }',
+  },
+];
+
+const of = (subject: string): readonly SubjectVersion[] => listed.filter((one) => one.subject === subject);
+
+export const listedRegistry: RegistryService = {
+  url: 'listed',
+  idBytes: 4,
+  versions: async (subject) => of(subject).map(({ version }) => version),
+  version: async (subject, version) =>
+    of(subject).findLast((one) => version === 'latest' || one.version === version),
+  lookUp: async (subject, { text }) => of(subject).find((one) => one.text === text),
+  source: async ({ kind, text }) => ({ kind, text, references: [] }),
+  subjects: () => assert.fail('subjects'),
+  named: () => assert.fail('named'),
+  incompatibilities: () => assert.fail('incompatibilities'),
+  register: () => assert.fail('register'),
+};

@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict';
+import { faker } from '@faker-js/faker/locale/en';
+import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
+import { renderRecord } from '../../../src/kafkaFile/record.ts';
+import { exampleText } from '../../../src/kafkaFile/schemaExample.ts';
+import { writeSchemaFormat } from '../../../src/kafkaFile/schemaFormat.ts';
+import { schemaFormatOf, schemaUses, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';
+import { readSchema } from '../../../src/schema/kinds.ts';
+import { templateFunctions } from '../../../src/ui/editor/templateFunctions.ts';
+import { countingFunctions } from './functions.ts';
+
+function record(types: Readonly<Record<string, unknown>>) {
+  const fields = Object.entries(types).map(([name, type]) => ({ name, type }));
+  return readSchema({
+    kind: 'AVRO',
+    text: JSON.stringify({ type: 'record', name: 'Order', fields }),
+    references: [],
+  });
+}
+
+const order = record({ id: 'string', amount: 'long' });
+const block = (...lines: readonly string[]): string => ['PRODUCER', 'topic: a', ...lines].join('\n');
+
+describe('schema formats', () => {
+  for (const [format, schema, origin, message] of [
+    ['avro', '', { type: 'subject', subject: undefined, version: 'latest' }],
+    ['avro', 'my orders 3', { type: 'subject', subject: 'my orders', version: 3 }],
+    ['avro(old (1), copy.avsc)', '', { type: 'file', path: 'old (1), copy.avsc' }],
+    ['json-schema', '../order.json', { type: 'registeredFile', path: '../order.json' }],
+    ['protobuf(a.proto)', '', { type: 'file', path: 'a.proto' }],
+    ['protobuf(a.proto, shop.Order)', '', { type: 'file', path: 'a.proto' }, 'shop.Order'],
+    [
+      'protobuf(Money)',
+      'a.proto latest',
+      { type: 'subject', subject: 'a.proto', version: 'latest' },
+      'Money',
+    ],
+  ] as const) {
+    it(`are read and written: ${format} ${schema}`, () => {
+      const read = schemaFormatOf(format, schema);
+      assert.ok(read);
+      assert.deepEqual([read.origin, read.message], [origin, message]);
+      assert.deepEqual(writeSchemaFormat(read), { format, schema });
+    });
+  }
+
+  it('take one schema, and are not for headers', () => {
+    const codes = (...lines: string[]) =>
+      diagnose(parseKafkaFile(block(...lines, '{}'))).map(({ code }) => code);
+    assert.deepEqual(codes('value-format: avro', 'value-schema: b'), []);
+    assert.deepEqual(codes('value-format: avro(a.avsc)', 'value-schema: b'), ['schema']);
+    assert.deepEqual(codes('-- @header: ["a", "1", "avro"]'), ['format']);
+  });
+
+  it('go from a block to the form and back', () => {
+    const text = block(
+      'key: 1',
+      'key-format: avro',
+      'key-schema: k 1',
+      'value-format: avro',
+      'value-schema: v',
+      '{}',
+      '###',
+      '',
+    );
+    const form = readProducerText(text);
+    assert.equal(form && writeProducerText(form), text);
+  });
+
+  it('send nothing without their encoder', () => {
+    const form = readProducerText(block('value-format: avro', '{"id":"a","amount":1}'));
+    const planned = form && planText(form);
+    assert.ok(planned && 'plan' in planned);
+    assert.ok('problem' in renderRecord(planned.plan, 0, 0));
+    const made = renderRecord({ ...planned.plan, encoders: { value: order } }, 0, 0);
+    assert.deepEqual('value' in made && [...(made.value.value ?? [])], [2, 97, 2]);
+  });
+
+  it('are found before a block has its value, and not for that of a tombstone', () => {
+    const sides = (more: string) =>
+      parseKafkaFile(block('key-format: avro', 'value-format: avro', more))
+        .blocks.flatMap((one) => schemaUses(one.block))
+        .map(({ side }) => side);
+    assert.deepEqual(sides(''), ['key', 'value']);
+    assert.deepEqual(sides('-- @tombstone'), ['key']);
+  });
+});
+
+describe('a value that does not match its schema', () => {
+  const marked = (text: string) =>
+    tryEncoding(text, order, 0, countingFunctions())?.problems?.map(({ start, end }) =>
+      text.slice(start, end),
+    );
+
+  it('has each problem where it is written, also in and behind templates', () => {
+    assert.deepEqual(marked('{"id": 1,\r\n"amount": true}'), ['1', 'true']);
+    assert.deepEqual(marked('{"id": {{number.int}}, "amount": true}'), ['{{number.int}}', 'true']);
+    assert.deepEqual(marked('{"id": "{{string.uuid}}", "amount": "a{{string.uuid}}"}'), [
+      '"a{{string.uuid}}"',
+    ]);
+  });
+
+  it('is not judged while a template is wrong', () => {
+    for (const text of ['{{no.such}}', '{{date.fail}}', '{{string.uuid'])
+      assert.equal(marked(text), undefined);
+  });
+});
+
+describe('an example', () => {
+  it('has one line as a key', () => {
+    assert.doesNotMatch(exampleText(order, 'key', true), /\n/);
+  });
+
+  it('has templates where name and type suggest one, and stays valid', () => {
+    const texts = 'orderId email first_name lastName product customer phone city homeCountry url time'.split(
+      ' ',
+    );
+    const schema = record({
+      ...Object.fromEntries(texts.map((name) => [name, 'string'])),
+      paid: 'string',
+      country: { type: 'enum', name: 'Country', symbols: ['KR'] },
+      id: 'int',
+      createdAt: 'long',
+      price: 'double',
+      quantity: 'int',
+    });
+    for (const side of ['key', 'value'] as const) {
+      const text = exampleText(schema, side, true);
+      assert.equal(text.match(/\{\{/g)?.length, texts.length + 4);
+      assert.match(text, /"KR"/);
+      assert.ok('bytes' in (tryEncoding(text, schema, 0, templateFunctions(faker)) ?? {}), text);
+    }
+  });
+});
