@@ -41,6 +41,7 @@ import { registerPracticeCommands } from './ui/panel/groups/practiceCommands.ts'
 import { PracticePool } from './ui/panel/groups/practicePool.ts';
 import { registerPanel } from './ui/panel/panel.ts';
 import { ShownInPanel } from './ui/panel/shownInPanel.ts';
+import { registerSchemaFiles } from './ui/schemaFiles/register.ts';
 import { registerSubjectCommands } from './ui/schemas/subjectCommands.ts';
 import { KeyStore } from './ui/security/keyStore.ts';
 import { readSecurity, registerSecurity } from './ui/security/register.ts';
@@ -89,6 +90,7 @@ export function activate(context: vscode.ExtensionContext): void {
     registerActivities(activities),
     registerSecurity(clusters, keys),
     registerAcls(clusters, () => explorer.refresh()),
+    registerSchemaFiles({ clusters, live, watch: explorer.registry, topics, conventions, memory }),
     registerSubjectCommands(clusters, explorer.registry),
     registerRemoteCommands(clusters, remotes, log),
     registerTopicCommands({ clusters, explorer, returns, nameRules: () => naming.rules(), topicsChanged }),

@@ -46,12 +46,15 @@ export function registerSubjectCommands(clusters: Clusters, watch: RegistryWatch
     documents,
     vscode.commands.registerCommand('eddy.schemas.refresh', () => watch.refresh()),
     ...Object.entries(actions).map(([name, act]) =>
-      vscode.commands.registerCommand(name, (argument?: unknown) => run(clusters, act, placeIn(argument))),
+      vscode.commands.registerCommand(name, (argument?: unknown) =>
+        withRegistry(clusters, act, placeIn(argument)),
+      ),
     ),
   );
 }
 
-async function run(clusters: Clusters, act: Action, place: SchemaPlace): Promise<void> {
+/** Says why when there is no registry, or the action fails. */
+export async function withRegistry(clusters: Clusters, act: Action, place: SchemaPlace = {}): Promise<void> {
   const connection = await clusters.ensure();
   if (connection === undefined) return;
   if (connection.registry === undefined)

@@ -11,6 +11,7 @@ import {
 } from './configuration.ts';
 import { findInDocumentation } from './documentation.ts';
 import { findInKafkaFile } from './kafkaFileNames.ts';
+import { findInSchemaChoices } from './schemaChoices.ts';
 import { findInDockerfile, findInMakefile, findInShell } from './shell.ts';
 import { findInSql } from './sql.ts';
 import { findInTerraform } from './terraform.ts';
@@ -31,6 +32,7 @@ export const textRecognisers: readonly Recogniser[] = [
   { paths: /\.kafka$/, gate: /topic/, find: findInKafkaFile },
   { paths: called('ya?ml'), gate: configured, largest, readsProperties: true, find: findInYaml },
   { paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock)\.json$/, gate: /(?!)/, find: findInJson },
+  { paths: /(?:^|\/)\.eddy\/schemas\.json$/, gate: /topic/, largest, find: findInSchemaChoices },
   { paths: called('jsonc?'), gate: topic, largest, readsProperties: true, find: findInJson },
   { paths: called('properties'), gate: configured, readsProperties: true, find: findInProperties },
   { paths: called('ini|cfg|conf'), gate: configured, largest, readsProperties: true, find: findInSections },

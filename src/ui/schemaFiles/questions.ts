@@ -1,0 +1,81 @@
+/** Asks which schema file and which subject a command is about. */
+import { basename } from 'node:path';
+import * as vscode from 'vscode';
+import type { TopicRemark } from './marks.ts';
+import { maybeSchema } from './schemaDocument.ts';
+
+const mostFiles = 500;
+
+/** Of the workspace, those that are open first. */
+export async function pickFile(): Promise<vscode.Uri | undefined> {
+  const title = vscode.l10n.t('Select a schema file');
+  const found = await vscode.workspace.findFiles(
+    '**/*.{avsc,proto,schema.json}',
+    '**/node_modules/**',
+    mostFiles,
+  );
+  const shown = vscode.window.visibleTextEditors.flatMap(({ document }) =>
+    maybeSchema(document) ? document.uri : [],
+  );
+  const sorted = found.sort((one, other) => one.path.localeCompare(other.path));
+  const files = new Map([...shown, ...sorted].map((uri) => [vscode.workspace.asRelativePath(uri), uri]));
+  const items = Array.from(files, ([description, uri]) => ({
+    label: basename(uri.fsPath),
+    description,
+    uri,
+  }));
+  const browse = { label: vscode.l10n.t('Browse…'), alwaysShow: true, uri: undefined };
+  const picked = await vscode.window.showQuickPick([...items, browse], { title, matchOnDescription: true });
+  return picked === browse ? (await vscode.window.showOpenDialog({ title }))?.[0] : picked?.uri;
+}
+
+export interface SubjectChoices {
+  /** Those of the file. */
+  readonly own: readonly string[];
+  readonly registered: readonly string[];
+  readonly topics: readonly string[];
+}
+
+/** One of the list, or any that is typed. */
+export function pickSubject(
+  file: vscode.Uri,
+  { own, registered, topics }: SubjectChoices,
+  remarkOn: TopicRemark,
+): Promise<string | undefined> {
+  const existing = new Set(registered);
+  const ofTopics = topics.filter((topic) => !topic.startsWith('_')).map((topic) => `${topic}-value`);
+  const names = new Set([...own, ...registered.toSorted(), ...ofTopics.sort()]);
+  const itemOf = (label: string) => ({
+    label,
+    description: existing.has(label) ? '' : vscode.l10n.t('new subject'),
+  });
+  const items = Array.from(names, itemOf);
+  const picker = vscode.window.createQuickPick();
+  picker.title = vscode.l10n.t('Subject for {0}', basename(file.fsPath));
+  picker.placeholder = vscode.l10n.t('Select a subject or enter a name, such as orders-value');
+  picker.ignoreFocusOut = true;
+  picker.items = items;
+  picker.onDidChangeValue((value) => {
+    const typed = value.trim();
+    // Part of a name is a search: Enter must not make a subject of it.
+    const isNew = typed !== '' && !names.has(typed);
+    const label = `$(add) ${vscode.l10n.t('New subject')}`;
+    picker.items = isNew
+      ? [...items, { label, description: typed, detail: remarkOn(typed) ?? '', alwaysShow: true }]
+      : items;
+  });
+  return new Promise((resolve) => {
+    picker.onDidAccept(() => {
+      const [item] = picker.selectedItems;
+      const subject = item === undefined || item.alwaysShow ? picker.value.trim() : item.label;
+      if (subject === '') return;
+      resolve(subject);
+      picker.hide();
+    });
+    picker.onDidHide(() => {
+      resolve(undefined);
+      picker.dispose();
+    });
+    picker.show();
+  });
+}

@@ -1,0 +1,103 @@
+/** Connects schema files to the editor: when they are looked at, their links and problems, and their commands. */
+import * as vscode from 'vscode';
+import { isDeparture } from '../../naming/policy.ts';
+import type { Clusters } from '../clusters/clusters.ts';
+import type { LiveCluster } from '../clusters/liveCluster.ts';
+import { DocumentWatch } from '../documents/documentWatch.ts';
+import type { Conventions } from '../naming/conventions.ts';
+import type { KnownTopics } from '../naming/knownTopics.ts';
+import { findingText } from '../naming/settings.ts';
+import type { RegistryWatch } from '../schemas/registryWatch.ts';
+import { topicOfSubject } from '../schemas/schemaNames.ts';
+import { withRegistry } from '../schemas/subjectCommands.ts';
+import { checkFile, registerFile } from './fileCommands.ts';
+import { diagnosticsOf, linksOf } from './marks.ts';
+import { maybeSchema, schemaPattern } from './schemaDocument.ts';
+import { SchemaFiles, setting } from './schemaFiles.ts';
+
+export interface SchemaFileSources {
+  readonly clusters: Clusters;
+  readonly live: LiveCluster;
+  readonly watch: RegistryWatch;
+  readonly topics: KnownTopics;
+  readonly conventions: Conventions;
+  readonly memory: vscode.Memento;
+}
+
+export function registerSchemaFiles(sources: SchemaFileSources): vscode.Disposable {
+  const { clusters, topics, memory } = sources;
+  const diagnostics = vscode.languages.createDiagnosticCollection('eddy.schemaFiles');
+  const changed = new vscode.EventEmitter<void>();
+  const remarkOn = (subject: string) => topicRemark(subject, sources);
+  const files: SchemaFiles = new SchemaFiles(clusters, memory, (document) => {
+    const facts = files.factsOf(document);
+    diagnostics.set(document.uri, facts && diagnosticsOf(document, facts, remarkOn));
+    changed.fire();
+  });
+  const provideCodeLenses = (document: vscode.TextDocument): vscode.CodeLens[] => {
+    const facts = files.factsOf(document);
+    if (facts === undefined || clusters.current?.registry === undefined) return [];
+    const links = linksOf(document, facts, clusters.current.service.profile.readOnly === true);
+    return links.map((link) => new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), link));
+  };
+  const command = (name: string, act: typeof checkFile) =>
+    vscode.commands.registerCommand(name, (uri?: unknown, subject?: unknown) =>
+      withRegistry(clusters, (registry) =>
+        act({ clusters, files, topics, remarkOn }, registry, [uri, subject]),
+      ),
+    );
+  return vscode.Disposable.from(
+    diagnostics,
+    changed,
+    followChanges(files, sources),
+    new DocumentWatch({
+      concerns: (document) => maybeSchema(document) || files.factsOf(document) !== undefined,
+      look: (document) => {
+        // Other extensions open files by the hundred without showing them.
+        if (vscode.window.visibleTextEditors.some((editor) => editor.document === document))
+          void files.look(document);
+      },
+      forget: ({ uri }) => diagnostics.delete(uri),
+    }),
+    vscode.languages.registerCodeLensProvider(
+      { scheme: 'file', pattern: schemaPattern },
+      { provideCodeLenses, onDidChangeCodeLenses: changed.event },
+    ),
+    command('eddy.schemas.checkFile', checkFile),
+    command('eddy.schemas.registerFile', registerFile),
+  );
+}
+
+/** The registry is not polled: files follow when the tree has read it again. */
+function followChanges(
+  files: SchemaFiles,
+  { clusters, live, watch, conventions }: SchemaFileSources,
+): vscode.Disposable {
+  let list = watch.known?.list;
+  return vscode.Disposable.from(
+    clusters.onDidChange(() => files.registryChanged()),
+    live.onDidChange(() => {
+      if (list === watch.known?.list) return;
+      list = watch.known?.list;
+      files.registryChanged();
+    }),
+    conventions.onDidChange(() => files.lookAtShown()),
+    vscode.window.onDidChangeVisibleTextEditors(() => files.lookAtShown()),
+    vscode.workspace.onDidSaveTextDocument((document) => {
+      if (maybeSchema(document)) files.lookAtShown();
+    }),
+    vscode.workspace.onDidChangeConfiguration((event) => {
+      if (!event.affectsConfiguration(setting)) return;
+      for (const document of vscode.workspace.textDocuments.filter((one) => files.factsOf(one)))
+        void files.look(document);
+      files.lookAtShown();
+    }),
+  );
+}
+
+function topicRemark(subject: string, { topics, conventions }: SchemaFileSources): string | undefined {
+  const topic = topicOfSubject(subject);
+  if (topic === undefined) return undefined;
+  const finding = conventions.check(topic, topics.current).find(isDeparture);
+  return finding && vscode.l10n.t('Topic "{0}" of this subject: {1}', topic, findingText(finding));
+}

@@ -1,0 +1,42 @@
+/** The schema in an editor's text, with its references from the disk and its own problems. */
+import { dirname } from 'node:path';
+import * as vscode from 'vscode';
+import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
+import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
+import type { SchemaProblem, SchemaSource } from '../../schema/schema.ts';
+
+export const schemaPattern = '**/*.{avsc,proto,json}';
+
+export interface DocumentSchema {
+  readonly source: SchemaSource;
+  readonly problems: readonly SchemaProblem[];
+  /** Whether all files that it refers to were found. */
+  readonly isComplete: boolean;
+}
+
+export function maybeSchema({ uri }: vscode.TextDocument): boolean {
+  return uri.scheme === 'file' && /\.(avsc|proto|json)$/.test(uri.path);
+}
+
+export function isNamedAsSchema({ uri }: vscode.TextDocument): boolean {
+  return uri.scheme === 'file' && /\.(avsc|proto|schema\.json)$/.test(uri.path);
+}
+
+/** @throws {SchemaError} when a file that it refers to cannot be read */
+export async function schemaIn(
+  document: vscode.TextDocument,
+  { protoPaths }: TopicChoices,
+): Promise<DocumentSchema> {
+  const { uri } = document;
+  const folder = vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath ?? dirname(uri.fsPath);
+  const root = vscode.workspace.isTrusted ? undefined : folder;
+  const source = await readSchemaFile(uri.fsPath, { protoPaths, root, text: document.getText() });
+  const { findSchemaProblems, referencedNames } = await import('../../schema/kinds.ts');
+  const found = new Set(source.references.map(({ name }) => name));
+  const needed = [source, ...source.references].flatMap(({ text }) => referencedNames(source.kind, text));
+  return {
+    source,
+    problems: findSchemaProblems(source),
+    isComplete: needed.every((name) => found.has(name)),
+  };
+}

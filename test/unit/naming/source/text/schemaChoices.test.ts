@@ -1,0 +1,13 @@
+/** Topic names in a team's choices of schemas. */
+import { itFinds } from './markedNames.ts';
+
+describe('topic names in .eddy/schemas.json', () => {
+  itFinds([
+    [
+      'without patterns and files',
+      '.eddy/schemas.json',
+      '{"topics": [{"topic": "«letters»", "value": "letter.avsc"},\n{"topic": "parcels-*"}]}',
+    ],
+    ['not in another file of that name', 'schemas.json', '{"topics": [{"topic": "letters"}]}'],
+  ]);
+});
