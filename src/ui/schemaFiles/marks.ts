@@ -44,11 +44,14 @@ export function linksOf(
   }
   return standings.flatMap((standing) => {
     const isOpen = standing.state !== 'registered' && standing.state !== 'incompatible';
-    return [stateLink(standing), ...(isOpen ? register(vscode.l10n.t('Register'), standing.subject) : [])];
+    return [
+      stateLink(standing, uri),
+      ...(isOpen ? register(vscode.l10n.t('Register'), standing.subject) : []),
+    ];
   });
 }
 
-function stateLink(standing: Standing): vscode.Command {
+function stateLink(standing: Standing, uri: vscode.Uri): vscode.Command {
   const { subject } = standing;
   if (standing.state === 'new') return { title: vscode.l10n.t('{0}, not registered', subject), command: '' };
   const place = { subject, version: standing.version };
@@ -63,7 +66,7 @@ function stateLink(standing: Standing): vscode.Command {
     standing.state === 'incompatible'
       ? vscode.l10n.t('{0}, differs, incompatible', name)
       : vscode.l10n.t('{0}, differs', name);
-  return { title, tooltip, command: 'eddy.schemas.open', arguments: [place] };
+  return { title, tooltip, command: 'eddy.schemas.compareFile', arguments: [place, uri] };
 }
 
 export function sentenceOf(standing: Standing): string {

@@ -87,10 +87,7 @@ function followChanges(
       if (maybeSchema(document)) files.lookAtShown();
     }),
     vscode.workspace.onDidChangeConfiguration((event) => {
-      if (!event.affectsConfiguration(setting)) return;
-      for (const document of vscode.workspace.textDocuments.filter((one) => files.factsOf(one)))
-        void files.look(document);
-      files.lookAtShown();
+      if (event.affectsConfiguration(setting)) files.lookAtShown();
     }),
   );
 }

@@ -67,8 +67,14 @@ export class SchemaFiles {
     this.lookAtShown();
   }
 
+  /** Those in an editor, and those in the Problems panel. */
   lookAtShown(): void {
-    for (const { document } of vscode.window.visibleTextEditors) void this.look(document);
+    const visible = new Set(vscode.window.visibleTextEditors.map(({ document }) => document));
+    for (const document of vscode.workspace.textDocuments) {
+      const { problems = [], standings = [] } = this.factsOf(document) ?? {};
+      const isMarked = problems.length > 0 || standings.some(({ state }) => state === 'incompatible');
+      if (isMarked || visible.has(document)) void this.look(document);
+    }
   }
 
   /** Never rejects. */

@@ -54,6 +54,10 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
     await vscode.commands.executeCommand('vscode.diff', ...uris, `${subject} v${pair.join(' ↔ v')}`);
   }
 
+  async compareFile(registry: RegistryAdmin, place: SchemaPlace, file: vscode.Uri): Promise<void> {
+    await vscode.commands.executeCommand('vscode.diff', await this.#load(registry, place), file);
+  }
+
   dispose(): void {
     this.#registration.dispose();
     this.#changed.dispose();

@@ -45,6 +45,9 @@ export function registerSubjectCommands(clusters: Clusters, watch: RegistryWatch
   return vscode.Disposable.from(
     documents,
     vscode.commands.registerCommand('eddy.schemas.refresh', () => watch.refresh()),
+    vscode.commands.registerCommand('eddy.schemas.compareFile', (place: unknown, file: vscode.Uri) =>
+      withRegistry(clusters, (registry) => documents.compareFile(registry, placeIn(place), file)),
+    ),
     ...Object.entries(actions).map(([name, act]) =>
       vscode.commands.registerCommand(name, (argument?: unknown) =>
         withRegistry(clusters, act, placeIn(argument)),

@@ -1,0 +1,71 @@
+/** Local schema files and where their references are found. */
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { readSchemaFile, type SchemaFileOptions } from '../../../../src/client/schemas/schemaFile.ts';
+
+describe('a schema file', () => {
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'eddy-schemas-'));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  /** The kind and the references of the first file. */
+  async function read(files: Readonly<Record<string, string>>, options?: SchemaFileOptions): Promise<string> {
+    for (const [name, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), text);
+    }
+    const { kind, references } = await readSchemaFile(
+      join(folder, Object.keys(files)[0] ?? 'none.avsc'),
+      options,
+    );
+    return [kind, ...references.map(({ name }) => name)].join(' ');
+  }
+
+  it('finds imports above it and in protoPaths', async () => {
+    const files = {
+      'shop/a.proto': 'import "shop/b.proto"; import "lost.proto";',
+      'shop/b.proto': 'import "c.proto";',
+      'lib/c.proto': '',
+    };
+    assert.equal(await read(files, { protoPaths: [join(folder, 'lib')] }), 'PROTOBUF shop/b.proto c.proto');
+  });
+
+  it('finds Avro types by name, also behind a byte order mark', async () => {
+    const files = {
+      'a.json': '{"type": "record", "name": "shop.A", "fields": [{"name": "b", "type": "B"}]}',
+      'types/other.avsc': '\uFEFF{"type": "fixed", "namespace": "shop", "name": "B", "size": 1}',
+    };
+    assert.equal(await read(files), 'AVRO shop.B');
+  });
+
+  it('follows a cycle once, and refuses one name for two files', async () => {
+    assert.equal(
+      await read({ 'a.json': '{"$ref": "b.json"}', 'b.json': '{"$ref": "a.json"}' }),
+      'JSON b.json a.json',
+    );
+    const files = {
+      'a.json': '{"$ref": "x/b.json"}',
+      'x/b.json': '{"$ref": "x/b.json"}',
+      'x/x/b.json': '{}',
+    };
+    await assert.rejects(read(files), /refers to both/);
+  });
+
+  it('reads nothing outside the root', async () => {
+    const root = join(folder, 'inner');
+    assert.equal(
+      await read({ 'inner/a.json': '{"$ref": "../outer/b.json"}', 'outer/b.json': '{}' }, { root }),
+      'JSON',
+    );
+    symlinkSync(join(folder, 'outer'), join(root, 'link'), 'junction');
+    await assert.rejects(readSchemaFile(join(root, 'link/b.json'), { root }), /is outside/);
+  });
+
+  it('says that it does not exist', async () => {
+    await assert.rejects(read({}), /none\.avsc: it does not exist/);
+  });
+});

@@ -1,0 +1,66 @@
+/** What all kinds of schemas have in common: equality, references, and the places of problems. */
+import assert from 'node:assert/strict';
+import * as kinds from '../../../src/schema/kinds.ts';
+import { SchemaError, type SchemaKind, type SchemaSource } from '../../../src/schema/schema.ts';
+
+const source = (kind: SchemaKind, text: string): SchemaSource => ({ kind, text, references: [] });
+const avro = (type: unknown, names: object = { name: 'shop.Order' }) =>
+  source('AVRO', JSON.stringify({ type: 'record', ...names, fields: [{ name: 'id', type }] }));
+const proto = (type: string) => source('PROTOBUF', `syntax = "proto3"; message Order { ${type} id = 1; }`);
+const json = (type: string) => source('JSON', JSON.stringify({ properties: { id: { type } } }));
+
+describe('schemas of any kind', () => {
+  for (const make of [avro, proto, json]) {
+    it(`have problems and incompatibilities at their places in ${make.name}`, () => {
+      const wrong = make('strnig');
+      const [problem] = kinds.findSchemaProblems(wrong);
+      assert.match(wrong.text.slice(problem?.start, problem?.end), /^"?strnig"?$/);
+      const reader = make('string');
+      const [found] = kinds.findIncompatibilities(reader, make(make === json ? 'number' : 'double'));
+      assert.match(reader.text.slice(found?.place?.start, found?.place?.end), /^"?id"?$/);
+      assert.match(found?.message ?? '', /\bid\b/);
+    });
+  }
+
+  it('do not read another kind', () => {
+    assert.equal(
+      kinds.findIncompatibilities(avro('int'), json('string'))[0]?.message,
+      'JSON Schema cannot be read as Avro.',
+    );
+  });
+
+  it('are equal however their names are written', () => {
+    const full = kinds.canonicalText(avro(['int', 'shop.Order']));
+    assert.equal(
+      kinds.canonicalText(avro([{ type: 'int' }, 'Order'], { namespace: 'shop', name: 'Order' })),
+      full,
+    );
+    assert.notEqual(kinds.canonicalText(avro([{ type: 'int', logicalType: 'date' }, 'Order'])), full);
+  });
+
+  it('are equal as text and as descriptor', () => {
+    const written = proto('map<string, Order>');
+    const descriptor = source('PROTOBUF', kinds.protobufDescriptor(written));
+    for (const form of [descriptor, source('PROTOBUF', kinds.protobufText(descriptor))]) {
+      assert.equal(kinds.canonicalText(form), kinds.canonicalText(written));
+      assert.match(kinds.readableText(form), /map<string, Order> id = 1;/);
+    }
+  });
+
+  it('name the references that they need', () => {
+    assert.deepEqual(kinds.referencedNames('AVRO', avro(['null', 'Order', 'Money']).text), ['shop.Money']);
+    assert.deepEqual(
+      kinds.referencedNames('PROTOBUF', 'import "a.proto"; import "google/protobuf/any.proto";'),
+      ['a.proto'],
+    );
+    assert.deepEqual(kinds.referencedNames('JSON', '{"anyOf": [{"$ref": "#"}, {"$ref": "a.json#/b"}]}'), [
+      'a.json',
+    ]);
+    assert.deepEqual(kinds.referencedNames('AVRO', '{'), []);
+  });
+
+  it('fail with an error that another bundle recognises', () => {
+    assert.ok(Object.assign(new Error(), { name: 'SchemaError' }) instanceof SchemaError);
+    assert.ok(!(new Error() instanceof SchemaError));
+  });
+});
