@@ -17,7 +17,7 @@ export function textOf(node: JsonNode | undefined): string | undefined {
   return node?.type === 'string' ? node.value : undefined;
 }
 
-export function childOf(node: JsonNode, step: string): JsonNode | undefined {
+function childOf(node: JsonNode, step: string): JsonNode | undefined {
   return node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
 }
 

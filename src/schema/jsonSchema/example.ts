@@ -33,7 +33,10 @@ class Examples {
   #best(schema: Subschema): JsonNode | undefined {
     let first: JsonNode | undefined;
     for (const guess of this.#guesses(schema)) {
-      if (guess && this.#validator.accepts(schema, guess)) return guess;
+      if (guess === undefined) continue;
+      // A default is printed once for each use.
+      this.#validator.budget.spend(guess.end - guess.start);
+      if (this.#validator.accepts(schema, guess)) return guess;
       first ??= guess;
     }
     return first;

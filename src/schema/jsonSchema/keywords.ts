@@ -53,7 +53,10 @@ export const keywords: ReadonlyMap<string, Keyword> = new Map([
     'type',
     {
       expected: `one of ${typeNames.join(', ')}, or an array of them`,
-      fits: (node) => (node.type === 'array' ? node.items.every(isType) : isType(node)),
+      fits: (node) =>
+        node.type === 'array'
+          ? node.items.length <= typeNames.length && node.items.every(isType)
+          : isType(node),
     },
   ],
 ]);

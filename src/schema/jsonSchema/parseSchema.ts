@@ -8,7 +8,7 @@ import {
   parseJson,
   stringNode,
 } from '../exactJson.ts';
-import { childOf, textOf, treeOf } from '../jsonText.ts';
+import { textOf, treeOf } from '../jsonText.ts';
 import type { SchemaProblem, SchemaReference, TextPlace } from '../schema.ts';
 import { dependentKeywords, keywords, modernMembers, referenceKeywords } from './keywords.ts';
 import { anything, Subschema } from './subschema.ts';
@@ -32,6 +32,8 @@ export class ParsedSchema {
   /** By URI, and references by their names as well. */
   readonly #resources = new Map<string, Resource>();
   readonly #read = new Map<JsonNode, Subschema>();
+  /** Thousands of pointers may lead through one object. */
+  readonly #children = new Map<JsonNode, ReadonlyMap<string, JsonNode>>();
   readonly #links: { from: Subschema; target: JsonString; within: Resource }[] = [];
 
   /** @throws {SchemaError} when the text is no JSON */
@@ -116,12 +118,28 @@ export class ParsedSchema {
     if (/^https?:\/\/json-schema\.org\/draft/.test(name)) return anything;
     const resource =
       name === '' ? within : (this.#resources.get(name) ?? this.#resources.get(resolved(name, within.uri)));
-    const node = resource && nodeIn(resource, fragment);
+    const node = resource && this.#nodeIn(resource, fragment);
     if (resource && node) return this.#subschema(node, node, resource);
     if (resource === undefined) this.missing.push(name);
     const step = resource ? 'Check the part after "#".' : 'Add it as a file or as a reference.';
     this.#problem(target, within.reference, `The schema "${target.value}" was not found. ${step}`);
     return anything;
+  }
+
+  #nodeIn({ node, anchors }: Resource, fragment: string): JsonNode | undefined {
+    const [anchor, ...steps] = unescaped(fragment).split('/');
+    if (anchor) return anchors.get(anchor);
+    return steps.reduce<JsonNode | undefined>(
+      (at, step) => at && this.#child(at, step.replaceAll('~1', '/').replaceAll('~0', '~')),
+      node,
+    );
+  }
+
+  #child(node: JsonNode, step: string): JsonNode | undefined {
+    const children =
+      this.#children.get(node) ?? new Map(heldIn(node, '').map(([key, child]) => [key, child]));
+    this.#children.set(node, children);
+    return children.get(step);
   }
 
   #problem({ start, end }: TextPlace, reference: string | undefined, message: string): void {
@@ -146,15 +164,6 @@ function heldIn(node: JsonNode, keyword: string): readonly Held[] {
 
 function resolved(uri: string, base: string): string {
   return URL.canParse(uri, base) ? new URL(uri, base).href : uri;
-}
-
-function nodeIn({ node, anchors }: Resource, fragment: string): JsonNode | undefined {
-  const [anchor, ...steps] = unescaped(fragment).split('/');
-  if (anchor) return anchors.get(anchor);
-  return steps.reduce<JsonNode | undefined>(
-    (at, step) => at && childOf(at, step.replaceAll('~1', '/').replaceAll('~0', '~')),
-    node,
-  );
 }
 
 function unescaped(fragment: string): string {

@@ -27,7 +27,7 @@ export class Patterns {
     const compiled = pattern.length > maxLength ? undefined : compile(pattern);
     this.#compiled.set(pattern, compiled);
     this.hasSkipped ||= compiled === undefined;
-    this.#budget.spend(100 + 4 * (compiled?.programSize() ?? pattern.length));
+    this.#budget.spend(100 + 30 * pattern.length + 8 * (compiled?.programSize() ?? 0));
   }
 }
 

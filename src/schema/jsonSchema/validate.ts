@@ -74,7 +74,7 @@ export class Validator {
   #check(schema: Subschema, node: JsonNode): Outcome {
     return this.budget.nested(() => {
       const outcome = new Outcome();
-      this.budget.spend(schema.items('type').length);
+      this.budget.spend(node.type === 'number' ? node.text.length / 10 : 0);
       if (schema.isFalse) outcome.refuse(node, 'The schema allows no value here. Remove it.');
       else if (!schema.allows(typeOf(node))) outcome.refuseType(node, schema.types);
       if (!outcome.isValid) return outcome;
