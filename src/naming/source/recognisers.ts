@@ -22,6 +22,7 @@ import { typescriptLibraries, typescriptNeutral, typescriptRules } from './code/
 import { typescriptSyntax } from './code/typescriptSyntax.ts';
 import type { Recogniser } from './recogniser.ts';
 import { textRecognisers } from './text/textRecognisers.ts';
+import { tokenRecognisers } from './tokens/tokenRecognisers.ts';
 
 const jvm = {
   rules: jvmRules,
@@ -114,7 +115,7 @@ const code: readonly Recogniser[] = [
   }),
 ];
 
-const recognisers: readonly Recogniser[] = [...code, ...textRecognisers];
+const recognisers: readonly Recogniser[] = [...code, ...tokenRecognisers, ...textRecognisers];
 
 /** The recogniser of a file, undefined when no name is looked for in such a file. `path` is relative, with `/`. */
 export function recogniserOf(path: string): Recogniser | undefined {

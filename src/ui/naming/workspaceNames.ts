@@ -18,7 +18,7 @@ const rescanPause = 2_000;
 /** After the first of changes that do not end. */
 const longestWait = 10_000;
 /** What stands in nearly every text that names a topic. */
-const mayName = /kafka|topic|stream|messaging|destination|kcat|racecar|\brpk\b/i;
+const mayName = /kafka|topic|stream|messaging|destination|kcat|racecar|kaffe|\bbrod\b|\brpk\b/i;
 /** Files that name no topic, however often they change. */
 const never =
   /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;

@@ -14,7 +14,7 @@ export const mapsEach = /^(?:map|flatMap|flat_map|collect|mapNotNull)$/;
 
 /** Calls that give back what they are called on, as far as a name is concerned. */
 export const passesOn =
-  /^(?:to_?(?:string|str|owned|vec|list|s|sym|array|set)|into|clone|as_str|as_ref|freeze|dup|trim|strip|value|name|get\w*|topic\w*|split\w*|iter|into_iter|collect|toArray|stream|parallelStream|distinct|sorted|filter\w*|asSequence|asIterable|toTypedArray|toMutable\w+|toSorted\w+|reversed|shuffled|limit|boxed|lines|use|parse|safeParse|parseAsync|validateSync|Split|ToString|ToList|ToArray|Trim|String|Value)$/i;
+  /^(?:to_?(?:string|str|owned|vec|list|s|sym|array|set)|into|clone|as_str|c_str|as_ref|freeze|dup|trim|strip|value|name|get\w*|topic\w*|split\w*|iter|into_iter|collect|toArray|stream|parallelStream|distinct|sorted|filter\w*|asSequence|asIterable|toTypedArray|toMutable\w+|toSorted\w+|reversed|shuffled|limit|boxed|lines|use|parse|safeParse|parseAsync|validateSync|Split|ToString|ToList|ToArray|Trim|String|Value)$/i;
 
 /** Calls that give the elements of a list in another order, or some of them. */
 export const keepsList =

@@ -4,6 +4,7 @@ import { findNames } from './findNames.ts';
 import { readProgram, type Syntax } from './readProgram.ts';
 import { comparison, type Dialect } from './rules.ts';
 import { wordsOf } from './ruleWords.ts';
+import { hasStatement } from './statements.ts';
 
 export interface Language extends Dialect {
   readonly paths: RegExp;
@@ -20,7 +21,8 @@ export function codeRecogniser(language: Language): Recogniser {
     paths,
     gate,
     // Ruby calls without a sign that a text could be searched for.
-    mayName: (text) => grammar === 'ruby' || hasWords(text) || projectWide?.said.test(text) === true,
+    mayName: (text) =>
+      grammar === 'ruby' || hasWords(text) || hasStatement(text) || projectWide?.said.test(text) === true,
     grammar,
     language,
     find: ({ tree }) => (tree === undefined ? { names: [] } : findNames(readProgram(tree, syntax), language)),

@@ -101,10 +101,15 @@ const wolverine: readonly Rule[] = [
   },
 ];
 
-/** Silverback, Akka.NET, Orleans, Brighter, CAP, KafkaNet. */
+/** Silverback, Akka.NET, Orleans, Brighter, CAP, SlimMessageBus, Rebus, KafkaNet. */
 const others: readonly Rule[] = [
   { form: 'new', name: /^Kafka(?:Producer|Consumer)Endpoint$/, places: ['0+'], library: /^Silverback/ },
-  { form: 'call', name: /^(?:ConsumeFrom|ProduceTo)$/, places: ['0+'], library: /^Silverback.*Kafka/ },
+  {
+    form: 'call',
+    name: /^(?:ConsumeFrom|ProduceTo)$/,
+    places: ['0+'],
+    library: /^Silverback.*Kafka|^AddKafka(?:Clients|Endpoints)$/,
+  },
   {
     form: 'call',
     name: /^(?:Topics|Assignment)$/,
@@ -116,6 +121,8 @@ const others: readonly Rule[] = [
   { form: 'call', name: /^AddTopic$/, places: ['0'], library: /^Orleans\..*Kafka/ },
   { form: 'new', name: /^RoutingKey$/, places: ['0'], library: /Brighter.*Kafka/ },
   { form: 'annotation', name: /^CapSubscribe$/, places: ['0'], library: /^DotNetCore\.CAP/ },
+  { form: 'call', name: /^(?:Default)?Topic$/, places: ['0'], library: /^SlimMessageBus\.Host\.Kafka/ },
+  { form: 'call', name: /^UseKafka$/, places: ['1'], library: /^Rebus\./, role: 'reads' },
   { form: 'call', name: /^SendMessageAsync$/, on: producer, places: ['0'], library: /^KafkaNet/ },
   { form: 'new', name: /^ConsumerOptions$/, places: ['0'], library: /^KafkaNet/ },
 ];

@@ -43,17 +43,16 @@ export interface FoundInProgram extends Found {
   readonly shared: readonly string[];
 }
 
-const nothing: FoundInProgram = { names: [], uses: [], elsewhere: [], wrappers: [], shared: [] };
-
 export function findNames(program: Program, dialect: Dialect, around?: Surroundings): FoundInProgram {
-  const usesKafka = program.imports.some(({ module }) => dialect.libraries.test(module));
-  if (!usesKafka && around === undefined) return nothing;
   const scopes = new Scopes(program);
   const outside = around && new Outside(around.view, scopes, around.folder);
   const values = new Values(scopes, outside);
   const types = new Types(program, scopes);
   const places = [
     ...topicPlaces(program, dialect, values, types),
+    ...(program.inStatements ?? []).map(
+      (value): Place => ({ value, use: { at: value.start, role: undefined } }),
+    ),
     ...(around === undefined || outside === undefined
       ? []
       : placesInCalls(program, around.folder, types, outside)),

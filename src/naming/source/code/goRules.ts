@@ -169,6 +169,11 @@ const cloudEventsRules: readonly Rule[] = [
   { form: 'call', name: /^(?:WithSenderTopic|WithReceiverTopics)$/, places: ['0'], library: /cloudevents/ },
 ];
 
+const goCdkRules: readonly Rule[] = [
+  { form: 'call', name: /^OpenTopic$/, on: /^kafkapubsub$/, places: ['2'], role: 'writes' },
+  { form: 'call', name: /^OpenSubscription$/, on: /^kafkapubsub$/, places: ['3'], role: 'reads' },
+];
+
 /** Records and clients of the other libraries, and wrappers that look like them. */
 const anyRules: readonly Rule[] = [
   {
@@ -196,6 +201,7 @@ export const goRules: readonly Rule[] = [
   ...gokaRules,
   ...watermillRules,
   ...cloudEventsRules,
+  ...goCdkRules,
   ...anyRules,
   ...setters,
 ];

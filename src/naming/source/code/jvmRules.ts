@@ -1,4 +1,5 @@
 /** Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them. */
+import { afterTopicOption, inAddress, inAssignment, inConstant } from './picks.ts';
 import type { Rule } from './rules.ts';
 
 /** Packages of Kafka libraries; a plain `org.springframework.messaging` is RabbitMQ's too. */
@@ -90,6 +91,7 @@ const springRules: readonly Rule[] = [
     places: ['2+'],
     library: spring,
   },
+  { form: 'call', name: /^(?:in|ex)cludeTopics?$/, places: ['0'], library: spring },
   { form: 'call', name: /^createContainer$/, places: ['0+'], library: spring },
   {
     form: 'call',
@@ -104,6 +106,7 @@ const springRules: readonly Rule[] = [
 
 /** Spark, whose options are strings: `subscribePattern` is a regular expression. Scala makes a strategy, Java calls for one. */
 const sparkRules: readonly Rule[] = [
+  { form: 'call', name: /^option$/, first: /^assign$/, places: ['1'], pick: inAssignment, library: spark },
   {
     form: 'call',
     name: /^Subscribe$/,
@@ -124,8 +127,18 @@ const sparkRules: readonly Rule[] = [
   },
 ];
 
+const replyTopic = {
+  first: /^(?:KafkaHeaders\.)?REPLY_TOPIC$/,
+  hint: /REPLY_TOPIC/,
+  places: ['1'],
+  arguments: [2, 2],
+  library: spring,
+} as const;
+
 /** A message names its topic in a header. */
 const headers: readonly Rule[] = [
+  { form: 'call', name: /^(?:add|setHeader)$/, ...replyTopic },
+  { form: 'new', name: /^RecordHeader$/, ...replyTopic },
   {
     form: 'call',
     name: /^setHeader$|^setHeaderIfAbsent$/,
@@ -160,6 +173,23 @@ const streamsRules: readonly Rule[] = [
 const frameworks: readonly Rule[] = [
   {
     form: 'call',
+    name: /^option$/,
+    first: /^topic$/,
+    chain: /\.forConnector\((?:upsert-)?kafka\)/,
+    places: ['1'],
+    separator: ';',
+    saysKafka: true,
+  },
+  {
+    form: 'call',
+    name: /^execInContainer$/,
+    first: /\bkafka-[\w.-]+$/,
+    places: ['1+'],
+    pick: afterTopicOption,
+    saysKafka: true,
+  },
+  {
+    form: 'call',
     name: /^(?:setTopics|setTopic|topic|topics)$/,
     places: ['0+'],
     library: flink,
@@ -190,6 +220,58 @@ const frameworks: readonly Rule[] = [
   },
 ];
 
+const springIntegration: readonly Rule[] = [
+  { form: 'call', name: /^messageDrivenChannelAdapter$/, on: /^Kafka$/, places: ['1+'], role: 'reads' },
+  {
+    form: 'call',
+    name: /^topic$/,
+    chain: /^Kafka\.outbound(?:ChannelAdapter|Gateway)\(/,
+    hint: /Kafka\s*\.outbound/,
+    places: ['0'],
+    role: 'writes',
+  },
+  {
+    form: 'new',
+    name: /^ConsumerProperties$/,
+    places: ['0+'],
+    library: /^org\.springframework\.kafka\.listener/,
+  },
+];
+
+const camel = {
+  form: 'call',
+  library: /^org\.apache\.camel/,
+  hint: /org\.apache\.camel/,
+  separator: ',',
+  saysKafka: true,
+} as const;
+
+const camelRules: readonly Rule[] = [
+  { ...camel, name: /^(?:from|pollEnrich)$/, places: ['0'], pick: inAddress, role: 'reads' },
+  {
+    ...camel,
+    name: /^(?:toD?|wireTap|deadLetterChannel|sendBody\w*)$/,
+    places: ['0'],
+    pick: inAddress,
+    role: 'writes',
+  },
+  {
+    ...camel,
+    name: /^kafka$/,
+    places: ['0'],
+    arguments: [1, 1],
+    library: /^org\.apache\.camel\.builder\.endpoint/,
+  },
+  {
+    ...camel,
+    name: /^setHeader$/,
+    first: /^KafkaConstants\.OVERRIDE_TOPIC$/,
+    places: ['1'],
+    pick: inConstant,
+    role: 'writes',
+  },
+];
+
 export const jvmRules: readonly Rule[] = [
   ...annotations,
   ...clients,
@@ -198,4 +280,6 @@ export const jvmRules: readonly Rule[] = [
   ...streamsRules,
   ...sparkRules,
   ...frameworks,
+  ...springIntegration,
+  ...camelRules,
 ];

@@ -152,6 +152,8 @@ export interface Program {
   readonly calls: readonly Call[];
   /** Mappings with a type. */
   readonly structs: readonly Mapping[];
+  /** Topic names in the SQL that its strings hold. */
+  readonly inStatements?: readonly Text[];
 }
 
 /** `of.name(…)`, where a text means such a call and spells it otherwise: `topics[kind] = "orders"` is a `put`. */

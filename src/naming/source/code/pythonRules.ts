@@ -1,4 +1,5 @@
 /** Where Python programs name topics: the Kafka clients of PyPI, Faust, FastStream, Quix, and the big data tools. */
+import { inAssignment } from './picks.ts';
 import type { Rule } from './rules.ts';
 
 /** `from x import y` is the module `x.y`. */
@@ -48,6 +49,14 @@ const clients: readonly Rule[] = [
   },
   { form: 'call', name: /^create_partitions$/, on: admin, places: ['0.@keys'] },
   { form: 'call', name: /^delete_topic$/, on: admin, places: ['0'] },
+  {
+    form: 'call',
+    name: /^topics$/,
+    on: /client|kafka/i,
+    hint: /pykafka/,
+    places: ['0'],
+    library: /^pykafka/,
+  },
 ];
 
 /** Faust and Quix Streams, whose application makes the topics. */
@@ -93,6 +102,14 @@ const spark: readonly Rule[] = [
   {
     form: 'call',
     name: /^option$/,
+    first: /^assign$/,
+    places: ['1'],
+    pick: inAssignment,
+    library: /^spark\.kafka$/,
+  },
+  {
+    form: 'call',
+    name: /^option$/,
     places: ['1'],
     first: /^(?:subscribe|topic)$/,
     separator: ',',
@@ -107,8 +124,26 @@ const spark: readonly Rule[] = [
   },
 ];
 
-/** Flink, Beam, Bytewax, Airflow. */
+/** Flink, Beam, Bytewax, Airflow, Pathway. */
 const pipelines: readonly Rule[] = [
+  {
+    form: 'call',
+    name: /^option$/,
+    first: /^topic$/,
+    chain: /\.for_connector\((?:upsert-)?kafka\)/,
+    places: ['1'],
+    separator: ';',
+    saysKafka: true,
+  },
+  {
+    form: 'call',
+    name: /^(?:read|write)$/,
+    on: /^kafka$/,
+    hint: /pathway/,
+    places: ['topic', 'topic_name'],
+    library: /^pathway/,
+    saysKafka: true,
+  },
   { form: 'call', name: /^(?:set_topics?)$/, places: ['0+'], library: /^pyflink/ },
   { form: 'call', name: /^FlinkKafka(?:Consumer|Producer)\w*$/, places: ['0', 'topics', 'topic'] },
   { form: 'call', name: /^(?:ReadFromKafka|WriteToKafka)$/, places: ['topics', 'topic', '1'] },

@@ -13,6 +13,7 @@ import {
   element,
   elementOf,
   entry,
+  firstOf,
   formatted,
   given,
   inner,
@@ -31,7 +32,7 @@ import {
 } from './forms.ts';
 import { callWith, handedOver } from './handedOver.ts';
 import type { KnownNode } from './knownNode.ts';
-import { around, field, fields, named, part, textAt } from './nodes.ts';
+import { around, field, fields, named, part, perFile, textAt } from './nodes.ts';
 import { extent, Places, wholeFile } from './places.ts';
 import { type Argument, type Declaration, type Expression, lastName, other } from './program.ts';
 import type { Notes, ReadExpression } from './readProgram.ts';
@@ -48,7 +49,7 @@ export const pythonSyntax = syntaxOf({
     concatenated_string: concatenation,
     identifier: name,
     attribute: member('object', 'attribute'),
-    subscript: element('value', 'subscript'),
+    subscript: firstOf(topicOfClient, element('value', 'subscript')),
     'parenthesized_expression expression_statement return_statement list_splat as_pattern await': inner(0),
     named_expression: inner('value'),
     interpolation: inner('expression'),
@@ -90,6 +91,15 @@ export const pythonSyntax = syntaxOf({
     call: called,
   },
 });
+
+/** PyKafka's `client.topics["orders"]` is a call by another name. */
+function topicOfClient(node: KnownNode, of: ReadExpression): Expression | undefined {
+  const topics = field(node, 'value');
+  if (textAt(topics, 'attribute') !== 'topics' || !usesPyKafka(node)) return undefined;
+  return callOf(of(topics), [{ value: of(field(node, 'subscript')) }], node.startIndex);
+}
+
+const usesPyKafka = perFile(({ text }) => text.includes('pykafka'));
 
 /** `producer.send.assert_called_once_with("orders")` says what `producer.send` was called with. */
 function calledBy(function_: KnownNode | undefined): KnownNode | undefined {
@@ -216,7 +226,7 @@ function parametrized(function_: KnownNode, name: string, of: ReadExpression): E
 /** What `argparse` and Spark's readers say by a call. */
 function called(node: KnownNode, to: Notes, of: ReadExpression): void {
   const method = textAt(field(node, 'function'), 'attribute');
-  if (method === 'format' && /^\(["']kafka["']\)$/.test(textAt(node, 'arguments')))
+  if (method === 'format' && /^\(\s*["']kafka["']\s*\)$/.test(textAt(node, 'arguments')))
     to.import({ module: 'spark.kafka' });
   if (method !== 'add_argument') return;
   const given = argumentsOf(node, of);

@@ -12,6 +12,7 @@ import {
   other,
   type Program,
 } from './program.ts';
+import { namesInStatements } from './statements.ts';
 
 /** How a language's nodes are read. Both functions are asked for every node; most mean nothing to them. */
 export interface Syntax {
@@ -62,7 +63,8 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
       package_ ??= name;
     },
   };
-  for (const node of nodesBelow(new KnownNode(tree))) {
+  const file = new KnownNode(tree);
+  for (const node of nodesBelow(file)) {
     note(node, notes, of);
     const read = of(node);
     if (read.kind === 'call' && read.at === node.startIndex) calls.push(read);
@@ -74,6 +76,7 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
     declarations,
     calls: [...new Set(calls)].flatMap((call) => [call, ...callsByName(call)]),
     structs: [...new Set(structs)],
+    inStatements: namesInStatements(file),
   };
 }
 

@@ -10,9 +10,9 @@ const called = String.raw`\s*(?:[({<'":\[!?]|as\b)`;
 /** Whether some rule may hold somewhere in the text. */
 export function wordsOf(rules: readonly Rule[]): (text: string) => boolean {
   const byReceiver = new Map<string, string[]>();
-  for (const { form, name, on } of rules) {
+  for (const { form, name, on, hint = on } of rules) {
     const word = inText(name.source) + (form === 'struct' ? '' : called);
-    const receiver = on === undefined ? '' : `${on.flags} ${on.source}`;
+    const receiver = hint === undefined ? '' : `${hint.flags} ${hint.source}`;
     byReceiver.set(receiver, [...(byReceiver.get(receiver) ?? []), word]);
   }
   const words = [...byReceiver].map(([receiver, names]) => ({

@@ -3,6 +3,7 @@
  * and structs take a topic name, and where in them. What a name stands for is `values.ts`'s matter.
  */
 import type { Found, Occurrence } from '../recogniser.ts';
+import type { Picker } from './picks.ts';
 import {
   type Argument,
   type Call,
@@ -68,12 +69,22 @@ export interface Rule {
   readonly arguments?: readonly [least: number, most: number];
   /** Texts hold several names with this between them. */
   readonly separator?: string;
+  /** All that it is called on, each call with its first argument: `TableDescriptor.forConnector(kafka).format(json)`. */
+  readonly chain?: RegExp;
+  /** Takes the names out of what stands in the places. */
+  readonly pick?: Picker;
+  /** The call itself says Kafka: it holds in a library for many brokers, and in a file that imports none of Kafka's. */
+  readonly saysKafka?: true;
+  /** For a common name: what else a file must say to be worth parsing. */
+  readonly hint?: RegExp;
+  /** Where the name does not tell it. */
+  readonly role?: Role;
 }
 
 /** What there is to say of a language beside its syntax. */
 export interface Dialect {
   readonly rules: readonly Rule[];
-  /** Modules of Kafka libraries: a file that imports none of them holds no names. */
+  /** Modules of Kafka libraries: a file that imports none of them holds no names, but see `Rule.saysKafka`. */
   readonly libraries: RegExp;
   /**
    * Modules that open no file, and yet are not foreign where they meet Kafka's: the program's own, and those that serve
@@ -110,17 +121,17 @@ export function topicPlaces(
   types: Types,
 ): readonly Place[] {
   const modules = imports.map(({ module }) => module);
-  if (!modules.some((module) => libraries.test(module))) return [];
+  const usesKafka = modules.some((module) => libraries.test(module));
   const matcher = new Matcher(values, types, [libraries, neutral]);
-  const open = rules.filter(
+  const open = (usesKafka ? [...rules, comparison] : rules.filter(({ saysKafka }) => saysKafka)).filter(
     ({ library }) => library === undefined || modules.some((module) => library.test(module)),
   );
-  return [...open, comparison].flatMap((rule) => {
+  return open.flatMap((rule) => {
     const places: readonly (Call | Mapping)[] = rule.form === 'struct' ? structs : calls;
     return places.flatMap((place) => {
       const found = matcher.expressionsAt(place, rule);
       const isUse = found.length > 0 && rule !== comparison;
-      const use = isUse ? { at: place.at, role: roleOf(place) } : undefined;
+      const use = isUse ? { at: place.at, role: rule.role ?? roleOf(place) } : undefined;
       return found.map((value) => ({ value, separator: rule.separator, use }));
     });
   });
@@ -145,16 +156,18 @@ class Matcher {
       if (this.#isForeign(place)) return [];
       return this.#placesIn([{ value: place }], rule);
     }
-    return this.#isCallOf(place, rule) ? this.#placesIn(place.arguments, rule) : [];
+    if (!this.#isCallOf(place, rule) || !isOnChain(place, rule)) return [];
+    const given = this.#placesIn(place.arguments, rule);
+    return rule.pick?.(given, this.#values) ?? given;
   }
 
-  #isCallOf(call: Call, { form, name, on, bare, first, unless, arguments: count }: Rule): boolean {
+  #isCallOf(call: Call, { form, name, on, bare, first, unless, saysKafka, arguments: count }: Rule): boolean {
     if (call.form !== form || !this.#types.namesOf(call.callee).some((one) => name.test(one))) return false;
     if (first !== undefined && !first.test(said(call.arguments[0]?.value ?? other))) return false;
     if (unless !== undefined && call.arguments.some(({ value }) => unless.test(said(value)))) return false;
     if (count !== undefined && (call.arguments.length < count[0] || call.arguments.length > count[1]))
       return false;
-    if (this.#isForeign(call.callee)) return false;
+    if (!saysKafka && this.#isForeign(call.callee)) return false;
     if (this.#types.isOwn(call.callee)) return false;
     if (on === undefined) return true;
     return call.callee.kind === 'member' ? this.#is(call.callee.of, on) : bare === true;
@@ -219,6 +232,15 @@ class Matcher {
       return one.kind === 'sequence' ? one.items.flatMap((item) => this.#mappings(item, depth + 1)) : [];
     });
   }
+}
+
+function isOnChain({ callee }: Call, { chain }: Rule): boolean {
+  return chain === undefined || (callee.kind === 'member' && chain.test(chainOf(callee.of)));
+}
+
+function chainOf(link: Expression): string {
+  if (link.kind === 'call') return `${chainOf(link.callee)}(${said(link.arguments[0]?.value ?? other)})`;
+  return link.kind === 'member' ? `${chainOf(link.of)}.${link.name}` : said(link);
 }
 
 function hasKey(entries: readonly Entry[], like: RegExp): boolean {

@@ -132,6 +132,20 @@ const kafkaNode: readonly Rule[] = [
   { form: 'call', name: /^(?:commit|fetchCommits|fetchCommitsV1)$/, on: /offset/i, places: ['1.topic'] },
 ];
 
+/** Fastify's plugin, and k6's extension. */
+const plugins: readonly Rule[] = [
+  {
+    form: 'call',
+    name: /^push$/,
+    on: /^kafka$/,
+    hint: /\bkafka\.push/,
+    places: ['topic'],
+    beside: /^payload$/,
+    saysKafka: true,
+  },
+  { form: 'new', name: /^(?:Writer|Reader)$/, places: ['topic', 'groupTopics'], library: /^k6\/x\/kafka/ },
+];
+
 /** NestJS. */
 const nest: readonly Rule[] = [
   {
@@ -188,6 +202,7 @@ export const typescriptRules: readonly Rule[] = [
   ...platformatic,
   ...rdkafka,
   ...kafkaNode,
+  ...plugins,
   ...nest,
   ...schemaRegistry,
   ...streams,

@@ -59,6 +59,13 @@ const programs: Readonly<Record<string, string>> = {
   rust: 'rs',
   ruby: 'rb',
   php: 'php',
+  c: 'c',
+  cpp: 'cpp',
+  elixir: 'ex',
+  erlang: 'erl',
+  groovy: 'groovy',
+  fsharp: 'fs',
+  clojure: 'clj',
 };
 
 export function findInDocumentation({ text }: Source): Found {

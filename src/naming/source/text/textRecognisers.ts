@@ -11,6 +11,7 @@ import {
 } from './configuration.ts';
 import { findInDocumentation } from './documentation.ts';
 import { findInKafkaFile } from './kafkaFileNames.ts';
+import { findInNotebook } from './notebook.ts';
 import { findInSchemaChoices } from './schemaChoices.ts';
 import { findInDockerfile, findInMakefile, findInShell } from './shell.ts';
 import { findInSql } from './sql.ts';
@@ -44,6 +45,7 @@ export const textRecognisers: readonly Recogniser[] = [
     readsProperties: true,
     find: findInEnvironment,
   },
+  { paths: /\.ipynb$/, gate: /kafka|faust|quixstreams/i, find: findInNotebook },
   { paths: /\.(?:tf|tofu)$/, gate: topic, find: findInTerraform },
   { paths: /\.(?:k?sql)$/i, gate: topic, find: findInSql },
   { paths: /\.(?:sh|bash|zsh|ksh|bat|cmd|ps1)$|(?:^|\/)Jenkinsfile$/i, gate: topic, find: findInShell },

@@ -1,0 +1,48 @@
+/** Names that are only a part of what a call is given: of an address, of JSON, of a command. See `Rule.pick`. */
+import { type Expression, said, type Text } from './program.ts';
+import type { Values } from './values.ts';
+
+export type Picker = (given: readonly Expression[], values: Values) => readonly Expression[];
+
+/** Camel's `"kafka:orders?brokers=…"`, also as `"kafka:" + ORDERS + "?brokers=" + brokers`. */
+export const inAddress: Picker = (given, values) =>
+  given.flatMap((address): readonly Expression[] => {
+    const parts = partsOf(address);
+    const [first = address, topic, options] = parts;
+    if (parts.some((part) => said(part).includes('topicIsPattern=true'))) return [];
+    if (topic === undefined)
+      return matchesIn(first, /(?<=^kafka:(?:\/\/)?)[\w.,-]+(?=$|\?(?!.*topicIsPattern=true))/g, values);
+    if (said(first) !== 'kafka:') return matchesIn(first, /(?<=^kafka:(?:\/\/)?)[\w.,-]+(?=\?)/g, values);
+    return options === undefined || said(options).startsWith('?') ? [topic] : [];
+  });
+
+/** Spark's `{"orders": [0, 1]}`. */
+export const inAssignment: Picker = (given, values) =>
+  given.flatMap((json) => matchesIn(json, /(?<=")[\w.-]+(?="\s*:\s*\[)/g, values));
+
+/** `"--topic", "orders"` */
+export const afterTopicOption: Picker = (given) =>
+  given.flatMap((word, index) => (said(word) === '--topic' ? given.slice(index + 1, index + 2) : []));
+
+/** Camel's `constant("orders")`, or the name alone. */
+export const inConstant: Picker = (given) =>
+  given.flatMap((one) =>
+    one.kind === 'call' && said(one.callee) === 'constant' ? one.arguments.map(({ value }) => value) : [one],
+  );
+
+function partsOf(expression: Expression): readonly Expression[] {
+  return expression.kind === 'joined' ? expression.parts.flatMap(partsOf) : [expression];
+}
+
+/** Only in literals that this file writes in one piece: of others the place of a part is unknown. */
+function matchesIn(expression: Expression, pattern: RegExp, values: Values): readonly Text[] {
+  return values
+    .texts(expression)
+    .filter(({ value, start, end, elsewhere }) => elsewhere === undefined && end - start === value.length)
+    .flatMap((text) =>
+      [...text.value.matchAll(pattern)].map(({ 0: value, index }) => {
+        const start = text.start + index;
+        return { ...text, value, start, end: start + value.length };
+      }),
+    );
+}

@@ -1,0 +1,31 @@
+/** Jupyter notebooks: the code cells are one Python program, whose names are hints like those of any example. */
+import { findNodeAtLocation, parseTree } from 'jsonc-parser';
+import type { Found, Source } from '../recogniser.ts';
+
+export function findInNotebook({ text }: Source): Found {
+  const root = parseTree(text);
+  let program = '';
+  for (const cell of (root && findNodeAtLocation(root, ['cells']))?.children ?? []) {
+    const source = findNodeAtLocation(cell, ['source']);
+    if (source === undefined || findNodeAtLocation(cell, ['cell_type'])?.value !== 'code') continue;
+    const lines = source.children ?? [source];
+    const [first, last] = [lines[0], lines.at(-1)];
+    if (first === undefined || last === undefined) continue;
+    const code = unescaped(text.slice(first.offset + 1, last.offset + last.length - 1));
+    program = program.padEnd(first.offset + 1, '\n') + code.replace(/^([ \t]*)[%!]/gm, '$1#');
+  }
+  return { names: [], examples: [{ path: 'notebook.py', text: program, start: 0 }] };
+}
+
+/** The end of a line, with Python's backslash before it and JSON's comma after it; a literal on one line; any other escape. */
+const escaped =
+  /((?:\\\\)?(?:\\r)?\\n(?:",\s*")?)|[bfru]{0,2}(?:\\"){3}|([bfru]{0,2}\\"(?:[^\\"]|\\\\(?:\\.|[^\\"]))*\\")|\\./g;
+
+/** Lines of JSON as Python of the same length, in which a name stands where it stands in the file. */
+function unescaped(lines: string): string {
+  return lines.replace(escaped, (written: string, lineEnd?: string, literal?: string) => {
+    if (lineEnd !== undefined) return (lineEnd.startsWith('\\\\') ? '\\\n' : '\n').padStart(written.length);
+    const read = written.replace(/\\(.)/g, (_, sign: string) => (sign === 't' ? '\t' : sign));
+    return (literal === undefined ? read : ` ${read}`).padEnd(written.length);
+  });
+}

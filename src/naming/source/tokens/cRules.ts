@@ -1,0 +1,22 @@
+/** Where C and C++ programs name topics: librdkafka, cppkafka, modern-cpp-kafka. */
+import type { Rule } from '../code/rules.ts';
+
+const consumer = /^(?!.*(?:mqtt|amqp|pulsar|redis|nats|zmq|rocket)).*(?:consumer|kafka)/i;
+
+export const cRules: readonly Rule[] = [
+  {
+    form: 'call',
+    name: /^(?:RD_KAFKA_V_TOPIC|rd_kafka_(?:New|Delete)Topic_new|rd_kafka_NewPartitions_new)$/,
+    places: ['0'],
+  },
+  {
+    form: 'call',
+    name: /^rd_kafka_(?:topic_new|topic_partition_list_add(?:_range)?|(?:query|get)_watermark_offsets)$/,
+    places: ['1'],
+  },
+  { form: 'call', name: /^subscribe$/, on: consumer, places: ['0'] },
+  { form: 'call', name: /^produce$/, on: /producer|kafka/i, places: ['0'], arguments: [7, 10] },
+  { form: 'call', name: /^create$/, on: /^Topic$/, places: ['1'], arguments: [4, 4] },
+  { form: 'call', name: /^create$/, on: /^TopicPartition$/, places: ['0'] },
+  { form: 'call', name: /^(?:MessageBuilder|TopicPartition|ProducerRecord)$/, places: ['0'] },
+];

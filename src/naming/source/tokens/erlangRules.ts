@@ -1,0 +1,30 @@
+/** Where Erlang and Elixir programs name topics: brod, Broadway, Kaffe, KafkaEx. */
+import type { Rule } from '../code/rules.ts';
+
+export const erlangRules: readonly Rule[] = [
+  // With fewer arguments they take a producer's process, and a key after it.
+  {
+    form: 'call',
+    name: /^produce(?:_sync(?:_offset)?|_no_ack|_cb)?$/,
+    on: /^:?brod$/,
+    places: ['1'],
+    arguments: [5, 6],
+  },
+  {
+    form: 'call',
+    name: /^(?:(?:start|get)_(?:producer|consumer)|get_partitions_count|fetch|resolve_offset|start_link_topic_subscriber)$/,
+    on: /^:?brod$/,
+    places: ['1'],
+  },
+  { form: 'call', name: /^(?:subscribe|start_link_group_subscriber)$/, on: /^:?brod$/, places: ['2'] },
+  {
+    form: 'call',
+    name: /^(?:produce|fetch|stream|(?:latest|earliest)_offset)$/,
+    on: /^KafkaEx$/,
+    places: ['0'],
+  },
+  { form: 'call', name: /^produce$/, chain: /^Kaffe\.Producer$/, places: ['0'] },
+  // Of two arguments the first may be a key.
+  { form: 'call', name: /^produce_sync$/, chain: /^Kaffe\.Producer$/, places: ['0'], arguments: [3, 4] },
+  { form: 'struct', name: /^Map$/, places: ['topics'], beside: /^(?:group_id|consumer_group|endpoints)$/ },
+];

@@ -1,0 +1,131 @@
+/** The languages that are read by their tokens, each file by itself: C, C++, Elixir, Erlang, Groovy, F# and Clojure. */
+import { csharpRules, withoutSettings } from '../code/csharpRules.ts';
+import { findNames } from '../code/findNames.ts';
+import { jvmLibraries, jvmNeutral, jvmRules } from '../code/jvmRules.ts';
+import type { Dialect } from '../code/rules.ts';
+import { expandPlaceholders } from '../code/springPlaceholder.ts';
+import type { Occurrence, Recogniser } from '../recogniser.ts';
+import { nameAt } from '../text/names.ts';
+import { cRules } from './cRules.ts';
+import { erlangRules } from './erlangRules.ts';
+import { type Notation, tokenProgram } from './tokenProgram.ts';
+import { type Lexicon, type Token, tokensOf } from './tokens.ts';
+
+interface TokenLanguage extends Notation, Dialect {
+  readonly paths: RegExp;
+  /** Matches the modules that a file uses; its group, if any, is the name that the file has for one. */
+  readonly imports: RegExp;
+}
+
+function anyOf(...patterns: readonly RegExp[]): RegExp {
+  return new RegExp(patterns.map(({ source }) => source).join('|'));
+}
+
+// What is never closed goes to the end of its line or of the file, so that it is searched through only once.
+const quoted = /"(?:\\.|[^"\\\n])*"?/;
+const singleQuoted = /'(?:\\.|[^'\\\n])*'?/;
+const longText = /"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)/;
+const character = /'(?:\\.|[^'\\\n])'/;
+const comment = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/;
+const typeArguments = /(?<=\w)(?:<[\w ,.:<>?*'[\]]{0,200}>|\[\])/;
+
+const erlang = { rules: erlangRules, libraries: /kafka|kaffe|\bbrod/i, imports: /Kafka|[kK]affe|\bbrod/g };
+
+const languages: readonly TokenLanguage[] = [
+  {
+    paths: /\.(?:[ch](?:pp|xx)?|cc|hh)$/,
+    rules: cRules,
+    libraries: /kafka/i,
+    imports: /#include[ \t]*["<][\w./-]+|\brd_kafka_|kafka::/gi,
+    skipped: anyOf(comment, typeArguments, /#[ \t]*(?:if|el|endif|include|pragma).*/),
+    opaque: anyOf(character, /R"\w*\([\s\S]*?(?:\)\w*"|$)/),
+    text: quoted,
+    word: /#?\w+/,
+    member: /^(?:\.|->|::)$/,
+    constant: /^#define /,
+    type: /^(?:[A-Z]\w*[a-z]|string|vector)$/,
+  },
+  {
+    ...erlang,
+    paths: /\.exs?$/,
+    skipped: /#.*/,
+    opaque: anyOf(longText, singleQuoted, /\?\\?\S/),
+    text: quoted,
+    word: /[:@]?\w+[?!]?/,
+    member: /^\.$/,
+    constant: / @\w+$/,
+  },
+  {
+    ...erlang,
+    paths: /\.[eh]rl$/,
+    skipped: /%.*|\?/,
+    opaque: anyOf(longText, quoted, singleQuoted, /\$\\?./),
+    text: /<<"[^"\n]*"(?:\/utf8)?>>/,
+    word: /\w+/,
+    member: /^:$/,
+  },
+  {
+    paths: /\.groovy$/,
+    rules: jvmRules,
+    libraries: jvmLibraries,
+    neutral: jvmNeutral,
+    expand: expandPlaceholders,
+    imports: /(?<=^import (?:static )?)[\w.]+\.(?:(\w+)|\*)/gm,
+    skipped: anyOf(comment, typeArguments),
+    opaque: longText,
+    text: anyOf(quoted, singleQuoted),
+    word: /\w+/,
+    member: /^\.$/,
+    type: /^[A-Z]\w*[a-z]$/,
+  },
+  {
+    paths: /\.fsx?$/,
+    // F# makes objects with `new` or without.
+    rules: csharpRules.flatMap((rule) => (rule.form === 'new' ? [rule, { ...rule, form: 'call' }] : [rule])),
+    libraries: /kafka/i,
+    expand: withoutSettings,
+    imports: /(?<=\bopen )[\w.]+/g,
+    skipped: anyOf(/\/\/.*|\(\*(?!\))[\s\S]*?(?:\*\)|$)/, typeArguments),
+    opaque: anyOf(longText, character),
+    text: quoted,
+    word: /\w+/,
+    member: /^\.$/,
+  },
+];
+
+function tokenRecogniser(language: TokenLanguage): Recogniser {
+  return {
+    paths: language.paths,
+    gate: /kafka|kaffe|\bbrod/i,
+    find: ({ text }) => {
+      const imports = [...text.matchAll(language.imports)].map(([module, local]) => ({ module, local }));
+      return findNames({ ...tokenProgram(text, language), imports }, language);
+    },
+  };
+}
+
+const clojure: Lexicon = {
+  skipped: /;.*|,/,
+  opaque: /\\./,
+  text: /"(?:\\.|[^"\\])*"?/,
+  word: /[^\s,;"()[\]{}]+/,
+};
+
+/** Jackdaw's topics and Kafka's own classes, where the name is written out. */
+function clojureNames(tokens: readonly Token[]): readonly Occurrence[] {
+  return tokens.flatMap(({ kind, text, start, inside }, index) => {
+    const before = tokens[index - 1]?.text ?? '';
+    if (kind !== 'text') return before === '#_' ? [] : clojureNames(inside);
+    const isTopic = /^(?::topic-name|(?:ProducerRecord|TopicPartition|NewTopic)\.)$/.test(before);
+    return isTopic ? nameAt({ value: text.slice(1, -1), start: start + 1 }) : [];
+  });
+}
+
+export const tokenRecognisers: readonly Recogniser[] = [
+  ...languages.map(tokenRecogniser),
+  {
+    paths: /\.cljc?$/,
+    gate: /jackdaw\.|org\.apache\.kafka/,
+    find: ({ text }) => ({ names: clojureNames(tokensOf(text, clojure)) }),
+  },
+];
