@@ -112,7 +112,7 @@ class Comparison {
       .find((known) => known !== undefined);
     if (type !== undefined) return this.compare(field.type, type, `${at}/type`);
     if (field.default !== undefined) return [];
-    const message = `The field "${field.name}" is new and has no default.`;
+    const message = `The field "${field.name}" has no default, and the writer does not have it.`;
     // Apache Avro then looks at an enum's own default, and reports the type.
     if (field.type.type === 'enum' && field.type.default !== undefined) {
       return [incompatibility('TYPE_MISMATCH', `${at}/type`, message)];

@@ -96,5 +96,5 @@ function topicRemark(subject: string, { topics, conventions }: SchemaFileSources
   const topic = topicOfSubject(subject);
   if (topic === undefined) return undefined;
   const finding = conventions.check(topic, topics.current).find(isDeparture);
-  return finding && vscode.l10n.t('Topic "{0}" of this subject: {1}', topic, findingText(finding));
+  return finding && vscode.l10n.t('Topic name: {0}', findingText(finding));
 }

@@ -34,9 +34,11 @@ export async function schemaIn(
   const { findSchemaProblems, referencedNames } = await import('../../schema/kinds.ts');
   const found = new Set(source.references.map(({ name }) => name));
   const needed = [source, ...source.references].flatMap(({ text }) => referencedNames(source.kind, text));
+  // In lower case, an Avro type is a misspelled primitive rather than one of another file.
+  const isTypo = (name: string) => source.kind === 'AVRO' && /(^|\.)[a-z]\w*$/.test(name);
   return {
     source,
     problems: findSchemaProblems(source),
-    isComplete: needed.every((name) => found.has(name)),
+    isComplete: needed.every((name) => found.has(name) || isTypo(name)),
   };
 }

@@ -28,7 +28,7 @@ describe('compatibility of Avro schemas', () => {
 
   it('names what cannot be read, and its place', () => {
     assert.deepEqual(found(order(id, { name: 'note', type: 'string' }), order(id)), [
-      'READER_FIELD_MISSING_DEFAULT_VALUE /fields/1 The field "note" is new and has no default.',
+      'READER_FIELD_MISSING_DEFAULT_VALUE /fields/1 The field "note" has no default, and the writer does not have it.',
     ]);
     assert.deepEqual(found(order(id), order({ ...id, type: ['null', 'long'] })), [
       'TYPE_MISMATCH /fields/0/type/0 null cannot be read as int.',
