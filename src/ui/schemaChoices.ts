@@ -1,4 +1,5 @@
 /** The schemas that the folders of the workspace have chosen for topics, in `.eddy/schemas.json`. */
+import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import {
   choicesPath,
@@ -33,19 +34,14 @@ export async function shareChoice(topic: string, side: Side, choice: SchemaChoic
     return false;
   }
   const uri = Uri.joinPath(folder.uri, choicesPath);
-  const creation = new vscode.WorkspaceEdit();
-  creation.createFile(uri, { ignoreIfExists: true });
-  await workspace.applyEdit(creation);
-  const editor = await window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.Beside });
-  const { document } = editor;
-  const [problem] = parseTopicChoices(document.getText(), folder.uri.fsPath).problems;
-  if (problem !== undefined) {
+  const before = existsSync(uri.fsPath) ? (await workspace.openTextDocument(uri)).getText() : '';
+  const [problem] = parseTopicChoices(before, folder.uri.fsPath).problems;
+  if (problem === undefined) {
+    const text = withChoice(before, folder.uri.fsPath, { ...choice, topic, side });
+    await workspace.fs.writeFile(uri, Buffer.from(text));
+  } else {
     void window.showErrorMessage(problem);
-    return false;
   }
-  const text = withChoice(document.getText(), folder.uri.fsPath, { ...choice, topic, side });
-  const isEdited = await editor.edit((edit) =>
-    edit.replace(new vscode.Range(0, 0, document.lineCount, 0), text),
-  );
-  return isEdited && (await document.save());
+  await window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.Beside });
+  return problem === undefined;
 }
