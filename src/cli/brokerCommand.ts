@@ -6,9 +6,11 @@ import type { FlushPolicy, ListenerSecurity, StorageLoss, StorageOptions } from 
 import { startCluster } from '../server/hosting.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
 import { PortInUseError } from '../server/portInUse.ts';
+import type { KafkaServer } from '../server/server.ts';
 import { steer } from '../server/steering.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
+import type { FirstSchema } from './firstSchemas.ts';
 import { parseSecurity, type SecurityTexts } from './securityArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
 
@@ -20,6 +22,7 @@ const mostMemory = 1_048_576;
 interface BrokerArguments {
   readonly ports: readonly number[];
   readonly schemaRegistryPort: number | undefined;
+  readonly schemas: readonly FirstSchema[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   readonly memoryLimitMebibytes: number;
   readonly storage: StorageOptions | undefined;
@@ -31,7 +34,8 @@ interface BrokerArguments {
 
 /** Starts the cluster and returns; it serves until a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
-  const { storage, security, advertisedHost, enforceNaming, stopsWithInput, ...parsed } = parse(args);
+  const { storage, security, advertisedHost, enforceNaming, stopsWithInput, schemas, ...parsed } =
+    parse(args);
   const options = {
     ...parsed,
     ...(storage === undefined ? {} : { storage }),
@@ -57,14 +61,10 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
     log,
     memoryChanged: () => {},
   });
-  const { url, takenPort } = server.schemaRegistry ?? {};
-  if (takenPort !== undefined) {
-    await server.close();
-    throw new PortInUseError(takenPort);
-  }
+  const registryUrl = await prepareRegistry(server, schemas);
   const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
   process.stdout.write(`ready ${addresses.join(',')}\n`);
-  if (url !== undefined) process.stdout.write(`registry ${url}\n`);
+  if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
   if (strays) log('start once with --restore-strays to take in again what was put aside');
   const stop = (): void => {
     server.close().then(
@@ -91,6 +91,23 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   });
 }
 
+/** @returns its URL, if one was asked for @throws when its port is taken or a schema is refused; the cluster is closed then */
+async function prepareRegistry(
+  server: KafkaServer,
+  schemas: readonly FirstSchema[],
+): Promise<string | undefined> {
+  const { url, takenPort } = server.schemaRegistry ?? {};
+  try {
+    if (takenPort !== undefined) throw new PortInUseError(takenPort);
+    if (url !== undefined && schemas.length > 0)
+      await (await import('./firstSchemas.ts')).registerSchemas(url, schemas);
+    return url;
+  } catch (error) {
+    await server.close();
+    throw error;
+  }
+}
+
 /** What is broken inside needs its stack; what is wrong outside needs only saying. */
 function describe(error: unknown): string | undefined {
   if (error instanceof StorageError) return error.message;
@@ -109,10 +126,13 @@ function parse(args: readonly string[]): BrokerArguments {
   const count = whole(brokers, '--brokers', 1, mostBrokers);
   const first = whole(port, '--port', 0, highestPort - count + 1);
   const registryPort = texts['schema-registry'];
+  if (registryPort === undefined && texts.schema.length > 0)
+    throw new UsageError('--schema needs --schema-registry');
   return {
     ports: Array.from({ length: count }, (_, index) => (first === 0 ? 0 : first + index)),
     schemaRegistryPort:
       registryPort === undefined ? undefined : whole(registryPort, '--schema-registry', 0, highestPort),
+    schemas: texts.schema.map(parseSchema),
     topics: topic.map(parseTopic),
     memoryLimitMebibytes: whole(memoryLimit, '--memory-limit', leastMemory, mostMemory),
     storage:
@@ -129,6 +149,7 @@ interface BrokerOptionTexts extends SecurityTexts {
   readonly brokers: string;
   readonly topic: readonly string[];
   readonly 'schema-registry'?: string | undefined;
+  readonly schema: readonly string[];
   readonly 'memory-limit': string;
   readonly 'data-dir'?: string | undefined;
   readonly flush?: string | undefined;
@@ -147,6 +168,7 @@ function parseOptions(args: readonly string[]): BrokerOptionTexts {
         brokers: { type: 'string', default: '3' },
         topic: { type: 'string', multiple: true, default: [] },
         'schema-registry': { type: 'string' },
+        schema: { type: 'string', multiple: true, default: [] },
         'memory-limit': { type: 'string', default: '1024' },
         'data-dir': { type: 'string' },
         flush: { type: 'string' },
@@ -175,6 +197,13 @@ function parseTopic(text: string): { readonly name: string; readonly partitions:
   const [name = '', partitions = '3', ...more] = text.split(':');
   if (name === '' || more.length > 0) throw new UsageError(`--topic ${text}: expected name:partitions`);
   return { name, partitions: whole(partitions, `--topic ${text}`, 1, 10_000) };
+}
+
+function parseSchema(text: string): FirstSchema {
+  const [, subject, file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
+  if (subject === undefined || file === undefined)
+    throw new UsageError(`--schema ${text}: expected SUBJECT=FILE`);
+  return { subject, file };
 }
 
 function parseFlush(text: string): FlushPolicy {

@@ -44,6 +44,7 @@ const commands: Readonly<Record<string, Help>> = {
                           with --authorizer: what no ACL names is open to everyone
   --enforce-naming        reject new topics whose names break the naming convention
   --schema-registry PORT  also run a schema registry, usually on 8081; 0 = any free port
+  --schema SUBJECT=FILE   register this .avsc, .proto or .json file at the start; may be repeated
   --advertise HOST        host name that brokers advertise to clients; default: 127.0.0.1
   --stop-with-stdin       stop when standard input closes: the cluster ends with the program that started it
 

@@ -20,6 +20,15 @@ describe('startCluster', function () {
   this.timeout(30_000);
   const directory = temporaryDirectory();
 
+  it('has a schema registry when asked for one', async () => {
+    await using cluster = await open({ brokers: 1, schemaRegistry: true });
+    const request = { method: 'POST', body: JSON.stringify({ schema: '"string"' }) };
+    const response = await fetch(`${cluster.schemaRegistryUrl}/subjects/orders-value/versions`, request);
+    assert.partialDeepStrictEqual(await response.json(), { id: 1, version: 1 });
+    await using plain = await open({ brokers: 1 });
+    assert.throws(() => plain.schemaRegistryUrl, /schemaRegistry: true/);
+  });
+
   it('makes topics with their configs, and ends with its scope', async () => {
     const topics = {
       orders: { partitions: 2, configs: { 'cleanup.policy': 'compact', 'min.insync.replicas': 2 } },

@@ -1,0 +1,21 @@
+/** `broker --schema`: files that the registry has from the start. What is kept on disk may hold them already. */
+import { registerSource } from '../client/schemas/registerSource.ts';
+import { RegistryClient } from '../client/schemas/registryClient.ts';
+import { readSchemaFile } from '../client/schemas/schemaFile.ts';
+
+export interface FirstSchema {
+  readonly subject: string;
+  readonly file: string;
+}
+
+/** In their order, so that several files are versions of one subject. @throws an Error that names the argument */
+export async function registerSchemas(url: string, schemas: readonly FirstSchema[]): Promise<void> {
+  const registry = new RegistryClient({ url });
+  for (const { subject, file } of schemas) {
+    try {
+      await registerSource(registry, subject, await readSchemaFile(file));
+    } catch (cause) {
+      throw new Error(`--schema ${subject}=${file}: ${(cause as Error).message}`, { cause });
+    }
+  }
+}

@@ -1,0 +1,159 @@
+/**
+ * Serializers of Python, Java and JavaScript with the embedded registry, with Eddy's `read` and `publish`, and with each other.
+ * Each program gets `write|read URL FOLDER`, and lines of form, topic and text with tabs between. `write` prints the bytes of
+ * each JSON text in hex, followed by those of a header if there is one; `read` does the reverse.
+ */
+import assert from 'node:assert/strict';
+import { copyFile, cp, mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { startCluster } from '../../../src/server/hosting.ts';
+import type { KafkaServer } from '../../../src/server/server.ts';
+import { cli } from '../../conformance/eddy/terminal.ts';
+import { linesOf, run } from '../clients/command.ts';
+import { compileJava, javaFlags } from '../javaPrograms.ts';
+import { digestOf, madeOnce } from '../mavenJars.ts';
+import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
+
+/** `header` is Avro with the schema's GUID in a header, `nested` a Protobuf message inside another. */
+type Form = 'avro' | 'header' | 'json' | 'protobuf' | 'nested';
+
+interface Client {
+  readonly forms: readonly Form[];
+  command(): Promise<readonly string[]>;
+}
+
+interface Line {
+  readonly form: Form;
+  readonly topic: string;
+  readonly text: string;
+}
+
+const clients: Readonly<Record<string, Client>> = {
+  python: {
+    forms: ['avro', 'header', 'json', 'protobuf', 'nested'],
+    command: async () => [await pythonForSchemas(), join(pythonFolder, 'registry_client.py')],
+  },
+  flink: {
+    forms: ['avro'],
+    command: async () => ['java', ...javaFlags, '-cp', await compileJava('java-registry'), 'RegistryClient'],
+  },
+  confluentjs: { forms: ['avro', 'json', 'protobuf', 'nested'], command: () => nodeClient('confluent') },
+  kafkajs: { forms: ['avro', 'json', 'protobuf'], command: () => nodeClient('kafkajs') },
+};
+
+const order = { id: 7, customer: { name: '안나' }, items: { apple: 3 }, note: 'Ring twice' };
+
+describe('clients of the embedded schema registry', function () {
+  this.timeout(300_000);
+  let server: KafkaServer;
+  let folder: string;
+  let url: string;
+  /** By client. */
+  const written = new Map<string, readonly Line[]>();
+
+  before(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'eddy-registry-'));
+    await cp(join(import.meta.dirname, 'orders'), folder, { recursive: true });
+    const protoc = '-m grpc_tools.protoc -I. --python_out=. -oorder.pb people/customer.proto order.proto';
+    await run(await pythonForSchemas(), protoc.split(' '), { cwd: folder });
+    const topics = { autoCreateTopics: true, defaultPartitions: 1, defaultReplicationFactor: 1, topics: [] };
+    server = await startCluster(
+      { ...topics, ports: [0], schemaRegistryPort: 0, memoryLimitMebibytes: 64 },
+      { onFailure: (error) => assert.fail(String(error)), log: () => {}, memoryChanged: () => {} },
+    );
+    url = server.schemaRegistry?.url ?? '';
+    for (const [name, client] of Object.entries(clients)) {
+      const lines = client.forms.map((form) => ({
+        form,
+        topic: `${name}-${form}`,
+        text: JSON.stringify(order),
+      }));
+      written.set(name, await ask(client, 'write', lines));
+      await server.createTopics(lines.map(({ topic }) => ({ name: topic, partitions: 1 })));
+    }
+  });
+
+  after(async () => {
+    await server?.close();
+    await rm(folder, { recursive: true });
+  });
+
+  async function ask(
+    client: Client,
+    mode: 'write' | 'read',
+    lines: readonly Line[],
+  ): Promise<readonly Line[]> {
+    const [program = '', ...args] = await client.command();
+    const input = lines.map(({ form, topic, text }) => `${form}\t${topic}\t${text}\n`).join('');
+    const texts = linesOf(await run(program, [...args, mode, url, folder], { input }));
+    return lines.map((line, index) => ({ ...line, text: texts[index] ?? '' }));
+  }
+
+  async function assertReads(client: Client, lines: readonly Line[]): Promise<void> {
+    const read = await ask(client, 'read', lines);
+    assert.deepEqual(
+      read.map(({ topic, text }) => [topic, JSON.parse(text)]),
+      lines.map(({ topic }) => [topic, order]),
+    );
+  }
+
+  function eddy(args: readonly string[], input?: object): Promise<string> {
+    const where = ['--bootstrap-servers', `127.0.0.1:${server.listening[0]?.port}`, '--schema-registry', url];
+    return run(process.execPath, [cli, ...args, ...where], { input: JSON.stringify(input) ?? '' });
+  }
+
+  /** Eddy shows the client's message, and publishes the same value with the client's schema. @returns Eddy's message */
+  async function throughEddy({ form, topic, text }: Line): Promise<Line> {
+    const [value, ...headers] = text
+      .split(' ')
+      .map((hex) => ({ base64: Buffer.from(hex, 'hex').toString('base64') }));
+    await eddy(['publish', topic, '--format', 'json'], {
+      value,
+      headers: headers.map((id) => ['__value_schema_id', id]),
+    });
+    const message = form === 'nested' ? ['--value-message', 'shop.Order.Copy'] : [];
+    await eddy(['publish', topic, '--value-schema', `${topic}-value`, ...message], order);
+    const [theirs, ours] = linesOf(await eddy(['read', topic, '--format', 'json']))
+      .slice(-2)
+      .map((line) => JSON.parse(line));
+    assert.deepEqual([topic, theirs.value, ours.value], [topic, order, order]);
+    const { exactValue } = ours;
+    const bytes =
+      typeof exactValue === 'string' ? Buffer.from(exactValue) : Buffer.from(exactValue.base64, 'base64');
+    return { form, topic, text: bytes.toString('hex') };
+  }
+
+  for (const form of ['avro', 'json', 'protobuf']) {
+    it(`gives all clients the same id for ${form}`, () => {
+      const lines = [...written.values()].flat().filter((line) => line.form === form);
+      assert.equal(new Set(lines.map(({ text }) => text.slice(0, 10))).size, 1, JSON.stringify(lines));
+    });
+  }
+
+  for (const [name, client] of Object.entries(clients)) {
+    it(`${name} reads what all clients write`, async () => {
+      // KafkaJS writes no message indexes, which Confluent's deserializers require.
+      const isReadable = ({ form, topic }: Line): boolean =>
+        client.forms.includes(form) && (topic !== 'kafkajs-protobuf' || name === 'kafkajs');
+      await assertReads(client, [...written.values()].flat().filter(isReadable));
+    });
+
+    it(`${name} and Eddy read each other's messages`, async () => {
+      await assertReads(client, await Promise.all((written.get(name) ?? []).map(throughEddy)));
+    });
+  }
+});
+
+async function nodeClient(name: string): Promise<readonly string[]> {
+  const source = join(import.meta.dirname, '..', 'node-registry');
+  const manifest = join(source, 'package.json');
+  const installed = await madeOnce(`node-registry-${digestOf(await readFile(manifest))}`, async (cwd) => {
+    await copyFile(manifest, join(cwd, 'package.json'));
+    await run('npm', ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--silent'], {
+      cwd,
+      timeoutMs: 240_000,
+    });
+  });
+  return [process.execPath, join(source, 'clients.mjs'), installed, name];
+}
