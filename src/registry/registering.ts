@@ -38,7 +38,8 @@ export function register(call: Call): Outcome {
 
 export function byText(call: Call): Version {
   const versions = call.store.existingVersions(subjectIn(call), isSet(call, 'deleted'));
-  const found = call.schemas.find(definitionIn(call), versions);
+  const definition = definitionIn(call);
+  const found = call.schemas.find(definition, versions) ?? call.schemas.findEquivalent(definition, versions);
   if (found === undefined) throw new Refusal('noSchema', `Schema not found in subject '${subjectIn(call)}'.`);
   return found;
 }

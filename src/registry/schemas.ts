@@ -40,14 +40,21 @@ export class Schemas {
     };
   }
 
-  /** The newest of these that is the same schema. */
+  /** The newest of these that is the same schema, and may share its id. */
   find(definition: Definition, among: readonly Version[]): Version | undefined {
+    const isAlike = (version: Version): boolean => hasMapEntries(version) === hasMapEntries(definition);
+    return this.findEquivalent(definition, among.filter(isAlike));
+  }
+
+  /** The newest of these that means the same. */
+  findEquivalent(definition: Definition, among: readonly Version[]): Version | undefined {
     return among.findLast((version) => this.#fingerprint(version) === this.#fingerprint(definition));
   }
 
   /** It depends on the content only. */
   guid(definition: Definition): string {
-    return this.#fingerprint(definition).replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
+    const digest = this.#tools.digest(`${this.#fingerprint(definition)} ${hasMapEntries(definition)}`);
+    return digest.replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
   }
 
   whyUnreadable(reader: Definition, writer: Definition): readonly string[] {
@@ -116,4 +123,12 @@ export class Schemas {
       );
     }
   }
+}
+
+/**
+ * A text that was made from a descriptor has a message for each map. Clients that parse the text then see a list, and count other
+ * message indexes. So whoever registers `map<…>` must get that back.
+ */
+function hasMapEntries({ schemaType, schema }: Definition): boolean {
+  return schemaType === 'PROTOBUF' && /\bmap_entry\s*=\s*true/.test(schema);
 }

@@ -126,16 +126,16 @@ describe('clients of the embedded schema registry', function () {
 
   for (const form of ['avro', 'json', 'protobuf']) {
     it(`gives all clients the same id for ${form}`, () => {
-      const lines = [...written.values()].flat().filter((line) => line.form === form);
+      const lines = [...written.values()].flat().filter((line) => line.form === form && isStandard(line));
       assert.equal(new Set(lines.map(({ text }) => text.slice(0, 10))).size, 1, JSON.stringify(lines));
     });
   }
 
   for (const [name, client] of Object.entries(clients)) {
     it(`${name} reads what all clients write`, async () => {
-      // KafkaJS writes no message indexes, which Confluent's deserializers require.
-      const isReadable = ({ form, topic }: Line): boolean =>
-        client.forms.includes(form) && (topic !== 'kafkajs-protobuf' || name === 'kafkajs');
+      const isReadable = (line: Line): boolean =>
+        client.forms.includes(line.form) &&
+        (line.form !== 'protobuf' || isStandard(line) === (name !== 'kafkajs'));
       await assertReads(client, [...written.values()].flat().filter(isReadable));
     });
 
@@ -144,6 +144,11 @@ describe('clients of the embedded schema registry', function () {
     });
   }
 });
+
+/** KafkaJS and Confluent's clients cannot exchange this message: it writes no message indexes, and reads their maps as lists. */
+function isStandard({ topic }: Line): boolean {
+  return topic !== 'kafkajs-protobuf';
+}
 
 async function nodeClient(name: string): Promise<readonly string[]> {
   const source = join(import.meta.dirname, '..', 'node-registry');

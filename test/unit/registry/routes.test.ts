@@ -83,6 +83,18 @@ describe('registering schemas', () => {
     assert.match(String(ask('GET /schemas/ids/1').schema), /int64 id = 1;/);
   });
 
+  it('returns a map in the form in which it was registered, and looks up either', () => {
+    const text = proto('message Order { map<string, int32> items = 1; }');
+    const { guid } = register('a', text);
+    const descriptor = { ...text, schema: ask('GET /schemas/ids/1?format=serialized').schema };
+    assert.equal(ask('POST /subjects/a', descriptor).id, 1);
+    assert.notEqual(register('a', descriptor).guid, guid);
+    assert.deepEqual(
+      [text, descriptor].map((body) => ask('POST /subjects/a', body).id),
+      [1, 2],
+    );
+  });
+
   it('resolves references in depth, and keeps what is referenced', () => {
     const references = (subject: string, version = 1) => [{ name: `${subject}.proto`, subject, version }];
     register('a', proto('message A {}'));
