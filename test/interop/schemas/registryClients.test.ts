@@ -9,7 +9,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startCluster } from '../../../src/server/hosting.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
-import { cli } from '../../conformance/eddy/terminal.ts';
 import { linesOf, run } from '../clients/command.ts';
 import { compileJava, javaFlags } from '../javaPrograms.ts';
 import { digestOf, madeOnce } from '../mavenJars.ts';
@@ -42,6 +41,17 @@ const clients: Readonly<Record<string, Client>> = {
   kafkajs: { forms: ['avro', 'json', 'protobuf'], command: () => nodeClient('kafkajs') },
 };
 
+/**
+ * What the other clients cannot read, with any registry. KafkaJS writes no message indexes, and Confluent's JavaScript client does not
+ * count the entries of maps in them.
+ */
+const deviant = new Set(['kafkajs-protobuf', 'confluentjs-nested']);
+
+const cli = join(
+  import.meta.dirname,
+  '../../..',
+  process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts',
+);
 const order = { id: 7, customer: { name: '안나' }, items: { apple: 3 }, note: 'Ring twice' };
 
 describe('clients of the embedded schema registry', function () {
@@ -126,29 +136,29 @@ describe('clients of the embedded schema registry', function () {
 
   for (const form of ['avro', 'json', 'protobuf']) {
     it(`gives all clients the same id for ${form}`, () => {
-      const lines = [...written.values()].flat().filter((line) => line.form === form && isStandard(line));
+      const lines = [...written.values()]
+        .flat()
+        .filter((line) => line.form === form && !deviant.has(line.topic));
       assert.equal(new Set(lines.map(({ text }) => text.slice(0, 10))).size, 1, JSON.stringify(lines));
     });
   }
 
   for (const [name, client] of Object.entries(clients)) {
     it(`${name} reads what all clients write`, async () => {
-      const isReadable = (line: Line): boolean =>
-        client.forms.includes(line.form) &&
-        (line.form !== 'protobuf' || isStandard(line) === (name !== 'kafkajs'));
+      const isReadable = ({ form, topic }: Line): boolean =>
+        deviant.has(`${name}-${form}`)
+          ? topic === `${name}-${form}`
+          : client.forms.includes(form) && !deviant.has(topic);
       await assertReads(client, [...written.values()].flat().filter(isReadable));
     });
 
     it(`${name} and Eddy read each other's messages`, async () => {
-      await assertReads(client, await Promise.all((written.get(name) ?? []).map(throughEddy)));
+      // Eddy counts as Python does.
+      const lines = (written.get(name) ?? []).filter(({ topic }) => topic !== 'confluentjs-nested');
+      await assertReads(client, await Promise.all(lines.map(throughEddy)));
     });
   }
 });
-
-/** KafkaJS and Confluent's clients cannot exchange this message: it writes no message indexes, and reads their maps as lists. */
-function isStandard({ topic }: Line): boolean {
-  return topic !== 'kafkajs-protobuf';
-}
 
 async function nodeClient(name: string): Promise<readonly string[]> {
   const source = join(import.meta.dirname, '..', 'node-registry');
