@@ -47,7 +47,7 @@ describe('the manual', () => {
         ])
         .sort(),
     );
-    const named = all(manual, /`(eddy\.(?:cluster|naming|code)\.\w+)/g);
+    const named = all(manual, /`(eddy\.(?:cluster|naming|code)(?:\.\w+)+)/g);
     assert.deepEqual(
       named.filter((name) => !settings.some(([setting]) => setting === name)),
       [],
