@@ -96,10 +96,9 @@ export class Explorer implements vscode.Disposable {
       naming.onDidChange(() => this.#draw()),
       remotes.onDidChange(() => this.#draw()),
       activities.onDidChange(() => this.#draw()),
-      this.#clusterPane.view.onDidExpandElement(({ element }) => {
-        if (element.id === schemasId || element.id === `subject ${element.subject}`)
-          void this.registry.open(element.subject);
-        else void this.#readConfigs(element);
+      this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
+      this.#clusterPane.onDidList(({ id, subject }) => {
+        if (id === schemasId || id === `subject ${subject}`) void this.registry.open(subject);
       }),
     ];
     void vscode.commands.executeCommand('setContext', internalKey, this.#showInternal);

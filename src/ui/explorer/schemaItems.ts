@@ -57,7 +57,7 @@ export function takenPortNode(port: number, words: Words): TreeNode {
     label: words.t('Schemas'),
     description: words.t('port {0} is in use', port),
     tooltip: words.t(
-      'The schema registry did not start because another program uses port {0}. Stop that program or select to change the port. Then restart the cluster.',
+      'The schema registry did not start because another program uses port {0}. Select to change the port.',
       port,
     ),
     ...warns,

@@ -10,12 +10,15 @@ export interface Handle extends Target {
 export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposable {
   readonly view: vscode.TreeView<Handle>;
   readonly #changed = new vscode.EventEmitter<Handle | undefined>();
+  readonly #listed = new vscode.EventEmitter<Handle>();
   readonly #handles = new Map<string, Handle>();
   #roots: readonly TreeNode[] = [];
   #nodes: ReadonlyMap<string, TreeNode> = new Map();
   #parents: ReadonlyMap<string, string> = new Map();
 
   readonly onDidChangeTreeData = this.#changed.event;
+  /** The children of a row are drawn, so it is open. The view's own event can miss a row that opens while it is drawn again. */
+  readonly onDidList = this.#listed.event;
 
   constructor(viewId: string) {
     this.view = vscode.window.createTreeView(viewId, {
@@ -31,6 +34,7 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
   }
 
   getChildren(handle?: Handle): Handle[] {
+    if (handle !== undefined) this.#listed.fire(handle);
     const nodes = handle === undefined ? this.#roots : (this.#nodes.get(handle.id)?.children ?? []);
     return nodes.map((node) => this.#handleOf(node));
   }
@@ -79,6 +83,7 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
   dispose(): void {
     this.view.dispose();
     this.#changed.dispose();
+    this.#listed.dispose();
   }
 
   #handleOf(node: TreeNode): Handle {

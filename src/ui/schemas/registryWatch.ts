@@ -101,8 +101,9 @@ export class RegistryWatch {
     reading.isDone = true;
   }
 
-  /** The row of a subject was opened, or that of the list. */
+  /** The row of a subject is open, or that of the list: from now on it is read. */
   async open(subject?: string): Promise<void> {
+    if (this.#opened.has(subject)) return;
     this.#opened.add(subject);
     await (subject === undefined ? this.refresh() : this.#readDetails([subject]));
   }
