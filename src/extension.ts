@@ -50,12 +50,11 @@ let running: { readonly clusters: Clusters; readonly remembered: StoppedActiviti
 
 export function activate(context: vscode.ExtensionContext): void {
   const log = vscode.window.createOutputChannel('Eddy', { log: true });
-  const places = placesIn((context.storageUri ?? context.globalStorageUri).fsPath);
   const memory = context.workspaceState;
   const remotes = new RemoteClusters(context, vscode.env.remoteName);
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
   const choices = { remotes, memory, security: () => readSecurity(keys) };
-  const clusters = new Clusters(bundle(context, 'worker'), places, log, choices);
+  const clusters = new Clusters(bundle(context, 'worker'), dataPlaces(context), log, choices);
   const live = new LiveCluster(clusters);
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
@@ -122,6 +121,10 @@ export function activate(context: vscode.ExtensionContext): void {
 
 function explainNaming(): void {
   void vscode.commands.executeCommand('workbench.action.openSettings', namingSection);
+}
+
+function dataPlaces({ storageUri, globalStorageUri }: vscode.ExtensionContext): ReturnType<typeof placesIn> {
+  return placesIn((storageUri ?? globalStorageUri).fsPath);
 }
 
 /** What runs in a thread of its own. */
