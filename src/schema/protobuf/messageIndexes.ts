@@ -1,17 +1,19 @@
 /**
  * Confluent's frames name a message by its place in the file: `[1, 0]` is the first message inside the second one. Clients
  * count differently: one that reads a descriptor also counts the entries of each `map<…>`, which no one has written, and one
- * that reads the text does not.
+ * that reads the text does not. Confluent's JavaScript client counts no entries at all.
  */
 import type { DescriptorProto } from './library.ts';
 import type { ProtoFile } from './readFile.ts';
 
+type IsCounted = (message: DescriptorProto) => boolean;
+
 /**
- * Full names of the messages that may be meant: counted as the schema is registered, then the other way.
+ * Full names of the messages that may be meant: counted as the schema is registered, then the other ways.
  */
 export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonly string[] {
-  const registered = isDescriptor(file);
-  const names = [registered, !registered].map((withEntries) => nameAt(file, indexes, withEntries));
+  const ways: readonly IsCounted[] = [asRegistered(file), () => true, ({ options }) => !options?.mapEntry];
+  const names = ways.map((isCounted) => nameAt(file, indexes, isCounted));
   return [...new Set(names)].filter((name) => name !== undefined);
 }
 
@@ -23,7 +25,7 @@ export function indexesOf(file: ProtoFile, fullName: string): readonly number[] 
   const indexes: number[] = [];
   let messages: readonly DescriptorProto[] = messageType;
   for (const name of fullName.slice(prefix.length).split('.')) {
-    const counted = countedIn(file, messages, isDescriptor(file));
+    const counted = messages.filter(asRegistered(file));
     const index = counted.findIndex((message) => message.name === name);
     if (index < 0) return undefined;
     indexes.push(index);
@@ -32,29 +34,20 @@ export function indexesOf(file: ProtoFile, fullName: string): readonly number[] 
   return indexes;
 }
 
-function isDescriptor({ places }: ProtoFile): boolean {
-  return places.size === 0;
+/** Entries that a text or a descriptor writes out are messages like any other. */
+function asRegistered({ mapEntries }: ProtoFile): IsCounted {
+  return (message) => !mapEntries.has(message);
 }
 
-function nameAt(file: ProtoFile, indexes: readonly number[], withEntries: boolean): string | undefined {
+function nameAt(file: ProtoFile, indexes: readonly number[], isCounted: IsCounted): string | undefined {
   const names = file.descriptor.package === '' ? [] : [file.descriptor.package];
   let messages: readonly DescriptorProto[] = file.descriptor.messageType;
   for (const index of indexes) {
-    const message = countedIn(file, messages, withEntries)[index];
+    const message = messages.filter(isCounted)[index];
     // The entry of a map is never a message of its own.
     if (message === undefined || message.options?.mapEntry) return undefined;
     names.push(message.name);
     messages = message.nestedType;
   }
   return indexes.length === 0 ? undefined : names.join('.');
-}
-
-function countedIn(
-  file: ProtoFile,
-  messages: readonly DescriptorProto[],
-  withEntries: boolean,
-): readonly DescriptorProto[] {
-  if (withEntries) return messages;
-  // Entries that a text writes out are messages like any other to whoever reads that text.
-  return messages.filter((one) => (isDescriptor(file) ? !one.options?.mapEntry : !file.mapEntries.has(one)));
 }

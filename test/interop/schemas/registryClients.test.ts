@@ -153,9 +153,12 @@ describe('clients of the embedded schema registry', function () {
     });
 
     it(`${name} and Eddy read each other's messages`, async () => {
+      const published = await Promise.all((written.get(name) ?? []).map(throughEddy));
       // Eddy counts as Python does.
-      const lines = (written.get(name) ?? []).filter(({ topic }) => topic !== 'confluentjs-nested');
-      await assertReads(client, await Promise.all(lines.map(throughEddy)));
+      await assertReads(
+        client,
+        published.filter(({ topic }) => topic !== 'confluentjs-nested'),
+      );
     });
   }
 });
