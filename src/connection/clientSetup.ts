@@ -11,6 +11,8 @@ export interface ClientAccess {
   /** PEM files. The client's own has certificate and key, where the cluster wants one. */
   readonly tls?: { readonly caFile: string; readonly clientFile?: string };
   readonly login?: PasswordLogin | TokenLogin;
+  /** Java's serializers read it among the client's settings; the others have a client of their own for it. */
+  readonly schemaRegistryUrl?: string | undefined;
 }
 
 interface PasswordLogin {
@@ -47,7 +49,7 @@ function protocolOf({ tls, login }: ClientAccess): string {
 }
 
 function javaSettings(access: ClientAccess): readonly Setting[] {
-  const { bootstrapServers, tls, login } = access;
+  const { bootstrapServers, tls, login, schemaRegistryUrl } = access;
   const own = tls?.clientFile;
   return [
     ['bootstrap.servers', bootstrapServers.join(',')],
@@ -70,6 +72,7 @@ function javaSettings(access: ClientAccess): readonly Setting[] {
           ['ssl.keystore.type', 'PEM'],
           ['ssl.keystore.location', own],
         ] as const)),
+    ...(schemaRegistryUrl === undefined ? [] : [['schema.registry.url', schemaRegistryUrl] as const]),
   ];
 }
 

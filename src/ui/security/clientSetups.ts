@@ -63,7 +63,11 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     if (chosen === undefined) return;
     const { bootstrapServers } = connection.service.profile;
     const named = { caFile: this.#keys.caFile, clientFile: this.#keys.clientFile(chosen.user) };
-    const text = clientSetup(chosen.format, { bootstrapServers, ...accessOf(security, chosen, named) });
+    const text = clientSetup(chosen.format, {
+      bootstrapServers,
+      schemaRegistryUrl: connection.registry?.url,
+      ...accessOf(security, chosen, named),
+    });
     const uri = vscode.Uri.from({ scheme, path: `/${files[chosen.format]}` });
     this.#texts.set(uri.path, text);
     this.#changed.fire(uri);

@@ -30,6 +30,12 @@ describe('client setup', () => {
     );
   });
 
+  it('names the schema registry for Java and Spring', () => {
+    const access = { bootstrapServers, schemaRegistryUrl: 'http://127.0.0.1:8081' };
+    assert.ok(clientSetup('java', access).endsWith('\nschema.registry.url=http://127.0.0.1:8081\n'));
+    assert.ok(clientSetup('spring', access).endsWith("      schema.registry.url: 'http://127.0.0.1:8081'\n"));
+  });
+
   it('is JavaScript that runs, and Python that has the same texts', async () => {
     const login = { mechanism: 'PLAIN', ...odd } as const;
     const text = clientSetup('node', { bootstrapServers, login });
