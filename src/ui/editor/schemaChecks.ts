@@ -71,10 +71,14 @@ export class SchemaChecks
       vscode.workspace.onDidSaveTextDocument(
         ({ fileName }) => /\.(avsc|proto|json)$/i.test(fileName) && lookAnew(),
       ),
-      // Nobody tells when an application registers a schema.
+      // A registry does not announce new schemas: it is asked again when one comes back to the file.
       vscode.window.onDidChangeActiveTextEditor(
         (editor) => editor && isKafkaFile(editor.document) && lookAnew(),
       ),
+      vscode.window.onDidChangeTextEditorSelection(({ kind, textEditor: { document } }) => {
+        const hasProblems = Boolean(this.#collection.get(document.uri)?.length);
+        if (hasProblems && kind === vscode.TextEditorSelectionChangeKind.Mouse) void this.#look(document);
+      }),
       vscode.commands.registerCommand(registerCommand, (what: ToRegister) =>
         register(what).finally(lookAnew),
       ),

@@ -1,13 +1,12 @@
 /** Asks which schema the form is to use: a subject and its version, or a file; of a `.proto`, also which message. */
-import { basename, relative, sep } from 'node:path';
+import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { RegistryError, type RegistryService } from '../../../client/schemas/registryService.ts';
 import type { SchemaFormat } from '../../../kafkaFile/schemaFormat.ts';
 import type { SchemaOrigin } from '../../../schema/origin.ts';
 import type { Side } from '../../../schema/wire.ts';
 import { folderOf, workspaceEncoder } from '../../editor/encoders.ts';
-
-const mostFiles = 500;
+import { pickFile } from '../../schemaFiles/questions.ts';
 
 interface Item extends vscode.QuickPickItem {
   /** Asks what else there is to know. */
@@ -19,16 +18,7 @@ export async function pickSchema(
   side: Side,
   registry: RegistryService | undefined,
 ): Promise<Omit<SchemaFormat, 'name'> | undefined> {
-  const items = Promise.all([
-    registry ? subjectItems(`${topic}-${side}`, registry) : [],
-    fileItems(registry !== undefined),
-  ]);
-  const placeHolder = vscode.l10n.t('Select a subject or a schema file');
-  const item = await vscode.window.showQuickPick<Item>(
-    items.then((all) => all.flat()),
-    { placeHolder, matchOnDescription: true },
-  );
-  const origin = await item?.next?.();
+  const origin = await (registry === undefined ? pickLocal(false) : pickOrigin(`${topic}-${side}`, registry));
   if (origin === undefined) return undefined;
   const loaded = await workspaceEncoder(
     { topic, side, origin, kind: undefined, message: undefined },
@@ -44,8 +34,14 @@ export async function pickSchema(
   return message === undefined ? undefined : { kind, origin, message };
 }
 
-/** The topic's own stands first. Files can be selected though the registry does not answer. */
-async function subjectItems(own: string, registry: RegistryService): Promise<readonly Item[]> {
+async function pickOrigin(own: string, registry: RegistryService): Promise<SchemaOrigin | undefined> {
+  const placeHolder = vscode.l10n.t('Select a subject or a schema file');
+  const item = await vscode.window.showQuickPick(itemsOf(own, registry), { placeHolder });
+  return await item?.next?.();
+}
+
+/** Of subjects, the topic's own stands first. Files can be selected though the registry does not answer. */
+async function itemsOf(own: string, registry: RegistryService): Promise<readonly Item[]> {
   const subjects = await registry.subjects().catch((error: unknown) => {
     if (!(error instanceof RegistryError)) throw error;
     void vscode.window.showWarningMessage(error.message);
@@ -55,6 +51,7 @@ async function subjectItems(own: string, registry: RegistryService): Promise<rea
     (one, other) => Number(other === own) - Number(one === own) || one.localeCompare(other),
   );
   return [
+    { label: `$(file) ${vscode.l10n.t('Schema file…')}`, next: () => pickLocal(true) },
     { label: vscode.l10n.t('Subjects'), kind: vscode.QuickPickItemKind.Separator },
     ...ordered.map((subject) => ({ label: subject, next: () => pickVersion(subject, registry) })),
   ];
@@ -75,34 +72,10 @@ async function pickVersion(subject: string, registry: RegistryService): Promise<
   return picked && { type: 'subject', subject, version: picked.version };
 }
 
-async function fileItems(hasRegistry: boolean): Promise<readonly Item[]> {
-  const files = await vscode.workspace.findFiles(
-    '**/*.{avsc,proto,schema.json}',
-    '**/{node_modules,build,target}/**',
-    mostFiles,
-  );
-  const browse = async (): Promise<SchemaOrigin | undefined> => {
-    const [file] =
-      (await vscode.window.showOpenDialog({
-        filters: { 'Avro, Protobuf, JSON Schema': ['avsc', 'proto', 'json'] },
-      })) ?? [];
-    return file && (await pickFrame(pathOf(file), hasRegistry));
-  };
-  return [
-    { label: vscode.l10n.t('Files'), kind: vscode.QuickPickItemKind.Separator },
-    ...files
-      .map(pathOf)
-      .toSorted()
-      .map((path) => ({
-        label: basename(path),
-        description: path,
-        next: () => pickFrame(path, hasRegistry),
-      })),
-    { label: vscode.l10n.t('Browse…'), alwaysShow: true, next: browse },
-  ];
-}
-
-async function pickFrame(path: string, hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
+async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
+  const file = await pickFile();
+  if (file === undefined) return undefined;
+  const path = pathOf(file);
   if (!hasRegistry) return { type: 'file', path };
   const items = [
     {

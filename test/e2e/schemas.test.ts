@@ -1,0 +1,186 @@
+/** Avro in the packaged VSIX: a schema is registered, written, read, filtered and changed. The steps build on each other. */
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { assertAccessible } from './accessibility.ts';
+import { freePortRange } from './codeServer.ts';
+import {
+  command,
+  createTopic,
+  emptyStart,
+  openEddy,
+  openWorkbench,
+  panelOf,
+  pick,
+  recordEnd,
+  repeatUntil,
+  type Workbench,
+} from './workbench.ts';
+
+const topic = 'ecommerce.order.event.created.v1';
+const subject = `${topic}-value`;
+/** More digits than a double has. */
+const amount = '9007199254740993';
+const block = `PRODUCER order as Avro
+topic: ${topic}
+value-format: avro
+value-schema: order.avsc
+{ "orderId": "order-7", "amount": ${amount} }
+`;
+
+describe('schemas in the workbench', function () {
+  this.timeout(180_000);
+  this.bail(true);
+  let bench: Workbench;
+  let page: Page;
+  let panel: FrameLocator;
+  let registry: string;
+
+  before('start a cluster with a registry and a topic', async function () {
+    this.timeout(600_000);
+    const port = await freePortRange(5);
+    // Odd like the first: Linux gives even ports to outgoing connections, which could take this one meanwhile.
+    const registryPort = port + 4;
+    registry = `http://127.0.0.1:${registryPort}`;
+    bench = await openWorkbench(
+      { 'eddy.cluster.port': port, 'eddy.cluster.schemaRegistry.port': registryPort },
+      'orders.kafka',
+    );
+    ({ page } = bench);
+    panel = panelOf(page);
+    saveSchema();
+    await openEddy(page);
+    await emptyStart(page).click();
+    await page
+      .getByRole('treeitem', { name: 'Schemas' })
+      .filter({ hasText: `127.0.0.1:${registryPort}` })
+      .waitFor();
+    await command(page, 'Eddy: Create Topic');
+    await page.locator('.quick-input-title', { hasText: 'Create Topic' }).waitFor();
+    await createTopic(page, topic);
+    await repeatUntil(
+      async () => writeFileSync(join(bench.workspace, 'orders.kafka'), block),
+      () => line('order as Avro').waitFor({ timeout: 5_000 }),
+    );
+  });
+
+  after('close everything', async () => await bench?.close());
+
+  afterEach(async function takePicture() {
+    await recordEnd(bench, this.currentTest);
+  });
+
+  it('publishes Avro from a .kafka file once its schema is registered by a press', async () => {
+    const error = page.locator('.squiggly-error').first();
+    await error.waitFor();
+    await publishBlock();
+    const register = page.getByRole('button', { name: `Register order.avsc in ${subject}` });
+    await register.waitFor();
+    assert.deepEqual(await ask('/subjects'), []);
+    await register.click();
+    await notification(`Registered order.avsc as ${subject}, version 1`).waitFor();
+    await error.waitFor({ state: 'detached' });
+    await publishBlock();
+    await lens('offset 0').waitFor();
+    await command(page, 'Notifications: Clear All Notifications');
+  });
+
+  it('offers the schema in the form, and shows where a value does not match it', async () => {
+    await command(page, 'Eddy: Open Dashboard');
+    await panel.getByRole('tab', { name: 'Publish' }).click();
+    await panel.locator('#topic').fill(topic);
+    await page.keyboard.press('Enter');
+    await press('Use avro');
+    await panel.getByText(/Line 4\s+shop.Order has no field "currency"/).waitFor();
+    await press('Publish');
+    await panel.getByText('The message does not match its schema.').waitFor();
+    await assertAccessible(panel, 'Publish');
+  });
+
+  it('publishes an example of the schema', async () => {
+    await press('Random data');
+    await panel.getByText('Matches the schema').waitFor();
+    await press('Publish');
+    await panel.getByRole('tabpanel').getByText('Published to partition').waitFor();
+  });
+
+  it('reads Avro with every digit, and filters by a field', async () => {
+    const row = page.getByRole('treeitem', { name: topic });
+    await row.hover();
+    await row.getByRole('button', { name: 'View Messages' }).click();
+    await panel.getByText('2 of 2 messages shown').waitFor();
+    await panel.getByRole('button', { name: /^Expression/ }).click();
+    await panel.getByRole('textbox', { name: 'Filter by key' }).fill('value.orderId == "order-7"');
+    await panel.getByText('1 of 2 messages shown').waitFor();
+    await panel.locator('.records .rows .tr', { hasText: 'order-7' }).click();
+    await panel.locator('.detail .code').getByText(amount).waitFor();
+    await panel.locator('.detail').getByText(`${subject}, version 1`).waitFor();
+  });
+
+  it('refuses a new field without a default', async () => {
+    await page.locator('.tab', { hasText: 'orders.kafka' }).click();
+    await repeatUntil(
+      () =>
+        page
+          .locator('.detected-link')
+          .first()
+          .click({ modifiers: ['ControlOrMeta'], timeout: 5_000 }),
+      () => line('shop.Order').waitFor({ timeout: 5_000 }),
+    );
+    await repeatUntil(
+      async () => saveSchema({ name: 'currency', type: 'string' }),
+      () => lens('version 1, differs, incompatible').waitFor({ timeout: 5_000 }),
+    );
+    await command(page, 'Eddy: Register Schema File');
+    await pick(page, 'Subject for order.avsc', subject);
+    await notification(/Incompatible with .*currency/).waitFor();
+    assert.deepEqual(await ask(`/subjects/${subject}/versions`), [1]);
+  });
+
+  it('accepts the field with a default, and the form writes the new version', async () => {
+    saveSchema({ name: 'currency', type: 'string', default: 'KRW' });
+    await repeatUntil(
+      () => lens('Register').click({ timeout: 5_000 }),
+      () => lens(`${subject}, version 2`).waitFor({ timeout: 5_000 }),
+    );
+    await command(page, 'Notifications: Clear All Notifications');
+    await page.locator('.tab', { hasText: 'Eddy' }).click();
+    await panel.getByRole('tab', { name: 'Publish' }).click();
+    await panel.getByRole('button', { name: `${subject}, version 2` }).waitFor();
+    await press('Publish');
+    await panel.getByRole('tab', { name: 'Messages' }).click();
+    await panel.getByRole('button', { name: 'Go to latest' }).click();
+    await panel.getByRole('textbox', { name: 'Filter by key' }).fill('has(value.currency)');
+    await panel.locator('.records .rows .tr', { hasText: 'KRW' }).waitFor();
+  });
+
+  it('edits a message as JSON with its schema', async () => {
+    await panel.locator('.records .rows .tr', { hasText: 'KRW' }).click();
+    await panel.locator('.detail .code').getByText('KRW').waitFor();
+    await press('Edit and resend');
+    await panel.locator('.editor .colours').getByText('KRW').waitFor();
+    await panel.getByText('Matches the schema').waitFor();
+  });
+
+  function saveSchema(...more: readonly object[]): void {
+    const fields = [{ name: 'orderId', type: 'string' }, { name: 'amount', type: 'long' }, ...more];
+    writeFileSync(
+      join(bench.workspace, 'order.avsc'),
+      JSON.stringify({ type: 'record', name: 'shop.Order', fields }, null, 2),
+    );
+  }
+
+  /** Not by its link, which takes no click while the links are drawn anew. */
+  async function publishBlock(): Promise<void> {
+    await line('order as Avro').click();
+    await command(page, 'Eddy: Run Block at Cursor');
+  }
+
+  const ask = async (path: string): Promise<unknown> => await (await fetch(registry + path)).json();
+  const press = (name: string): Promise<void> => panel.getByRole('button', { name, exact: true }).click();
+  const line = (hasText: string): Locator => page.locator('.view-line', { hasText });
+  const lens = (hasText: string): Locator => page.locator('.codelens-decoration a', { hasText });
+  const notification = (hasText: string | RegExp): Locator =>
+    page.locator('.notification-toast', { hasText });
+});
