@@ -106,7 +106,7 @@ function encodeJson(text: string, encoder: Encoder): Read<Uint8Array> {
   if (encoded.problems === undefined) return { value: encoded.bytes };
   const first = encoded.problems[0] ?? { start: 0, end: text.length, message: '' };
   const template = 'The message does not match its schema. {0} Near: {1}';
-  const found = shortened(text.slice(first.start, first.end + 40).replace(/\s+/g, ' '));
+  const found = shortened(text.slice(first.start).replace(/\s+/g, ' '));
   return { problem: problem('schema-value', 'error', first, template, first.message, found) };
 }
 
