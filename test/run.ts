@@ -8,6 +8,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installCodeServer } from './e2e/codeServer.ts';
+import { packagedVsix } from './e2e/package.ts';
 
 interface Suite {
   readonly name: string;
@@ -56,6 +57,7 @@ const triedAgain: string[] = [];
 
 if (wanted.length === 0 || wanted.includes('e2e')) {
   step('package', ['npm', 'run', '--silent', 'package']);
+  process.env.EDDY_VSIX = packagedVsix;
   // Once, before several runs need it at the same time.
   installCodeServer((line) => process.stdout.write(`${line}\n`));
 }

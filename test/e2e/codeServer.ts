@@ -98,7 +98,7 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
     // A group of its own: the extension host outlives its parent, and is ended with the group.
     detached: true,
     stdio: ['ignore', output, output],
-    env: { ...process.env, EXTENSIONS_GALLERY: '', ...options.environment },
+    env: { ...process.env, EXTENSIONS_GALLERY: '{}', ...options.environment },
   });
   const log = (): string => readFileSync(logFile, 'utf8');
   const url = `http://127.0.0.1:${port}`;
@@ -114,17 +114,16 @@ export async function portFree(port: number): Promise<void> {
 /** The first of `count` neighbouring ports that nobody listens on at the moment. */
 export async function freePortRange(count: number): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt += 1) {
-    const first = await freePort();
-    const others = await Promise.all(
-      Array.from({ length: count - 1 }, (_, index) => isFree(first + index + 1)),
-    );
-    if (others.every(Boolean)) return first;
+    // Moved below the range of outgoing connections: one of them could take a port before the cluster starts.
+    const first = 10_000 + ((await freePort()) % 20_000);
+    const all = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
+    if (all.every(Boolean)) return first;
   }
   throw new Error(`no ${count} free ports in a row`);
 }
 
 async function isFree(port: number): Promise<boolean> {
-  return port < 65_536 && (await listenOnce(port).catch(() => undefined)) === port;
+  return (await listenOnce(port).catch(() => undefined)) === port;
 }
 
 const freePort = (): Promise<number> => listenOnce(0);

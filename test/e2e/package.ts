@@ -1,19 +1,23 @@
 /** Makes the VSIX from what `npm run build` left in dist/: `npm run package`. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { createVSIX } from '@vscode/vsce';
 import { extensionPage } from './extensionPage.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
+const { name, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+  readonly name: string;
+  readonly version: string;
+};
+
+/** What `npm run package` makes. */
+export const packagedVsix = join(root, 'dist', 'vsix', `${name}-${version}.vsix`);
+
 /** @returns the path of the packaged extension, in the directory given */
-export async function packageExtension(directory = join(root, 'dist', 'vsix')): Promise<string> {
-  const { name, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
-    readonly name: string;
-    readonly version: string;
-  };
-  const packagePath = join(directory, `${name}-${version}.vsix`);
+export async function packageExtension(directory = dirname(packagedVsix)): Promise<string> {
+  const packagePath = join(directory, basename(packagedVsix));
   mkdirSync(directory, { recursive: true });
   const staging = stage();
   // Everything is bundled: there are no dependencies to look for.

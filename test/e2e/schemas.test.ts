@@ -39,9 +39,8 @@ describe('schemas in the workbench', function () {
 
   before('start a cluster with a registry and a topic', async function () {
     this.timeout(600_000);
-    const port = await freePortRange(5);
-    // Odd like the first: Linux gives even ports to outgoing connections, which could take this one meanwhile.
-    const registryPort = port + 4;
+    const port = await freePortRange(4);
+    const registryPort = port + 3;
     registry = `http://127.0.0.1:${registryPort}`;
     bench = await openWorkbench(
       { 'eddy.cluster.port': port, 'eddy.cluster.schemaRegistry.port': registryPort },

@@ -33,7 +33,7 @@ export async function openWorkbench(
   rmSync(join(workspace, '.vscode'), { recursive: true });
   installCodeServer();
   const usual = { 'workbench.colorTheme': 'Default Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
-  const vsix = await packageExtension(root);
+  const vsix = process.env.EDDY_VSIX ?? (await packageExtension(root));
   const host = await startCodeServer({
     root,
     vsix,
