@@ -3,7 +3,6 @@
  * something else than it looks like. Topic names are the linter's business.
  */
 import { looseLines, meantHeader } from './looseLines.ts';
-import { consumerProperties } from './parse.ts';
 import { type Plan, planConsumer, planProducer } from './record.ts';
 import { strayLines } from './strayLines.ts';
 import {
@@ -24,6 +23,7 @@ import type { TemplateFunctions } from './template.ts';
 import { meantName, readNamedLine } from './typed.ts';
 import { valueProblems } from './valueProblems.ts';
 import { readHeaders, readPartitions } from './values.ts';
+import { consumerProperties } from './vocabulary.ts';
 
 /** Problems in the order of the text. With template functions, calls of functions that do not exist, too. */
 export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readonly Problem[] {

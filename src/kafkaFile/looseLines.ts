@@ -1,7 +1,8 @@
 /** Lines outside of all blocks that were meant to begin one, or to belong to one: nothing of them runs. */
-import { consumerProperties, producerProperties } from './parse.ts';
+
 import { type KafkaFile, type Problem, placed, problem, shifted, shortened, type Text } from './syntax.ts';
 import { meantName, plain, readNamedLine } from './typed.ts';
+import { consumerProperties, producerProperties } from './vocabulary.ts';
 
 const keywords = ['PRODUCER', 'CONSUMER'] as const;
 const properties = [...new Set([...producerProperties, ...consumerProperties])];

@@ -15,10 +15,7 @@ import type {
   Span,
   Text,
 } from './syntax.ts';
-
-const formatProperties = ['key-format', 'value-format', 'key-schema', 'value-schema'] as const;
-export const producerProperties = ['topic', 'key', 'headers', ...formatProperties, 'every'] as const;
-export const consumerProperties = ['topic', 'from', ...formatProperties, 'partitions'] as const;
+import { producerProperties } from './vocabulary.ts';
 
 /** With the parse of an earlier text, blocks that an edit has not touched are the same objects again. */
 export function parseKafkaFile(text: string, before?: KafkaFile): KafkaFile {
@@ -65,8 +62,27 @@ function readBlock(text: string, start: number): PlacedBlock {
   const isProducer = text.startsWith('PRODUCER', start);
   const next = nextLine(isProducer ? producerEnd : consumerEnd, text, start + keywordLength);
   const end = next === -1 ? text.length : next - (text.startsWith('\r\n', next - 2) ? 2 : 1);
-  const source = copyOf(text.slice(start, end));
-  return { start, end, block: isProducer ? new Producer(source) : new Consumer(source) };
+  const whole = text.slice(start, end);
+  const source = copyOf(isProducer ? whole : withoutLeadIn(whole, next !== -1 && text[next] !== '#'));
+  return {
+    start,
+    end: start + source.length,
+    block: isProducer ? new Producer(source) : new Consumer(source),
+  };
+}
+
+/** A consumer ends above the steps below it, and above the variables that stand directly on the next header. */
+function withoutLeadIn(source: string, isBeforeHeader: boolean): string {
+  if (!/@(?:do|var)/.test(source)) return source;
+  let end = source.length;
+  let isOnHeader = isBeforeHeader;
+  for (const { index, 1: line = '' } of [...source.matchAll(/(?:\r\n|\n|\r)([^\r\n]*)/g)].reverse()) {
+    const name = readPragma(line, 0, line.length)?.name.text;
+    if (name === 'do' || (name === 'var' && isOnHeader)) end = index;
+    else if (line.trim() === '') isOnHeader = false;
+    else if (name !== undefined || !line.startsWith('--')) break;
+  }
+  return source.slice(0, end);
 }
 
 /** Blocks outlive the text they were read from. A plain slice would keep all of it in memory, for every edit anew. */
@@ -244,17 +260,23 @@ function property(source: string, start: number, end: number): Property {
 }
 
 function addPragma(pragmas: Pragma[], source: string, start: number, end: number): void {
-  if (!source.startsWith('--', start)) return;
+  const pragma = readPragma(source, start, end);
+  if (pragma !== undefined) pragmas.push(pragma);
+}
+
+/** The pragma that the line from `start` to `end` is, if it is one. */
+export function readPragma(source: string, start: number, end: number): Pragma | undefined {
+  if (!source.startsWith('--', start)) return undefined;
   const match = /^--\s*@([A-Za-z][\w-]*)[ \t]*:?/.exec(source.slice(start, end));
   const name = match?.[1];
-  if (match === null || name === undefined) return;
+  if (match === null || name === undefined) return undefined;
   const nameStart = start + match[0].indexOf('@') + 1;
-  pragmas.push({
+  return {
     start,
     end,
     name: { text: name, start: nameStart, end: nameStart + name.length },
     value: trimmed(source, start + match[0].length, end),
-  });
+  };
 }
 
 function trimmed(source: string, from: number, to: number): Text {

@@ -2,7 +2,7 @@
  * Lines that are sent with the message although they look like a property or a comment. Messages hold such lines honestly, too:
  * below an empty line everything is the message, and nothing is said of it.
  */
-import { isProducerProperty, producerProperties } from './parse.ts';
+import { isProducerProperty } from './parse.ts';
 import {
   type Fix,
   type Problem,
@@ -14,6 +14,7 @@ import {
 } from './syntax.ts';
 import { meantName, plain, readNamedLine } from './typed.ts';
 import { readAcks, readPartition, readTimestamp } from './values.ts';
+import { producerProperties } from './vocabulary.ts';
 
 /** What a line was meant to be. */
 interface Stray {
