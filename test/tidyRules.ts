@@ -16,7 +16,10 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
     'src/registry',
     'src/schema',
   ],
+  'src/run': ['src/kafkaFile', 'src/schema', 'src/client', 'src/connection', 'src/messages', 'src/text'],
   'src/cli': [
+    'src/run',
+    'src/kafkaFile',
     'src/schema',
     'src/server',
     'src/client',
@@ -39,6 +42,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
   'src/schema': [],
   'src/text': [],
   'src/ui': [
+    'src/run',
     'src/schema',
     'src/host',
     'src/client',
@@ -81,6 +85,7 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
     /^node:/,
     [
       'src/cli',
+      'src/run',
       'src/host',
       'src/package',
       'src/server',

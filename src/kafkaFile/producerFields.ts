@@ -20,9 +20,11 @@ export interface ProducerFields {
   readonly acks: Text | undefined;
   readonly every: Text | undefined;
   readonly cluster: string | undefined;
+  /** A block can name variables; the form cannot. */
+  readonly hasVariables?: boolean;
 }
 
-export type ProducerField = keyof ProducerFields;
+export type ProducerField = Exclude<keyof ProducerFields, 'hasVariables'>;
 
 /** Hears of what is wrong, and in which field. */
 export type Report = (field: ProducerField, found: Problem) => void;

@@ -4,7 +4,8 @@
 import { writeHeader, writeText } from './jsonPragmas.ts';
 import { isProducerProperty, parseKafkaFile } from './parse.ts';
 import { fieldsOf, type ProducerField } from './producerFields.ts';
-import { type FileRecord, linesOf, type ProducerPlan, planFields, renderRecord } from './record.ts';
+import { type FileRecord, linesOf, type ProducerPlan, planFields } from './record.ts';
+import { renderRecord } from './render.ts';
 import { strayLines } from './strayLines.ts';
 import { type Problem, pragmaOf, type Read, type Text } from './syntax.ts';
 import { parseTemplate, renderTemplate, type TemplateFunctions } from './template.ts';

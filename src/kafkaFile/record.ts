@@ -1,9 +1,8 @@
 /**
- * From a block to what it does: a plan that is checked once, and records made from it, each with its own
- * seed. Nothing is sent here.
+ * From a block to what it does: a plan that is checked once. `render.ts` makes records of it; nothing is sent here.
  */
 import type { Side } from '../schema/wire.ts';
-import { type Encoder, encode, type Format, plainText, readFormat, withSchema } from './formats.ts';
+import { type Encoder, type Format, plainText, readFormat, withSchema } from './formats.ts';
 import { nullFormat } from './jsonPragmas.ts';
 import { fieldsOf, type ProducerField, type ProducerFields, type Report } from './producerFields.ts';
 import {
@@ -19,14 +18,7 @@ import {
   shifted,
   type Text,
 } from './syntax.ts';
-import {
-  parseTemplate,
-  renderTemplate,
-  type Template,
-  TemplateFailure,
-  type TemplateFunctions,
-  unknownCalls,
-} from './template.ts';
+import { parseTemplate, type Template, type TemplateFunctions, unknownCalls } from './template.ts';
 import {
   type Acks,
   type From,
@@ -37,6 +29,10 @@ import {
   readPartitions,
   readTimestamp,
 } from './values.ts';
+import { fillText } from './variables/fill.ts';
+import { readRowSource, splitValue } from './variables/rows.ts';
+import type { Scope } from './variables/scope.ts';
+import { secretsNamed } from './variables/secrets.ts';
 
 /** A record as a producer block describes it; the same shape as the client's `RecordToSend`. */
 export interface FileRecord {
@@ -54,6 +50,10 @@ export interface ProducerPlan {
   readonly key: Template | undefined;
   /** undefined = tombstone. */
   readonly value: Template | undefined;
+  /** `-- @messages: lines` or `array`: the value of each message. */
+  readonly values?: readonly Template[] | undefined;
+  /** `-- @messages: orders.csv` */
+  readonly rowFile?: string;
   readonly headers: readonly HeaderPlan[];
   readonly keyFormat: Format;
   readonly valueFormat: Format;
@@ -91,29 +91,51 @@ export interface ConsumerPlan {
 
 export type Plan<T> =
   | { readonly plan: T; readonly warnings: readonly Problem[] }
-  /** Errors among them. */
-  | { readonly problems: readonly Problem[] };
+  /** `error` is the first error among them. */
+  | { readonly problems: readonly Problem[]; readonly error: Problem };
 
-/** What a producer block sends, or every reason why it cannot. Templates are looked up when functions are given. */
-export function planProducer(block: ProducerBlock, functions?: TemplateFunctions): Plan<ProducerPlan> {
+/**
+ * What a producer block sends, or every reason why it cannot. Templates are looked up when functions are given.
+ * Without a scope the plan only checks the block: its variables are not filled in.
+ */
+export function planProducer(
+  block: ProducerBlock,
+  functions?: TemplateFunctions,
+  scope?: Scope,
+): Plan<ProducerPlan> {
   const problems: Problem[] = [];
-  const report: Report = (_field, found) => problems.push(found);
-  const topic = topicOf(block, problems);
+  const add = (found: Problem) => problems.push(found);
+  const report: Report = (_field, found) => add(found);
+  const topic = topicOf(block, scope, problems);
   const fields = fieldsOf(block, report);
-  if (fields.value === undefined && pragmaOf(block, 'tombstone') === undefined) {
-    problems.push(
-      problem(
-        'value-missing',
-        'error',
-        block.keyword,
-        'This PRODUCER block has no value. Add a value, or add "-- @tombstone" to publish a null value.',
-      ),
-    );
+  const source = readText(pragmaOf(block, 'messages')?.value, readRowSource, add);
+  const isLeftOut = fields.value === undefined && pragmaOf(block, 'tombstone') === undefined;
+  if (isLeftOut && source?.kind !== 'file') {
+    const template =
+      'This PRODUCER block has no value. Add a value, or add "-- @tombstone" to publish a null value.';
+    add(problem('value-missing', 'error', block.keyword, template));
   }
-  const plan = planFields({ ...fields, topic }, report, functions);
+  const partition = filled(fields.partition, scope, problems);
+  const timestamp = filled(fields.timestamp, scope, problems);
+  const cluster = scope?.cluster ?? fields.cluster;
+  const plan = planFields(
+    { ...fields, topic, partition, timestamp, cluster, hasVariables: true },
+    report,
+    functions,
+  );
   const isInLines = block.value !== undefined && plan.value?.text.includes('\r') === true;
-  const value = isInLines ? parseTemplate(linesOf(block.value.text)) : plan.value;
-  return planned({ ...plan, value }, problems);
+  const value = isInLines ? valueTemplate(block.value) : plan.value;
+  if (source === undefined) return planned({ ...plan, value }, problems);
+  if (source.kind === 'file')
+    return planned({ ...plan, value: isLeftOut ? wholeRow : value, rowFile: source.path }, problems);
+  const values = readText(block.value, (text) => splitValue(text, source.kind), add)?.map(valueTemplate);
+  return planned({ ...plan, value, values }, problems);
+}
+
+const wholeRow = parseTemplate('{{row}}', true);
+
+function valueTemplate({ text }: Text): Template {
+  return parseTemplate(linesOf(text), true);
 }
 
 /** Lines end as the file was saved; what is sent does not depend on it. */
@@ -122,7 +144,8 @@ export function linesOf(value: string): string {
 }
 
 function planned<T>(plan: T, problems: readonly Problem[]): Plan<T> {
-  return problems.some(({ severity }) => severity === 'error') ? { problems } : { plan, warnings: problems };
+  const error = problems.find(({ severity }) => severity === 'error');
+  return error === undefined ? { plan, warnings: problems } : { problems, error };
 }
 
 /** The plan is of use only when no error was reported. */
@@ -132,7 +155,7 @@ export function planFields(
   functions?: TemplateFunctions,
 ): ProducerPlan {
   const template = (field: ProducerField, text: Text | undefined): Template | undefined =>
-    templateOf(text, (found) => report(field, found), functions);
+    templateOf(text, (found) => report(field, found), functions, fields.hasVariables);
   const read = <T>(field: ProducerField, text: Text | undefined, reader: (text: string) => Read<T>) =>
     readText(text, reader, (found) => report(field, found));
   const format = (side: Side): Format => {
@@ -165,8 +188,8 @@ export function planFields(
   };
 }
 
-/** How a consumer block reads, or every reason why it cannot. */
-export function planConsumer(block: ConsumerBlock): Plan<ConsumerPlan> {
+/** How a consumer block reads, or every reason why it cannot. Without a scope its variables are not filled in. */
+export function planConsumer(block: ConsumerBlock, scope?: Scope): Plan<ConsumerPlan> {
   const problems: Problem[] = [];
   const read = <T>(text: Text | undefined, reader: (text: string) => Read<T>) =>
     readText(text, reader, (found) => problems.push(found));
@@ -178,71 +201,18 @@ export function planConsumer(block: ConsumerBlock): Plan<ConsumerPlan> {
       readText(propertyOf(block, `${side}-schema`)?.value, (text) => withSchema(named, text), warn) ?? named
     );
   };
-  const partitions = propertyOf(block, 'partitions')?.value;
+  const partitions = filled(propertyOf(block, 'partitions')?.value, scope, problems);
   const plan: ConsumerPlan = {
-    topic: topicOf(block, problems),
-    group: block.label.text === '' ? undefined : block.label.text,
-    from: read(propertyOf(block, 'from')?.value, readFrom) ?? 'latest',
+    topic: topicOf(block, scope, problems),
+    group: (filled(block.label, scope, problems) ?? block.label).text || undefined,
+    from: read(filled(propertyOf(block, 'from')?.value, scope, problems), readFrom) ?? 'latest',
     partitions:
       partitions === undefined || partitions.text === '' ? undefined : read(partitions, readPartitions),
     keyFormat: format('key'),
     valueFormat: format('value'),
-    cluster: pragmaOf(block, 'cluster')?.value.text,
+    cluster: scope?.cluster ?? pragmaOf(block, 'cluster')?.value.text,
   };
   return planned(plan, problems);
-}
-
-/**
- * One record. Key, each header and the value start from the same seed, so that the same template gives the
- * same value in all of them. The problem is a text that its format cannot hold, or a template's function
- * that refuses its arguments.
- */
-export function renderRecord(
-  plan: ProducerPlan,
-  seed: number,
-  now: number,
-  functions?: TemplateFunctions,
-): Read<FileRecord> {
-  try {
-    return render(plan, seed, now, functions);
-  } catch (error) {
-    if (error instanceof TemplateFailure) {
-      const { call, message } = error;
-      const nowhere = { start: 0, end: 0 };
-      return {
-        problem: problem('template', 'error', nowhere, 'Template "{0}" failed: {1}', call, message),
-      };
-    }
-    throw error;
-  }
-}
-
-function render(
-  plan: ProducerPlan,
-  seed: number,
-  now: number,
-  functions: TemplateFunctions | undefined,
-): Read<FileRecord> {
-  const fill = (template: Template): string => {
-    functions?.seed(seed);
-    return renderTemplate(template, now, functions);
-  };
-  const keyText = plan.key && fill(plan.key);
-  // A template may come out as no key; only what is written as empty is a key of no bytes.
-  const hasKey = keyText !== undefined && (keyText !== '' || plan.key?.text === '');
-  const key = hasKey ? encode(keyText, plan.keyFormat, plan.encoders?.key) : undefined;
-  if (key !== undefined && 'problem' in key) return key;
-  const value = plan.value && encode(fill(plan.value), plan.valueFormat, plan.encoders?.value);
-  if (value !== undefined && 'problem' in value) return value;
-  const headers: { readonly key: string; readonly value: Uint8Array | null }[] = [];
-  for (const header of plan.headers) {
-    const read = header.value && encode(fill(header.value), header.format);
-    if (read !== undefined && 'problem' in read) return read;
-    headers.push({ key: header.key, value: read?.value ?? null });
-  }
-  const { partition, timestamp } = plan;
-  const topic = plan.topic.text;
-  return { value: { topic, partition, key: key?.value, value: value?.value ?? null, headers, timestamp } };
 }
 
 function readProducerFormat(text: string): Read<Format> {
@@ -260,10 +230,31 @@ function readConsumerFormat(text: string): Read<Format> {
   return readFormat(text, true);
 }
 
-function topicOf(block: KafkaFileBlock, problems: Problem[]): Text {
+/** A text that is the same for all messages of a block. undefined when it has templates that cannot be filled in. */
+function filled(text: Text | undefined, scope: Scope | undefined, problems: Problem[]): Text | undefined {
+  if (text?.text.includes('{{') !== true) return text;
+  const secret = scope && secretsNamed(text.text, scope)[0];
+  if (secret !== undefined) {
+    const template =
+      'Secret "{0}" would be visible here. Use it only in keys, headers, values and expectations.';
+    problems.push(problem('variable', 'error', text, template, secret));
+    return undefined;
+  }
+  const found =
+    scope &&
+    readText(
+      text,
+      (written) => fillText(written, scope),
+      (one) => problems.push(one),
+    );
+  return found === undefined ? undefined : { ...text, text: found };
+}
+
+function topicOf(block: KafkaFileBlock, scope: Scope | undefined, problems: Problem[]): Text {
   const topic = propertyOf(block, 'topic');
-  if (topic !== undefined && topic.value.text !== '') {
-    return topic.value;
+  const name = filled(topic?.value, scope, problems) ?? topic?.value;
+  if (name !== undefined && name.text !== '') {
+    return name;
   }
   const template = 'The {0} needs a topic: write "topic:" and its name below {1}.';
   problems.push(
@@ -301,11 +292,12 @@ function templateOf(
   text: Text | undefined,
   report: (found: Problem) => void,
   functions: TemplateFunctions | undefined,
+  hasVariables: boolean | undefined,
 ): Template | undefined {
   if (text === undefined) {
     return undefined;
   }
-  const template = parseTemplate(text.text);
+  const template = parseTemplate(text.text, hasVariables);
   const unknown = functions === undefined ? [] : unknownCalls(template, functions);
   for (const found of [...template.problems, ...unknown]) {
     report(placedIn(text, found));

@@ -98,6 +98,7 @@ export type ProblemCode =
   | 'from'
   | 'header'
   | 'interval'
+  | 'messages'
   | 'partitions'
   | 'pragma'
   | 'property-colon'
@@ -112,7 +113,8 @@ export type ProblemCode =
   | 'topic-missing'
   | 'value-encoding'
   | 'value-missing'
-  | 'value-quotes';
+  | 'value-quotes'
+  | 'variable';
 
 /** A problem of a piece of text that does not know its place in the file: offsets count within the piece. */
 export function problem(

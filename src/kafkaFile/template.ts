@@ -4,7 +4,8 @@
  */
 import { readArguments } from './arguments.ts';
 import { literalAt, lostCall } from './literal.ts';
-import { type Problem, problem, type Span } from './syntax.ts';
+import { type Problem, problem, type Read, type Span } from './syntax.ts';
+import { type Reference, referenceAt } from './variables/reference.ts';
 
 /** The functions templates call, handed in: there are hundreds and they are random. */
 export interface TemplateFunctions {
@@ -21,6 +22,7 @@ const clockNames: readonly Clock[] = ['$timestamp', '$date.now', '$date.iso', '$
 
 /** A `{{…}}` with a meaning; the span includes the braces. */
 export type TemplateCall =
+  | Reference
   | (Span & { readonly kind: 'clock'; readonly name: Clock })
   /** `{{'{{name}}'}}`: what is sent as it stands. */
   | (Span & { readonly kind: 'literal'; readonly text: string })
@@ -51,7 +53,8 @@ export class TemplateFailure extends Error {
 /** More than anybody reads. With an error nothing is sent, so what follows need not be looked at. */
 const mostErrors = 100;
 
-export function parseTemplate(text: string): Template {
+/** @param hasVariables true in a file; the Publish form has none */
+export function parseTemplate(text: string, hasVariables = false): Template {
   const calls: TemplateCall[] = [];
   const problems: Problem[] = [];
   let errors = 0;
@@ -64,7 +67,8 @@ export function parseTemplate(text: string): Template {
     if (open === text.length) {
       break;
     }
-    const found = readCall(text, open);
+    const reference = hasVariables ? referenceAt(text, open) : undefined;
+    const found = reference === undefined ? readCall(text, open) : { call: reference };
     if ('call' in found) {
       calls.push(found.call);
       at = found.call.end;
@@ -134,9 +138,23 @@ export function renderTemplate(
   return rendered + template.text.slice(at);
 }
 
+/** What is rendered, or a `TemplateFailure` as a problem. */
+export function tryRendering(render: () => string): Read<string> {
+  try {
+    return { value: render() };
+  } catch (error) {
+    if (!(error instanceof TemplateFailure)) throw error;
+    const nowhere = { start: 0, end: 0 };
+    return {
+      problem: problem('template', 'error', nowhere, 'Template "{0}" failed: {1}', error.call, error.message),
+    };
+  }
+}
+
 function textOf(call: TemplateCall, now: number, functions: TemplateFunctions | undefined): string {
   if (call.kind === 'clock') return clockText(call.name, now);
   if (call.kind === 'literal') return call.text;
+  if (call.kind === 'reference') return `{{${call.written}}}`;
   const value = resultOf(call, functions);
   const isPlain =
     value !== null && typeof value === 'object' && Object.getPrototypeOf(value) === Object.prototype;
@@ -243,12 +261,15 @@ function mistake(text: string, open: number): Found {
   const near = text.slice(start, start + longestCall).indexOf('}}');
   const close = near === -1 ? -1 : start + near;
   const startsCall = /[a-z$]/.test(text[start] ?? '');
-  if (close === -1) {
-    const rest = text.slice(start, start + longestCall);
+  // Braces behind the end of its string or its line close something else.
+  const unfinished = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + longestCall))?.[0];
+  if (close === -1 || unfinished !== undefined) {
+    const rest = unfinished ?? text.slice(start, start + longestCall);
     const newline = rest.search(/[\r\n]/);
     const span = { start: open, end: start + (newline === -1 ? rest.length : newline) };
     const shown = text.slice(start, span.end).trim();
-    const found = problem('template', 'error', span, 'Template "{0}" must end with }}.', shown);
+    const template = 'Template "{0}" does not end with }}, so it is published as plain text.';
+    const found = problem('template', 'warning', span, template, shown);
     return { problems: startsCall ? [found] : [], end: start };
   }
   const content = text.slice(start, close);

@@ -130,7 +130,7 @@ async function firstFile(paths: readonly string[], root: string | undefined): Pr
   return undefined;
 }
 
-async function isInside(path: string, root: string | undefined): Promise<boolean> {
+export async function isInside(path: string, root: string | undefined): Promise<boolean> {
   if (root === undefined) return true;
   const way = relative(await realpath(root), await realpath(path));
   return way.split(sep)[0] !== '..' && !isAbsolute(way);

@@ -9,6 +9,7 @@ import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
+import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, idOf } from '../documents/blocks.ts';
@@ -21,7 +22,6 @@ import { type ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { Failures } from './failures.ts';
 import type { ConsumerState } from './lenses.ts';
-import { insistsOnAnother } from './preconditions.ts';
 import { choosesPlace, readingHeader, readingOptions, unknownPartitions } from './reading.ts';
 
 interface Running {

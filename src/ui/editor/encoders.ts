@@ -10,6 +10,9 @@ import {
   type TopicEncoder,
 } from '../../client/schemas/encoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
+import type { ProducingContext } from '../../run/producing.ts';
+import type { FileAccess } from '../../run/rowFile.ts';
+import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { workspaceChoices } from '../schemaChoices.ts';
 
 /** `register`, after which `.kafka` files are checked anew. */
@@ -23,16 +26,25 @@ export async function workspaceEncoder(
   registry: RegistryService | undefined,
   document?: vscode.Uri,
 ): Promise<LoadedEncoder> {
+  return await loadEncoder(request, {
+    ...fileAccessOf(document),
+    registry,
+    choices: await workspaceChoices(),
+  });
+}
+
+export async function producingContext(
+  { service, registry }: ClusterConnection,
+  document: vscode.Uri,
+): Promise<ProducingContext> {
+  return { ...fileAccessOf(document), service, registry, choices: await workspaceChoices() };
+}
+
+/** In Restricted Mode a document can name no file outside its workspace folder. */
+export function fileAccessOf(document?: vscode.Uri): FileAccess {
   const folder = folderOf(document);
   const workspace = document && vscode.workspace.getWorkspaceFolder(document)?.uri.fsPath;
-  const root = vscode.workspace.isTrusted ? undefined : (workspace ?? folder);
-  return await loadEncoder(request, {
-    registry,
-    folder,
-    root,
-    choices: await workspaceChoices(),
-    l10n: vscode.l10n,
-  });
+  return { folder, root: vscode.workspace.isTrusted ? undefined : (workspace ?? folder), l10n: vscode.l10n };
 }
 
 export function folderOf(document?: vscode.Uri): string {

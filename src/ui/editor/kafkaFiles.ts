@@ -8,6 +8,7 @@ import { blockAtCursor } from '../documents/openBlock.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
+import { WorkspaceEnvironments } from './environments.ts';
 import { Failures } from './failures.ts';
 import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
@@ -25,12 +26,14 @@ export function registerKafkaFiles(
   const { clusters, topics, conventions, templates } = dependencies;
   const failures = new Failures(clusters, topics, conventions);
   const owner = new LensOwner(context.globalState);
+  const environments = new WorkspaceEnvironments(context.secrets, dependencies);
   const producers = new Producers(dependencies, templates, failures);
   const consumers = new Consumers(dependencies, failures);
   const lenses = new LensProvider(clusters, producers, consumers, owner);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, owner);
   const registration = vscode.Disposable.from(
     owner,
+    environments,
     producers,
     consumers,
     lenses,

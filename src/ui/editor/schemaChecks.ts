@@ -10,6 +10,7 @@ import { exampleText } from '../../kafkaFile/schemaExample.ts';
 import { namesSchemas, type SchemaUse, schemaUses, tryEncoding } from '../../kafkaFile/schemaUses.ts';
 import { isVerbatim, type PlacedBlock, placed, pragmaOf, type Span } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, languageId, parseDocument } from '../documents/blocks.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
@@ -25,7 +26,6 @@ import {
   workspaceEncoder,
 } from './encoders.ts';
 import type { LensOwner } from './lensOwner.ts';
-import { insistsOnAnother } from './preconditions.ts';
 import { RecentEncoders } from './recentEncoders.ts';
 
 /** Those below are checked when they are run. */

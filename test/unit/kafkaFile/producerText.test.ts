@@ -9,7 +9,7 @@ import {
   readProducerText,
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
-import { renderRecord } from '../../../src/kafkaFile/record.ts';
+import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { countingFunctions } from './functions.ts';
 
 const order: ProducerText = {

@@ -7,8 +7,8 @@ import {
   type ProducerPlan,
   planConsumer,
   planProducer,
-  renderRecord,
 } from '../../../src/kafkaFile/record.ts';
+import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { countingFunctions } from './functions.ts';
 
 function producerPlan(...lines: readonly string[]): ProducerPlan {

@@ -3,7 +3,7 @@ import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
-import { renderRecord } from '../../../src/kafkaFile/record.ts';
+import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { exampleText } from '../../../src/kafkaFile/schemaExample.ts';
 import { writeSchemaFormat } from '../../../src/kafkaFile/schemaFormat.ts';
 import { schemaFormatOf, schemaUses, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';

@@ -8,8 +8,8 @@ import {
 import type { ProducerPlan } from '../../../kafkaFile/record.ts';
 import type { Problem } from '../../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../../kafkaFile/template.ts';
+import { withEncoders } from '../../../run/planEncoders.ts';
 import type { Activities } from '../../activities/activities.ts';
-import { withEncoders } from '../../editor/planEncoders.ts';
 import type { Draft, DraftProblem, PanelView, Schedule, Send } from '../panelProtocol.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { factsAbout, type NameRules, type TopicShape } from './draftFacts.ts';

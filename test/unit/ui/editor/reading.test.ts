@@ -4,7 +4,7 @@ import { KafkaError } from '../../../../src/client/errors.ts';
 import { failureOf } from '../../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../../src/kafkaFile/record.ts';
-import { insistsOnAnother, missingPartition } from '../../../../src/ui/editor/preconditions.ts';
+import { insistsOnAnother, missingPartition } from '../../../../src/run/preconditions.ts';
 import {
   joinsGroup,
   readingHeader,

@@ -1,0 +1,42 @@
+/** One message of a PRODUCER block, with its variables and its row filled in. */
+import { type JsonNode, parseJson, stringNode } from '../../schema/exactJson.ts';
+import type { FileRecord, ProducerPlan } from '../record.ts';
+import { encodeRecord, renderText } from '../render.ts';
+import type { Read } from '../syntax.ts';
+import { renderTemplate, type Template, tryRendering } from '../template.ts';
+import { bind } from './fill.ts';
+import type { MessageText, Scope } from './scope.ts';
+
+/** A row of a file, which is data; or a line or an item of the block's value, which is a template. */
+export type Row = { readonly line: number; readonly data: JsonNode } | { readonly template: Template };
+
+export interface MadeMessage {
+  readonly record: FileRecord;
+  readonly text: MessageText;
+}
+
+export function makeMessage(
+  plan: ProducerPlan,
+  scope: Scope,
+  row: Row | undefined,
+  seed: number,
+  now: number,
+): Read<MadeMessage> {
+  const { functions } = scope.variables;
+  const fill = (template: Template, data?: JsonNode): Read<string> => {
+    const bound = bind(template, { ...scope, row: data });
+    if ('problem' in bound) return bound;
+    if (template.calls.some(({ kind }) => kind === 'function')) functions?.seed(seed);
+    return tryRendering(() => renderTemplate(bound.value, now, functions));
+  };
+  const written = row !== undefined && 'template' in row ? fill(row.template) : undefined;
+  if (written !== undefined && 'problem' in written) return written;
+  const data =
+    row !== undefined && 'data' in row
+      ? row.data
+      : written && (parseJson(written.value).node ?? stringNode(written.value));
+  const text = renderText(plan, (template) => (template === plan.value && written) || fill(template, data));
+  if ('problem' in text) return text;
+  const record = encodeRecord(plan, text.value);
+  return 'problem' in record ? record : { value: { record: record.value, text: text.value } };
+}

@@ -1,0 +1,87 @@
+/** Which values a block can name, and where they come from: `--var`, then the block, the file and the environment. */
+import type { JsonNode } from '../../schema/exactJson.ts';
+import type { KafkaFile, PlacedBlock } from '../syntax.ts';
+import type { TemplateFunctions } from '../template.ts';
+import { clusterAt, type Definition, definitionsAt, producerNames } from './definitions.ts';
+
+/** What the blocks of one run share. */
+export interface Variables {
+  /** `--var`. */
+  readonly overrides: ReadonlyMap<string, string>;
+  readonly environment: ReadonlyMap<string, string>;
+  /** undefined for one that has no value yet. */
+  readonly secrets: ReadonlyMap<string, string | undefined>;
+  /** undefined in Restricted Mode. */
+  readonly processEnvironment: Readonly<Record<string, string | undefined>> | undefined;
+  /** The last message of each PRODUCER block that has run, by its name. */
+  readonly results: Map<string, BlockResult>;
+  /** What the `@var` lines gave, by their place in the file: a variable has one value in a run. */
+  readonly generated: Map<number, string>;
+  /** Needed when `callsFunctions(file)`. */
+  readonly functions: TemplateFunctions | undefined;
+  readonly seed: number;
+  /** When the run began, in milliseconds since the epoch. */
+  readonly now: number;
+}
+
+/** Texts before they were encoded. */
+export interface MessageText {
+  readonly key: string | null;
+  readonly value: string | null;
+  readonly headers: readonly { readonly key: string; readonly value: string | null }[];
+}
+
+export interface BlockResult extends MessageText {
+  readonly topic: string;
+  readonly partition: number;
+  /** -1 with acks=0. */
+  readonly offset: number;
+}
+
+export interface Scope {
+  readonly variables: Variables;
+  /** Those of the file, then those of the block; the last one of a name counts. */
+  readonly definitions: readonly Definition[];
+  readonly producers: ReadonlyMap<string, unknown>;
+  /** `-- @cluster:` of the block, else of the file. */
+  readonly cluster: string | undefined;
+  readonly row?: JsonNode | undefined;
+}
+
+export function scopeAt(file: KafkaFile, block: PlacedBlock, variables: Variables): Scope {
+  return {
+    variables,
+    definitions: definitionsAt(file, block),
+    producers: producerNames(file),
+    cluster: clusterAt(file, block),
+  };
+}
+
+export const hiddenSecret = '••••';
+
+/** For everything that is shown or reported. */
+export function withoutSecrets(text: string, { secrets }: Pick<Variables, 'secrets'>): string {
+  return [...secrets.values()]
+    .flatMap((secret) => (secret ? [secret, escaped(secret, '"'), escaped(secret, "'")] : []))
+    .sort((one, other) => other.length - one.length)
+    .reduce((shown, secret) => withoutBeginning(shown.replaceAll(secret, hiddenSecret), secret), text);
+}
+
+/** Fewer characters tell nothing, and would match by chance. */
+const shortestBeginning = 4;
+
+/** An excerpt may end in the middle of a secret. */
+function withoutBeginning(text: string, secret: string): string {
+  if (!text.includes('…')) return text;
+  let shown = text;
+  for (let length = secret.length - 1; length >= shortestBeginning; length -= 1) {
+    shown = shown.replaceAll(`${secret.slice(0, length)}…`, `${hiddenSecret}…`);
+  }
+  return shown;
+}
+
+/** A text as it stands between these quotes. */
+export function escaped(text: string, quote: string): string {
+  const inside = JSON.stringify(text).slice(1, -1);
+  return quote === "'" ? inside.replaceAll("'", "\\'") : inside;
+}

@@ -1,0 +1,193 @@
+/** Publishes a PRODUCER block with its variables, rows and schemas: for a lens, the Test Explorer and the command line alike. */
+import { basename } from 'node:path';
+import { setImmediate as pause } from 'node:timers/promises';
+import type { ClusterService } from '../client/clusterService.ts';
+import { type KafkaError, toKafkaError } from '../client/errors.ts';
+import type { SentRecord } from '../client/model.ts';
+import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
+import { failureOf } from '../connection/failure.ts';
+import type { Localizer } from '../connection/localizer.ts';
+import { type ProducerPlan, planProducer } from '../kafkaFile/record.ts';
+import type { Problem, ProducerBlock } from '../kafkaFile/syntax.ts';
+import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';
+import { type BlockResult, type Scope, withoutSecrets } from '../kafkaFile/variables/scope.ts';
+import { withEncoders } from './planEncoders.ts';
+import { insistsOnAnother } from './preconditions.ts';
+import { readRowFile } from './rowFile.ts';
+import { newSeed } from './variables.ts';
+
+export interface ProducingContext extends EncoderContext {
+  readonly service: Pick<ClusterService, 'produce' | 'profile'>;
+  readonly l10n: Localizer;
+}
+
+export interface PublishOptions {
+  /** How often the block is published, with all its rows. Default: 1. */
+  readonly count?: number;
+  readonly signal?: AbortSignal | undefined;
+  readonly onProgress?: (done: number, all: number) => void;
+}
+
+export interface PublishFailure {
+  /** Ready to be shown: translated, and without secrets. */
+  readonly message: string;
+  /** A mistake in the block, at its place there. */
+  readonly problem?: Problem;
+  readonly schema?: EncoderFailure;
+  readonly error?: KafkaError;
+}
+
+/** Its texts are without secrets. */
+export interface PublishedMessage extends BlockResult {
+  readonly timestamp: number;
+}
+
+export interface Published {
+  /** All that the cluster has acknowledged, also before a failure. */
+  readonly sent: readonly SentRecord[];
+  /** The last `mostListed` of them. */
+  readonly messages: readonly PublishedMessage[];
+  /** Cancelling is one, too. */
+  readonly failure: PublishFailure | undefined;
+}
+
+/** A block that is checked, with its rows and schemas loaded. */
+export interface ReadyProducer {
+  readonly name: string;
+  readonly plan: ProducerPlan;
+  /** undefined without `-- @messages:`. */
+  readonly rows: readonly Row[] | undefined;
+  readonly scope: Scope;
+  readonly context: ProducingContext;
+}
+
+/** Records per request to the client: progress stays visible and no call grows without bound. */
+const batchSize = 500;
+const mostListed = 200;
+
+/** Afterwards, other blocks of the run can name its last message. */
+export async function publishBlock(
+  block: ProducerBlock,
+  scope: Scope,
+  context: ProducingContext,
+  options?: PublishOptions,
+): Promise<Published> {
+  const ready = await prepareProducer(block, scope, context);
+  return 'failure' in ready ? { sent: [], messages: [], ...ready } : await publish(ready, options);
+}
+
+export async function prepareProducer(
+  block: ProducerBlock,
+  scope: Scope,
+  context: ProducingContext,
+): Promise<ReadyProducer | { readonly failure: PublishFailure }> {
+  const refusal = insistsOnAnother(scope.cluster, context.service.profile, context.l10n);
+  if (refusal !== undefined) return { failure: { message: refusal } };
+  const planned = planProducer(block, scope.variables.functions, scope);
+  if ('problems' in planned) {
+    const problem = planned.error;
+    return { failure: { message: textOf(problem, scope, context.l10n), problem } };
+  }
+  const { rowFile, values } = planned.plan;
+  const read =
+    rowFile === undefined
+      ? { rows: values?.map((template) => ({ template })) }
+      : await readRowFile(rowFile, context);
+  if ('failure' in read) return { failure: { message: withoutSecrets(read.failure, scope.variables) } };
+  const loaded = await withEncoders(planned.plan, (request) => loadEncoder(request, context));
+  if ('failure' in loaded) {
+    return {
+      failure: { message: withoutSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
+    };
+  }
+  return { name: block.label.text, plan: loaded.plan, rows: read.rows, scope, context };
+}
+
+/** Never rejects. All rows are encoded before the first is sent, so a bad row publishes nothing. */
+export async function publish(ready: ReadyProducer, options: PublishOptions = {}): Promise<Published> {
+  const { name, plan, rows, scope, context } = ready;
+  const { count = 1, signal, onProgress } = options;
+  const all = count * (rows?.length ?? 1);
+  const sent: SentRecord[] = [];
+  let last: readonly PublishedMessage[] = [];
+  const end = (failure?: PublishFailure): Published => {
+    const result = last.at(-1);
+    if (result !== undefined && failure === undefined) scope.variables.results.set(name, result);
+    else scope.variables.results.delete(name);
+    return { sent, messages: last.map((message) => shown(message, scope)), failure };
+  };
+  // Counted up: among 100,000 random seeds two are the same as a rule, and so would be their UUIDs.
+  const seed = newSeed();
+  try {
+    for (let done = 0; done < all; ) {
+      const made = await makeMessages(
+        ready,
+        rows?.length ?? Math.min(batchSize, all - done),
+        seed + done,
+        signal,
+      );
+      if ('message' in made) return end(made);
+      for (let at = 0; at < made.length; at += batchSize) {
+        if (signal?.aborted) return end(cancelled(context.l10n));
+        const batch = made.slice(at, at + batchSize);
+        const timestamp = plan.timestamp ?? Date.now();
+        const places = await context.service.produce(
+          batch.map(({ record }) => ({ ...record, timestamp })),
+          { acks: plan.acks, signal },
+        );
+        sent.push(...places);
+        const messages = places.flatMap(({ topic, partition, offset }, index) => {
+          const text = batch[index]?.text;
+          return text === undefined ? [] : [{ ...text, topic, partition, offset, timestamp }];
+        });
+        last = [...last, ...messages].slice(-mostListed);
+        done += batch.length;
+        onProgress?.(done, all);
+      }
+    }
+    return end();
+  } catch (thrown) {
+    const error = toKafkaError(thrown);
+    const { message } = failureOf(error, plan.topic.text, context.l10n);
+    return end({ message: withoutSecrets(message, scope.variables), error });
+  }
+}
+
+async function makeMessages(
+  { plan, rows, scope, context: { l10n } }: ReadyProducer,
+  count: number,
+  seed: number,
+  signal: AbortSignal | undefined,
+): Promise<readonly MadeMessage[] | PublishFailure> {
+  const made: MadeMessage[] = [];
+  for (let index = 0; index < count; index += 1) {
+    const row = rows?.[index];
+    const read = makeMessage(plan, scope, row, seed + index, Date.now());
+    if ('problem' in read) {
+      const message = textOf(read.problem, scope, l10n);
+      if (row === undefined) return { message };
+      const place =
+        'line' in row
+          ? `${basename(plan.rowFile ?? '')}:${row.line}`
+          : l10n.t('Message {0} of {1}', index + 1, count);
+      return { message: `${place}: ${message}` };
+    }
+    if (made.push(read.value) % batchSize === 0) await pause();
+    if (signal?.aborted) return cancelled(l10n);
+  }
+  return made;
+}
+
+function cancelled(l10n: Localizer): PublishFailure {
+  return { message: l10n.t('Publishing was cancelled.') };
+}
+
+function textOf({ template, values }: Problem, { variables }: Scope, l10n: Localizer): string {
+  return withoutSecrets(l10n.t(template, ...values), variables);
+}
+
+function shown(message: PublishedMessage, { variables }: Scope): PublishedMessage {
+  const hide = (text: string | null): string | null => text && withoutSecrets(text, variables);
+  const headers = message.headers.map(({ key, value }) => ({ key, value: hide(value) }));
+  return { ...message, key: hide(message.key), value: hide(message.value), headers };
+}

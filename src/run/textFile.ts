@@ -1,0 +1,41 @@
+/** Reads a file that a `.kafka` file depends on, however it was saved. */
+import { readFile, stat } from 'node:fs/promises';
+import { isInside } from '../client/schemas/schemaFile.ts';
+import type { Localizer } from '../connection/localizer.ts';
+import { decodeText } from '../text/decodeText.ts';
+
+const mostMegabytes = 20;
+
+/** @param root no file outside it is read, not through a link either */
+export async function readTextFile(
+  path: string,
+  root: string | undefined,
+  l10n: Localizer,
+): Promise<{ readonly text: string } | { readonly failure: string }> {
+  try {
+    if (!(await isInside(path, root))) {
+      return {
+        failure: l10n.t(
+          '{0} is outside the workspace and is not read in Restricted Mode. Trust the workspace first.',
+          path,
+        ),
+      };
+    }
+    const found = await stat(path);
+    if (found.size > mostMegabytes * 2 ** 20) {
+      return {
+        failure: l10n.t('{0} is larger than {1} MB. Split it into several files.', path, mostMegabytes),
+      };
+    }
+    const decoded = found.isFile() ? decodeText(await readFile(path)) : undefined;
+    return decoded ?? { failure: l10n.t('{0} is not a text file. Save it as text in UTF-8.', path) };
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return { failure: code === 'ENOENT' ? l10n.t('{0} does not exist. Check the path.', path) : message };
+  }
+}
+
+/** From 1. */
+export function lineAt(text: string, offset: number): number {
+  return text.slice(0, offset).split('\n').length;
+}

@@ -1,0 +1,139 @@
+/**
+ * The variables of the selected cluster in the editor. A secret is asked for when a block first needs it, and is stored for that
+ * environments file and that cluster alone.
+ */
+import * as vscode from 'vscode';
+import type { ClusterProfile } from '../../client/model.ts';
+import { callsFunctions } from '../../kafkaFile/diagnose.ts';
+import type { PlacedBlock } from '../../kafkaFile/syntax.ts';
+import { type BlockResult, scopeAt, type Variables } from '../../kafkaFile/variables/scope.ts';
+import { secretsNamed } from '../../kafkaFile/variables/secrets.ts';
+import {
+  type Environment,
+  type Environments,
+  environmentOf,
+  environmentsPath,
+  readEnvironments,
+} from '../../run/environments.ts';
+import { newVariables } from '../../run/variables.ts';
+import { parseDocument } from '../documents/blocks.ts';
+import type { KafkaFileDependencies } from './dependencies.ts';
+import { fileAccessOf } from './encoders.ts';
+
+export type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
+
+export interface ClusterEnvironment extends Environment, Environments {
+  readonly cluster: ClusterName;
+}
+
+export class WorkspaceEnvironments implements vscode.Disposable {
+  readonly #secrets: vscode.SecretStorage;
+  readonly #dependencies: KafkaFileDependencies;
+  /** Of blocks that were run one by one, by document. */
+  readonly #results = new Map<string, Map<string, BlockResult>>();
+  readonly #changed = new vscode.EventEmitter<void>();
+  readonly #subscriptions: vscode.Disposable;
+
+  /** Fires when an environments file or the cluster has changed. */
+  readonly onDidChange = this.#changed.event;
+
+  constructor(secrets: vscode.SecretStorage, dependencies: KafkaFileDependencies) {
+    this.#secrets = secrets;
+    this.#dependencies = dependencies;
+    const fire = () => this.#changed.fire();
+    const watcher = vscode.workspace.createFileSystemWatcher(`**/${environmentsPath}`);
+    this.#subscriptions = vscode.Disposable.from(
+      watcher,
+      watcher.onDidChange(fire),
+      watcher.onDidCreate(fire),
+      watcher.onDidDelete(fire),
+      vscode.workspace.onDidSaveTextDocument(({ uri }) => uri.path.endsWith(environmentsPath) && fire()),
+      vscode.workspace.onDidGrantWorkspaceTrust(fire),
+      dependencies.clusters.onDidChange(() => {
+        this.#results.clear();
+        fire();
+      }),
+    );
+  }
+
+  /** As saved now, without the values of secrets. While no cluster is connected, that of the embedded one. */
+  async of(
+    document: vscode.Uri,
+    profile = this.#dependencies.clusters.current?.service.profile,
+  ): Promise<ClusterEnvironment> {
+    const cluster = profile ?? { id: 'embedded', name: 'embedded' };
+    const { folder, root, l10n } = fileAccessOf(document);
+    const all = await readEnvironments(folder, l10n, root);
+    return { ...all, ...environmentOf(all, cluster.name, cluster.id), cluster };
+  }
+
+  /**
+   * The variables for a run of a whole file, or of one block, which sees the results of the blocks run before.
+   * undefined when a secret was not entered, or the environments file has a mistake, which has been shown.
+   */
+  async variables(
+    document: vscode.TextDocument,
+    profile: ClusterProfile,
+    block?: PlacedBlock,
+  ): Promise<Variables | undefined> {
+    const file = parseDocument(document);
+    const environment = await this.of(document.uri, profile);
+    if (environment.problems.length > 0 && file.text.includes('{{')) {
+      void showMistake(environment);
+      return undefined;
+    }
+    const declared = newVariables({ environment });
+    const needed = (block === undefined ? file.blocks : [block]).flatMap((one) =>
+      secretsNamed(file.text.slice(one.start, one.end), scopeAt(file, one, declared)),
+    );
+    const storedSecrets = new Map<string, string>();
+    for (const name of environment.secrets) {
+      const isNeeded = needed.includes(name);
+      const stored = await this.#secrets.get(secretKey(environment, name));
+      const value = stored ?? (isNeeded ? await this.askSecret(environment, name) : undefined);
+      if (value !== undefined) storedSecrets.set(name, value);
+      else if (isNeeded) return undefined;
+    }
+    return newVariables({
+      environment,
+      storedSecrets,
+      processEnvironment: vscode.workspace.isTrusted ? process.env : undefined,
+      functions: callsFunctions(file) ? await this.#dependencies.templates.load() : undefined,
+      results: block === undefined ? new Map() : this.#resultsOf(document.uri),
+    });
+  }
+
+  /** Stores the answer; an empty one removes what was stored. */
+  async askSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
+    const value = await vscode.window.showInputBox({
+      title: vscode.l10n.t('Secret "{0}" for {1}', name, environment.cluster.name),
+      prompt: vscode.l10n.t('Saved in the secret storage of VS Code. An empty value removes it.'),
+      password: true,
+      ignoreFocusOut: true,
+    });
+    if (value === '') await this.#secrets.delete(secretKey(environment, name));
+    else if (value !== undefined) await this.#secrets.store(secretKey(environment, name), value);
+    return value || undefined;
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+    this.#changed.dispose();
+  }
+
+  #resultsOf(document: vscode.Uri): Map<string, BlockResult> {
+    const results = this.#results.get(document.toString()) ?? new Map<string, BlockResult>();
+    this.#results.set(document.toString(), results);
+    return results;
+  }
+}
+
+function secretKey({ path, cluster }: ClusterEnvironment, name: string): string {
+  return `eddy.variable ${JSON.stringify([path, cluster.id, name])}`;
+}
+
+async function showMistake({ path = '', problems: [first = ''] }: Environments): Promise<void> {
+  if (await vscode.window.showErrorMessage(first, vscode.l10n.t('Open File'))) {
+    await vscode.window.showTextDocument(vscode.Uri.file(path));
+  }
+}
