@@ -45,6 +45,11 @@ export function compilePart(
   return { read };
 }
 
+/** The tree as it is written. @throws for what does not compile */
+export function parseExpression(text: string): Node {
+  return environment.parse(text).ast as unknown as Node;
+}
+
 interface Compiled {
   /** As the library calls it; `dyn` where only a message tells. */
   readonly type: string;

@@ -228,7 +228,7 @@ function fieldOf(whole: JsonObject, name: string): unknown {
   return Object.hasOwn(whole, name) ? (whole as Readonly<Record<string, unknown>>)[name] : undefined;
 }
 
-function nodesIn(value: unknown): readonly Node[] {
+export function nodesIn(value: unknown): readonly Node[] {
   if (Array.isArray(value)) {
     return value.flatMap(nodesIn);
   }
@@ -236,7 +236,7 @@ function nodesIn(value: unknown): readonly Node[] {
 }
 
 /** `o` of `o.items[0].tags`; undefined for anything that is worked out. */
-function rootOf(value: unknown): string | undefined {
+export function rootOf(value: unknown): string | undefined {
   const [node] = nodesIn(value);
   if (node?.op === 'id') {
     return typeof node.args === 'string' ? node.args : undefined;

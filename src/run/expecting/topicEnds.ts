@@ -1,0 +1,42 @@
+/** Where topics end. An answer has every partition or is an error: a partition that is left out could hide a message. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Isolation } from '../../client/adminService.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { KafkaError, localError } from '../../client/errors.ts';
+import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
+
+/** So long (ms) a cluster may take to elect leaders, and to deliver what it has. */
+export const usualPatienceMs = 15_000;
+export const lookEveryMs = 100;
+
+/** @throws {KafkaError} */
+export async function offsetsOf(
+  service: ClusterService,
+  topics: readonly TopicInfo[],
+  place: 'earliest' | 'latest',
+  isolation: Isolation = 'read_uncommitted',
+): Promise<readonly PartitionOffset[]> {
+  const partitions = topics.flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })));
+  const { items, failures } = await service.admin.offsetsForTimes(partitions, place, { isolation });
+  if (failures[0] !== undefined) throw failures[0].error;
+  const known = items.flatMap(({ topic, partition, offset }) => (offset === undefined ? [] : [{ topic, partition, offset }]));
+  if (known.length < partitions.length) throw localError('NETWORK', 'A partition did not return its offset.');
+  return known;
+}
+
+/** Tries again while the failure is one that passes. */
+export async function patiently<T>(work: () => Promise<T>, signal: AbortSignal, patienceMs = usualPatienceMs): Promise<T> {
+  const deadline = performance.now() + patienceMs;
+  for (;;) {
+    try {
+      return await work();
+    } catch (error) {
+      if (!mayPass(error) || performance.now() > deadline) throw error;
+    }
+    await sleep(lookEveryMs, undefined, { signal });
+  }
+}
+
+export function mayPass(error: unknown): boolean {
+  return error instanceof KafkaError && error.retriable;
+}

@@ -1,0 +1,73 @@
+/** Does the steps of a run to the brokers of the embedded cluster, and takes back at its end what is left of them. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClusterService } from '../client/clusterService.ts';
+import type { Step } from '../kafkaFile/steps.ts';
+import type { NodeRequest, NodeStatus } from '../server/control.ts';
+
+export type FaultRequest = Exclude<NodeRequest, { type: 'injectFault' }>;
+
+export interface Brokers {
+  nodes(): readonly NodeStatus[];
+  changeNode(request: FaultRequest): Promise<void>;
+}
+
+type Fault = Exclude<Step, { verb: 'wait' }>;
+
+const settleMs = 5_000;
+const lookEveryMs = 50;
+
+export class Faults {
+  readonly #brokers: Brokers;
+  readonly #service: ClusterService;
+  readonly #before: readonly NodeStatus[];
+  readonly #touched = new Set<number | undefined>();
+
+  constructor(brokers: Brokers, service: ClusterService) {
+    this.#brokers = brokers;
+    this.#service = service;
+    this.#before = brokers.nodes();
+  }
+
+  async apply(fault: Fault): Promise<void> {
+    this.#touched.add(fault.broker);
+    await this.#brokers.changeNode(requestOf(fault));
+    await this.#settle();
+  }
+
+  /** A fault that a person had caused before the run stays. */
+  async undo(): Promise<void> {
+    if (this.#touched.size === 0) return;
+    for (const { nodeId, state, drill } of this.#brokers.nodes()) {
+      const before = this.#before.find((node) => node.nodeId === nodeId);
+      if (!this.#touched.has(nodeId)) continue;
+      if (drill !== undefined && before?.drill === undefined) await this.#brokers.changeNode({ type: 'healNode', nodeId });
+      if (state !== 'running' && before?.state === 'running') await this.#brokers.changeNode({ type: 'startNode', nodeId });
+    }
+    await this.#settle();
+  }
+
+  /**
+   * Waits until leaders have moved and replicas are in sync, so that a file does the same on a fast and on a slow machine. Without
+   * a majority nothing will change.
+   */
+  async #settle(): Promise<void> {
+    const nodes = this.#brokers.nodes();
+    const well = nodes.filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated').map(({ nodeId }) => nodeId);
+    const deadline = performance.now() + settleMs;
+    while (well.length > nodes.length / 2 && performance.now() < deadline) {
+      const cluster = await this.#service.metadata().catch(() => undefined);
+      const isSettled =
+        cluster?.brokers.length === well.length &&
+        cluster.topics
+          .flatMap(({ partitions }) => partitions)
+          .every(({ leader, replicas, isr }) => leader === -1 || replicas.every((id) => isr.includes(id) === well.includes(id)));
+      if (isSettled) return;
+      await sleep(lookEveryMs);
+    }
+  }
+}
+
+function requestOf(fault: Fault): FaultRequest {
+  if (fault.verb === 'slow') return { type: 'slowNode', nodeId: fault.broker, delayMs: fault.ms };
+  return fault.broker === undefined ? { type: 'healAll' } : { type: `${fault.verb}Node`, nodeId: fault.broker };
+}
