@@ -5,17 +5,14 @@ import { defaultConvention } from '../naming/convention.ts';
 import type { FlushPolicy, ListenerSecurity, StorageLoss, StorageOptions } from '../server/control.ts';
 import { startCluster } from '../server/hosting.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
-import { PortInUseError } from '../server/portInUse.ts';
-import type { KafkaServer } from '../server/server.ts';
 import { steer } from '../server/steering.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
 import type { FirstSchema } from './firstSchemas.ts';
+import { highestPort, parsePorts, parseSchema, parseTopic, prepareRegistry, whole } from './startArguments.ts';
 import { parseSecurity, type SecurityTexts } from './securityArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
 
-const mostBrokers = 9;
-const highestPort = 65_535;
 const leastMemory = 16;
 const mostMemory = 1_048_576;
 
@@ -91,23 +88,6 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   });
 }
 
-/** @returns its URL, if one was asked for @throws when its port is taken or a schema is refused; the cluster is closed then */
-async function prepareRegistry(
-  server: KafkaServer,
-  schemas: readonly FirstSchema[],
-): Promise<string | undefined> {
-  const { url, takenPort } = server.schemaRegistry ?? {};
-  try {
-    if (takenPort !== undefined) throw new PortInUseError(takenPort);
-    if (url !== undefined && schemas.length > 0)
-      await (await import('./firstSchemas.ts')).registerSchemas(url, schemas);
-    return url;
-  } catch (error) {
-    await server.close();
-    throw error;
-  }
-}
-
 /** What is broken inside needs its stack; what is wrong outside needs only saying. */
 function describe(error: unknown): string | undefined {
   if (error instanceof StorageError) return error.message;
@@ -123,13 +103,12 @@ function parse(args: readonly string[]): BrokerArguments {
     ['--restore-strays', restoresStrays],
   ])
     if (isGiven === true && directory === undefined) throw new UsageError(`${option} needs --data-dir`);
-  const count = whole(brokers, '--brokers', 1, mostBrokers);
-  const first = whole(port, '--port', 0, highestPort - count + 1);
+  const ports = parsePorts(port, brokers);
   const registryPort = texts['schema-registry'];
   if (registryPort === undefined && texts.schema.length > 0)
     throw new UsageError('--schema needs --schema-registry');
   return {
-    ports: Array.from({ length: count }, (_, index) => (first === 0 ? 0 : first + index)),
+    ports,
     schemaRegistryPort:
       registryPort === undefined ? undefined : whole(registryPort, '--schema-registry', 0, highestPort),
     schemas: texts.schema.map(parseSchema),
@@ -193,28 +172,8 @@ function parseOptions(args: readonly string[]): BrokerOptionTexts {
   }
 }
 
-function parseTopic(text: string): { readonly name: string; readonly partitions: number } {
-  const [name = '', partitions = '3', ...more] = text.split(':');
-  if (name === '' || more.length > 0) throw new UsageError(`--topic ${text}: expected name:partitions`);
-  return { name, partitions: whole(partitions, `--topic ${text}`, 1, 10_000) };
-}
-
-function parseSchema(text: string): FirstSchema {
-  const [, subject, file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
-  if (subject === undefined || file === undefined)
-    throw new UsageError(`--schema ${text}: expected SUBJECT=FILE`);
-  return { subject, file };
-}
-
 function parseFlush(text: string): FlushPolicy {
   if (text === 'os' || text === 'always') return text;
   throw new UsageError(`--flush ${text}: expected os or always`);
 }
 
-function whole(text: string, option: string, least: number, most: number): number {
-  const value = Number(text);
-  if (!/^\d+$/.test(text) || value < least || value > most) {
-    throw new UsageError(`${option}: expected a whole number from ${least} to ${most}, got ${text}`);
-  }
-  return value;
-}

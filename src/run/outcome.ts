@@ -3,6 +3,8 @@ import type { Localizer } from '../connection/localizer.ts';
 import { hexOf, isReadable, textOf } from '../messages/bytes.ts';
 import type { Decoded } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
+import { printable } from '../text/textWidth.ts';
+import type { Action } from './actions.ts';
 
 export interface Outcome {
   /** `failed`: an expectation is not met. `errored`: it could not be done or checked, and the run ends. */
@@ -11,6 +13,15 @@ export interface Outcome {
   readonly text: string;
   /** The `messageLines` of the first that were sent, or that matched. */
   readonly messages: readonly (readonly string[])[];
+}
+
+export interface Result extends Outcome {
+  /** `problem` is a reason why the file was not run at all. */
+  readonly kind: Action['kind'] | 'problem';
+  readonly title: string;
+  /** From 0. */
+  readonly line: number;
+  readonly ms: number;
 }
 
 /** Why a run cannot go on, in the user's language. */
@@ -30,6 +41,23 @@ export function messageLines({ partition, offset, key, value, headers, decoded }
     ...(pairs.length === 0 ? [] : [`${l10n.t('headers')}: ${pairs.join(', ')}`]),
     `${l10n.t('value')}: ${shown(value, decoded?.value)}`,
   ];
+}
+
+const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
+
+/** For a terminal, where the control characters of a message must not act. */
+export function resultLines({ state, title, text, ms }: Result): readonly string[] {
+  const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${seconds(ms)})`}`;
+  return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) => printable(line));
+}
+
+/** Expectations are the tests of a file; any other action counts only where it goes wrong. */
+export function isTest({ kind, state }: Result): boolean {
+  return kind === 'expectation' || state === 'errored';
+}
+
+export function countOf(results: readonly Result[], state: Outcome['state']): number {
+  return results.filter((result) => isTest(result) && result.state === state).length;
 }
 
 export function seconds(ms: number): string {

@@ -1,0 +1,63 @@
+/** The cluster that `run` starts when it is told of none: in memory, with a schema registry, and open to faults. */
+import type { Brokers, FaultRequest } from '../run/faults.ts';
+import { startCluster } from '../server/hosting.ts';
+import type { KafkaServer } from '../server/server.ts';
+import { complain } from './output.ts';
+import { highestPort, parsePorts, parseSchema, parseTopic, prepareRegistry, whole } from './startArguments.ts';
+
+export const startOptions = {
+  port: { type: 'string' },
+  'schema-registry-port': { type: 'string' },
+  brokers: { type: 'string' },
+  topic: { type: 'string', multiple: true },
+  schema: { type: 'string', multiple: true },
+} as const;
+
+interface StartTexts {
+  readonly port?: string | undefined;
+  readonly 'schema-registry-port'?: string | undefined;
+  readonly brokers?: string | undefined;
+  readonly topic?: readonly string[] | undefined;
+  readonly schema?: readonly string[] | undefined;
+}
+
+export interface RunCluster extends Brokers {
+  readonly servers: string;
+  readonly registryUrl: string | undefined;
+  close(): Promise<unknown>;
+}
+
+/** @throws {UsageError}, or an Error that says why it did not start */
+export async function startRunCluster(texts: StartTexts): Promise<RunCluster> {
+  const schemas = (texts.schema ?? []).map(parseSchema);
+  const options = {
+    ports: parsePorts(texts.port ?? '0', texts.brokers ?? '3'),
+    schemaRegistryPort: whole(texts['schema-registry-port'] ?? '0', '--schema-registry-port', 0, highestPort),
+    topics: (texts.topic ?? []).map(parseTopic),
+    autoCreateTopics: true,
+    defaultPartitions: 3,
+    defaultReplicationFactor: 3,
+    memoryLimitMebibytes: 1024,
+  };
+  const server = await startCluster(options, {
+    onFailure: (error) => {
+      complain(`the cluster failed: ${error instanceof Error ? error.stack : error}`);
+      process.exit(3);
+    },
+    log: () => {},
+    memoryChanged: () => {},
+  });
+  return {
+    registryUrl: await prepareRegistry(server, schemas),
+    servers: server.listening.map(({ host, port }) => `${host}:${port}`).join(','),
+    nodes: () => server.nodes,
+    changeNode: (request) => changeNode(server, request),
+    close: () => server.close(),
+  };
+}
+
+async function changeNode(server: KafkaServer, request: FaultRequest): Promise<void> {
+  if (request.type === 'healAll') server.healAll();
+  else if (request.type === 'slowNode') server.slowNode(request.nodeId, request.delayMs);
+  else await server[request.type](request.nodeId);
+}

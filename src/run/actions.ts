@@ -1,0 +1,60 @@
+/** What a run of a file consists of: its blocks and steps in their order. Pure. */
+import { expects, isExpectation } from '../kafkaFile/expectation.ts';
+import { pragmasAbove } from '../kafkaFile/outerPragmas.ts';
+import { type KafkaFile, type KafkaFileBlock, type Pragma, propertyOf } from '../kafkaFile/syntax.ts';
+
+interface Placed {
+  /** No other action of the file has it. */
+  readonly title: string;
+  /** From 0. */
+  readonly line: number;
+}
+
+export interface BlockAction extends Placed {
+  /** A `consumer` expects nothing. */
+  readonly kind: 'producer' | 'expectation' | 'consumer';
+  /** Among the blocks of the file. */
+  readonly index: number;
+  readonly block: KafkaFileBlock;
+}
+
+export type Action = BlockAction | (Placed & { readonly kind: 'step'; readonly pragma: Pragma });
+
+export function actionsOf(file: KafkaFile): readonly Action[] {
+  const lineAt = lineCounter(file.text);
+  const titles = new Set<string>();
+  const place = (name: string, offset: number): Placed => {
+    let title = name;
+    for (let number = 2; titles.has(title); number += 1) title = `${name} (${number})`;
+    titles.add(title);
+    return { title, line: lineAt(offset) };
+  };
+  const stepsAbove = (index: number): readonly Action[] =>
+    pragmasAbove(file, index)
+      .filter(({ name }) => name.text === 'do')
+      .map((pragma) => ({ kind: 'step', pragma, ...place(pragma.value.text, pragma.start) }));
+  return [
+    ...file.blocks.flatMap(({ start, block }, index): readonly Action[] => [
+      ...stepsAbove(index),
+      { kind: expects(block) ? 'expectation' : block.kind, index, block, ...place(nameOf(block), start) },
+    ]),
+    ...stepsAbove(file.blocks.length),
+  ];
+}
+
+/** The line of each offset, for offsets that are asked for in their order. */
+export function lineCounter(text: string): (offset: number) => number {
+  let [at, line] = [0, 0];
+  return (offset) => {
+    line += text.slice(at, offset).match(/\r\n|\n|\r/g)?.length ?? 0;
+    at = offset;
+    return line;
+  };
+}
+
+function nameOf(block: KafkaFileBlock): string {
+  const name = block.label.text || (propertyOf(block, 'topic')?.value.text ?? '');
+  if (!expects(block)) return `${block.kind.toUpperCase()} ${name}`;
+  const expected = block.pragmas.filter(isExpectation).map(({ name, value }) => `${name.text} ${value.text}`.trim());
+  return block.label.text || `${name}: ${expected.join(', ')}`;
+}

@@ -1,0 +1,53 @@
+/** Gives a test run a debug session of VS Code, with a `Stepper` as its adapter. */
+import { posix } from 'node:path';
+import * as vscode from 'vscode';
+import type { Action } from '../../run/actions.ts';
+import { type DebugRequest, Stepper } from './stepper.ts';
+
+const type = 'eddy';
+
+export class Debugging implements vscode.Disposable {
+  readonly #registration: vscode.Disposable;
+  /** Of the session that is starting. */
+  #adapter: vscode.DebugAdapter | undefined;
+
+  /** @param debugFile for a session that was not started here, but by F5 or Restart */
+  constructor(debugFile: () => void) {
+    this.#registration = vscode.Disposable.from(
+      vscode.debug.registerDebugConfigurationProvider(type, {
+        resolveDebugConfiguration: (_folder, configuration) => {
+          if (this.#adapter !== undefined) return configuration;
+          debugFile();
+          return undefined;
+        },
+      }),
+      vscode.debug.registerDebugAdapterDescriptorFactory(type, {
+        createDebugAdapterDescriptor: () => this.#adapter && new vscode.DebugAdapterInlineImplementation(this.#adapter),
+      }),
+    );
+  }
+
+  /** undefined when VS Code has not started a session; it has said why. */
+  async start(uri: vscode.Uri, actions: readonly Action[], testRun: vscode.TestRun, cancel: () => void): Promise<Stepper | undefined> {
+    const sent = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
+    const source = { name: posix.basename(uri.path), path: uri.scheme === 'file' ? uri.fsPath : uri.toString() };
+    const stepper = new Stepper({ source, actions, l10n: vscode.l10n, send: (message) => sent.fire(message), cancel });
+    this.#adapter = {
+      onDidSendMessage: sent.event,
+      handleMessage: (message) => stepper.handle(message as DebugRequest),
+      dispose: () => sent.dispose(),
+    };
+    try {
+      const configuration = { type, request: 'launch', name: source.name };
+      if (!(await vscode.debug.startDebugging(undefined, configuration, { testRun }))) return undefined;
+    } finally {
+      this.#adapter = undefined;
+    }
+    await stepper.configured;
+    return stepper;
+  }
+
+  dispose(): void {
+    this.#registration.dispose();
+  }
+}

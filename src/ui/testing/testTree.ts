@@ -1,0 +1,101 @@
+/** The items of the Test Explorer: each `.kafka` file that has expectations, and below it the blocks that have them. */
+import { posix } from 'node:path';
+import * as vscode from 'vscode';
+import { parseKafkaFile } from '../../kafkaFile/parse.ts';
+import type { KafkaFile } from '../../kafkaFile/syntax.ts';
+import { actionsOf } from '../../run/actions.ts';
+import { decodeText } from '../../text/decodeText.ts';
+import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
+
+const pattern = '**/*.kafka';
+const typingPauseMs = 300;
+
+export class TestTree implements vscode.Disposable {
+  readonly #controller: vscode.TestController;
+  readonly #subscriptions: vscode.Disposable;
+  readonly #edited = new Set<vscode.Uri>();
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(controller: vscode.TestController) {
+    const { workspace } = vscode;
+    this.#controller = controller;
+    const watcher = workspace.createFileSystemWatcher(pattern);
+    // A folder that is deleted or renamed is one event, with the name of the folder.
+    const deletions = workspace.createFileSystemWatcher('**', true, true, false);
+    this.#subscriptions = vscode.Disposable.from(
+      watcher,
+      deletions,
+      watcher.onDidCreate((uri) => this.#read(uri)),
+      watcher.onDidChange((uri) => this.#read(uri)),
+      deletions.onDidDelete((uri) => this.#forget(uri)),
+      workspace.onDidOpenTextDocument((document) => this.#readSoon(document)),
+      workspace.onDidCloseTextDocument((document) => this.#readSoon(document)),
+      workspace.onDidChangeTextDocument(({ document }) => this.#readSoon(document)),
+      workspace.onDidChangeWorkspaceFolders(() => this.discover()),
+    );
+    controller.resolveHandler = () => this.discover();
+    controller.refreshHandler = () => this.discover();
+    for (const document of workspace.textDocuments) this.#readSoon(document);
+  }
+
+  async discover(): Promise<void> {
+    const found = await vscode.workspace.findFiles(pattern, '**/node_modules/**');
+    const known = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
+    for (const uri of [...known, ...found]) await this.#read(uri);
+  }
+
+  /** The file's item, as its text is now. The ids of its children are the titles of their actions. */
+  show(uri: vscode.Uri, file: KafkaFile): vscode.TestItem {
+    const controller = this.#controller;
+    const item = controller.items.get(uri.toString()) ?? controller.createTestItem(uri.toString(), posix.basename(uri.path), uri);
+    item.description = posix.dirname(vscode.workspace.asRelativePath(uri)).replace(/^\.$/, '');
+    item.range = new vscode.Range(0, 0, 0, 0);
+    item.children.replace(
+      actionsOf(file)
+        .filter(({ kind }) => kind === 'expectation')
+        .map(({ title, line }) => {
+          const child = item.children.get(title) ?? controller.createTestItem(title, title, uri);
+          child.range = new vscode.Range(line, 0, line, 0);
+          return child;
+        }),
+    );
+    controller.items.add(item);
+    return item;
+  }
+
+  dispose(): void {
+    clearTimeout(this.#timer);
+    this.#subscriptions.dispose();
+  }
+
+  #readSoon(document: vscode.TextDocument): void {
+    // The other side of a diff is a document, too.
+    if (!isKafkaFile(document) || !['file', 'untitled'].includes(document.uri.scheme)) return;
+    this.#edited.add(document.uri);
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => {
+      for (const uri of this.#edited) void this.#read(uri);
+      this.#edited.clear();
+    }, typingPauseMs);
+  }
+
+  async #read(uri: vscode.Uri): Promise<void> {
+    const open = vscode.workspace.textDocuments.find((document) => document.uri.toString() === uri.toString());
+    const file = open === undefined ? parseKafkaFile(await savedText(uri)) : parseDocument(open);
+    // Also one that is misplaced: then the file is listed, and its run says what is wrong.
+    if (/^--\s*@expect/m.test(file.text)) this.show(uri, file);
+    else this.#forget(uri);
+  }
+
+  #forget(uri: vscode.Uri): void {
+    for (const [id] of [...this.#controller.items]) {
+      if (`${id}/`.startsWith(`${uri.toString()}/`)) this.#controller.items.delete(id);
+    }
+  }
+}
+
+/** Empty for what is gone, or is not part of the workspace. */
+async function savedText(uri: vscode.Uri): Promise<string> {
+  if (vscode.workspace.getWorkspaceFolder(uri) === undefined || uri.path.includes('/node_modules/')) return '';
+  return await vscode.workspace.fs.readFile(uri).then((bytes) => decodeText(bytes)?.text ?? '', () => '');
+}
