@@ -10,6 +10,7 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
   ['read', async (args) => (await import('./readCommand.ts')).readCommand(args)],
   ['groups', async (args) => (await import('./groupsCommand.ts')).groupsCommand(args)],
   ['token', async (args) => (await import('./tokenCommand.ts')).tokenCommand(args)],
+  ['run', async (args) => (await import('./runCommand.ts')).runCommand(args)],
   ['publish', async (args) => (await import('./publishCommand.ts')).publishCommand(args)],
 ]);
 

@@ -28,6 +28,8 @@ export interface ClusterArguments {
   readonly 'bootstrap-servers'?: string | undefined;
   readonly 'schema-registry'?: string | undefined;
   readonly config?: string | undefined;
+  /** What `-- @cluster:` calls it. */
+  readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
 }
 
 /** @throws {UsageError} */
@@ -52,7 +54,7 @@ export async function withCluster(
   cluster: ClusterArguments,
   work: (service: ClusterService, registry: RegistryService | undefined) => Promise<number>,
 ): Promise<number> {
-  const profile = await profileFrom(cluster);
+  const profile = { ...(await profileFrom(cluster)), ...cluster.naming };
   const registry = registryFrom(cluster['schema-registry'], profile.schemaRegistry);
   const service = new ClusterClient({ profile });
   try {

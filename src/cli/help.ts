@@ -83,6 +83,28 @@ error, or a PATH that cannot be read.
   --config FILE           configuration to use instead of the nearest .eddy/naming.json
 `,
   },
+  run: {
+    usage: 'run [options] FILE...',
+    text: `run runs the blocks and steps of .kafka files in order, and checks their expectations. A folder stands for its .kafka files.
+Exit codes: 0: all expectations are met; 1: one is not; 2: invalid arguments, or a file with errors; 3: a block could not be run.
+
+  --env NAME                the variables of this name in .eddy/environments.json, and the cluster's name for "@cluster:"
+  --var name=value          sets a variable or secret, whatever the files say; can be repeated
+  --junit FILE              also writes the results as JUnit XML
+  --bootstrap-servers LIST  runs on this cluster: host:port, separated by commas
+  --config FILE             runs on the cluster of this client.properties, with its TLS and login
+  --schema-registry URL     the schema registry of that cluster
+
+Without --bootstrap-servers and --config, it starts a cluster with a schema registry, for as long as it runs:
+
+  --port PORT               port of the first broker, for the service under test; default: free ports
+  --schema-registry-port PORT
+                            port of the registry; default: a free port
+  --brokers 3               number of brokers, 1 to 9
+  --topic name:partitions   creates a topic first; can be repeated
+  --schema SUBJECT=FILE     registers a schema first; can be repeated
+`,
+  },
   topics: {
     usage: 'topics [options]',
     text: `topics lists the topics of a cluster, but for Kafka's own, with the number of messages each can have: compaction and

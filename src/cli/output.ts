@@ -7,6 +7,11 @@ export function endWithReader(): void {
   });
 }
 
+/** For a command whose exit code is its result: it goes on to its end, though nobody reads. */
+export function outliveReader(): void {
+  process.stdout.removeAllListeners('error').on('error', () => {});
+}
+
 /** Resolves when it is written: whoever takes it sets the pace, and bytes may be used again. */
 export async function write(text: string | Uint8Array): Promise<void> {
   if (text.length > 0) await new Promise<void>((resolve) => process.stdout.write(text, () => resolve()));

@@ -1,7 +1,7 @@
 /** What a run of a file consists of: its blocks and steps in their order. Pure. */
 import { expects, isExpectation } from '../kafkaFile/expectation.ts';
 import { pragmasAbove } from '../kafkaFile/outerPragmas.ts';
-import { type KafkaFile, type KafkaFileBlock, type Pragma, propertyOf } from '../kafkaFile/syntax.ts';
+import { type KafkaFile, type KafkaFileBlock, type PlacedBlock, type Pragma, propertyOf } from '../kafkaFile/syntax.ts';
 
 interface Placed {
   /** No other action of the file has it. */
@@ -10,12 +10,10 @@ interface Placed {
   readonly line: number;
 }
 
-export interface BlockAction extends Placed {
+interface BlockAction extends Placed {
   /** A `consumer` expects nothing. */
   readonly kind: 'producer' | 'expectation' | 'consumer';
-  /** Among the blocks of the file. */
-  readonly index: number;
-  readonly block: KafkaFileBlock;
+  readonly placed: PlacedBlock;
 }
 
 export type Action = BlockAction | (Placed & { readonly kind: 'step'; readonly pragma: Pragma });
@@ -34,9 +32,9 @@ export function actionsOf(file: KafkaFile): readonly Action[] {
       .filter(({ name }) => name.text === 'do')
       .map((pragma) => ({ kind: 'step', pragma, ...place(pragma.value.text, pragma.start) }));
   return [
-    ...file.blocks.flatMap(({ start, block }, index): readonly Action[] => [
+    ...file.blocks.flatMap((placed, index): readonly Action[] => [
       ...stepsAbove(index),
-      { kind: expects(block) ? 'expectation' : block.kind, index, block, ...place(nameOf(block), start) },
+      { kind: expects(placed.block) ? 'expectation' : placed.block.kind, placed, ...place(nameOf(placed.block), placed.start) },
     ]),
     ...stepsAbove(file.blocks.length),
   ];

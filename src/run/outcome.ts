@@ -1,9 +1,10 @@
 /** What became of one block or step of a run, in the words that the terminal, JUnit, the Test Explorer and the debugger show. Pure. */
 import type { Localizer } from '../connection/localizer.ts';
-import { hexOf, isReadable, textOf } from '../messages/bytes.ts';
+import { isReadable, textOf } from '../messages/bytes.ts';
 import type { Decoded } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import { printable } from '../text/textWidth.ts';
+import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import type { Action } from './actions.ts';
 
 export interface Outcome {
@@ -11,7 +12,7 @@ export interface Outcome {
   readonly state: 'passed' | 'failed' | 'errored' | 'skipped';
   /** Its first line can stand alone. */
   readonly text: string;
-  /** The `messageLines` of the first that were sent, or that matched. */
+  /** The `messageLines` of some that were sent, or that matched. */
   readonly messages: readonly (readonly string[])[];
 }
 
@@ -28,19 +29,25 @@ export interface Result extends Outcome {
 export class RunError extends Error {}
 
 export const keptMessages = 20;
-const longestHex = 64;
-
-type Message = Pick<ReceivedRecord, 'partition' | 'offset' | 'key' | 'value' | 'headers' | 'decoded'>;
 
 /** Its place, then `name: text` for key, headers and value. */
-export function messageLines({ partition, offset, key, value, headers, decoded }: Message, l10n: Localizer): readonly string[] {
-  const pairs = headers.map((header) => `${header.key}=${shown(header.value)}`);
+export function messageLines({ partition, offset, key, value, headers }: BlockResult, l10n: Localizer): readonly string[] {
+  const pairs = headers.map((header) => `${header.key}=${header.value}`);
   return [
-    l10n.t('partition {0}  offset {1}', partition, offset),
-    ...(key === null ? [] : [`${l10n.t('key')}: ${shown(key, decoded?.key)}`]),
+    l10n.t('partition {0}  offset {1}', partition, offset < 0 ? '?' : offset),
+    ...(key === null ? [] : [`${l10n.t('key')}: ${key}`]),
     ...(pairs.length === 0 ? [] : [`${l10n.t('headers')}: ${pairs.join(', ')}`]),
-    `${l10n.t('value')}: ${shown(value, decoded?.value)}`,
+    `${l10n.t('value')}: ${value ?? l10n.t('(tombstone)')}`,
   ];
+}
+
+export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly string[] {
+  // Not as hex, in which a secret would not be found.
+  const shown = (bytes: Uint8Array | null, decoded?: Decoded): string | null =>
+    bytes && (decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
+  const { key, value, decoded } = record;
+  const headers = record.headers.map((header) => ({ ...header, value: shown(header.value) }));
+  return messageLines({ ...record, key: shown(key, decoded?.key), value: shown(value, decoded?.value), headers }, l10n);
 }
 
 const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
@@ -64,7 +71,3 @@ export function seconds(ms: number): string {
   return `${Math.round(ms) / 1000}s`;
 }
 
-function shown(bytes: Uint8Array | null, decoded?: Decoded): string {
-  if (bytes === null) return 'null';
-  return decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : hexOf(bytes, longestHex));
-}

@@ -3,7 +3,7 @@ import type { Localizer } from '../../connection/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type Condition, fieldText } from '../../messages/conditions.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { keptMessages, messageLines, seconds } from '../outcome.ts';
+import { keptMessages, recordLines, seconds } from '../outcome.ts';
 
 type Wanted = Pick<Expectation, 'count' | 'withinMs'>;
 
@@ -60,7 +60,7 @@ export class Tally {
     const { sentence, title, record } = this.#failure(l10n);
     if (record === undefined) return `${sentence}\n${counts}`;
     const reasons = this.#conditions.flatMap((condition) => whyNot(condition, record, l10n) ?? []);
-    return [sentence, counts, title, ...[...reasons, ...messageLines(record, l10n)].map((line) => `  ${line}`)].join('\n');
+    return [sentence, counts, title, ...[...reasons, ...recordLines(record, l10n)].map((line) => `  ${line}`)].join('\n');
   }
 
   #failure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {

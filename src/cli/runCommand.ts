@@ -1,0 +1,104 @@
+/** `run`: runs `.kafka` files on a cluster of its own or on any other, and says whether their expectations are met. */
+import { mkdir, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { Brokers } from '../run/faults.ts';
+import { type FileResults, junitXml } from '../run/junit.ts';
+import { countOf, type Result, resultLines } from '../run/outcome.ts';
+import { notRun, runFile } from '../run/runFile.ts';
+import { UsageError } from '../server/usageError.ts';
+import { printable } from '../text/textWidth.ts';
+import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
+import { inEnglish } from './english.ts';
+import { outliveReader, screen, write } from './output.ts';
+import { startOptions, startRunCluster } from './runCluster.ts';
+import { type RunInput, readInputs } from './runInputs.ts';
+
+const options = {
+  ...startOptions,
+  env: { type: 'string' },
+  var: { type: 'string', multiple: true },
+  junit: { type: 'string' },
+} as const;
+
+const colours = { passed: 32, failed: 31, errored: 31, skipped: 2 } as const;
+const interrupted = 130;
+
+export async function runCommand(args: readonly string[]): Promise<number> {
+  outliveReader();
+  const { values, positionals } = parseClusterArguments(args, options);
+  const isOwn = (values['bootstrap-servers'] ?? values.config) === undefined;
+  const misplaced = isOwn ? undefined : Object.keys(startOptions).find((name) => name in values);
+  if (misplaced !== undefined) {
+    throw new UsageError(`--${misplaced} is for the cluster that run starts: leave out --bootstrap-servers and --config`);
+  }
+  const name = values.env ?? (isOwn ? 'embedded' : undefined);
+  const inputs = await readInputs(positionals, name, values.var ?? []);
+  const own = isOwn ? await startRunCluster(values) : undefined;
+  try {
+    if (own !== undefined) await write(`ready ${own.servers}\nregistry ${own.registryUrl}\n\n`);
+    const cluster = {
+      'bootstrap-servers': own?.servers,
+      'schema-registry': own?.registryUrl,
+      ...values,
+      naming: { id: isOwn ? 'embedded' : 'terminal', name: name ?? values['bootstrap-servers'] ?? values.config ?? '' },
+    };
+    const { code, files } = await runAll(inputs, cluster, own);
+    if (values.junit !== undefined) {
+      await mkdir(dirname(values.junit), { recursive: true });
+      await writeFile(values.junit, junitXml(files));
+    }
+    return code;
+  } finally {
+    await own?.close();
+  }
+}
+
+async function runAll(
+  inputs: readonly RunInput[],
+  cluster: ClusterArguments,
+  brokers: Brokers | undefined,
+): Promise<{ readonly code: number; readonly files: readonly FileResults[] }> {
+  const files: FileResults[] = [];
+  const stop = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop.abort());
+  const code = await withCluster(cluster, async (service, registry) => {
+    await service.metadata();
+    for (const { path, file, ...input } of inputs) {
+      await write(`${printable(path)}\n`);
+      const variables = { ...input.variables, now: Date.now() };
+      const context = { ...input, variables, service, registry, brokers, l10n: inEnglish, signal: stop.signal };
+      files.push({ path, results: await runFile(file, context, { after: (result) => print(path, result) }) });
+      await write('\n');
+    }
+    const all = files.flatMap(({ results }) => results);
+    await write(`${summary(all)}\n`);
+    return stop.signal.aborted ? interrupted : exitCode(all);
+  });
+  const unreached = inputs.slice(files.length).map(({ path }) => ({ path, results: [notRun('Cluster', 'The cluster could not be used. Standard error says why.')] }));
+  return { code, files: [...files, ...unreached] };
+}
+
+async function print(path: string, result: Result): Promise<void> {
+  const { state, line } = result;
+  const [head, ...rest] = resultLines(result);
+  const lines = [
+    screen()?.isColoured ? `\x1b[${colours[state]}m${head}\x1b[0m` : head,
+    ...rest,
+    ...(state === 'failed' || state === 'errored' ? [`    at ${printable(path)}:${line + 1}`] : []),
+  ];
+  await write(lines.map((text) => `  ${text}\n`).join(''));
+}
+
+function summary(results: readonly Result[]): string {
+  const counts = (['passed', 'failed', 'errored', 'skipped'] as const).flatMap((state) => {
+    const count = countOf(results, state);
+    return count === 0 ? [] : [`${count} ${state}`];
+  });
+  return counts.join(', ') || 'No expectations were checked.';
+}
+
+function exitCode(results: readonly Result[]): number {
+  if (results.some(({ kind }) => kind === 'problem')) return 2;
+  if (countOf(results, 'failed') > 0) return 1;
+  return countOf(results, 'errored') > 0 ? 3 : 0;
+}

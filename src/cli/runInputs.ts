@@ -1,0 +1,72 @@
+/** The files that `run` is given, each with its variables and schemas. All are read before the first one runs. */
+import { readdir, stat } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { callsFunctions } from '../kafkaFile/diagnose.ts';
+import { parseKafkaFile } from '../kafkaFile/parse.ts';
+import type { KafkaFile } from '../kafkaFile/syntax.ts';
+import { clusterAt } from '../kafkaFile/variables/definitions.ts';
+import { isVariableName } from '../kafkaFile/variables/reference.ts';
+import { environmentOf, environmentsPath, readEnvironments } from '../run/environments.ts';
+import type { RunContext } from '../run/runContext.ts';
+import { Templates } from '../run/templates.ts';
+import { readTextFile } from '../run/textFile.ts';
+import { newVariables } from '../run/variables.ts';
+import { UsageError } from '../server/usageError.ts';
+import { inEnglish } from './english.ts';
+import { nearestChoices } from './schemaOptions.ts';
+
+export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'folder'> {
+  readonly path: string;
+  readonly file: KafkaFile;
+}
+
+const templates = new Templates();
+
+/** @param name of the environment @throws {UsageError} */
+export async function readInputs(given: readonly string[], name: string | undefined, assignments: readonly string[]): Promise<readonly RunInput[]> {
+  if (given.length === 0) throw new UsageError('missing FILE: name a .kafka file, or a folder with some');
+  const overrides = new Map(assignments.map(parseAssignment));
+  const inputs: RunInput[] = [];
+  for (const one of given) {
+    const isFolder = (await stat(one).catch(() => undefined))?.isDirectory();
+    const paths = isFolder ? await filesIn(one) : [one];
+    if (paths.length === 0) throw new UsageError(`${one} has no .kafka file`);
+    for (const path of paths) inputs.push(await readInput(path, name, overrides));
+  }
+  return inputs;
+}
+
+async function readInput(path: string, name: string | undefined, overrides: ReadonlyMap<string, string>): Promise<RunInput> {
+  const read = await readTextFile(path, undefined, inEnglish);
+  if ('failure' in read) throw new UsageError(read.failure);
+  const file = parseKafkaFile(read.text);
+  const folder = dirname(resolve(path));
+  const [environments, choices] = await Promise.all([readEnvironments(folder, inEnglish), nearestChoices(folder)]);
+  const [problem] = [...environments.problems, ...choices.problems];
+  if (problem !== undefined) throw new UsageError(problem);
+  const environment = environmentOf(environments, ...(name === undefined ? [] : [name]));
+  const known = ['embedded', environment.name, ...file.blocks.map((block) => clusterAt(file, block))];
+  if (name !== undefined && !known.some((one) => one?.toLowerCase() === name.toLowerCase())) {
+    throw new UsageError(`--env ${name}: neither ${environmentsPath} nor "@cluster:" in ${path} has this name`);
+  }
+  const functions = callsFunctions(file) ? await templates.load() : undefined;
+  return { path, file, folder, choices, variables: newVariables({ environment, overrides, functions, processEnvironment: process.env }) };
+}
+
+async function filesIn(folder: string): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const entry of await readdir(folder, { withFileTypes: true })) {
+    const path = join(folder, entry.name);
+    if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
+    if (entry.isDirectory()) found.push(...(await filesIn(path)));
+    else if (path.endsWith('.kafka')) found.push(path);
+  }
+  return found.sort();
+}
+
+/** The error does not repeat the text, which may be a secret. */
+function parseAssignment(text: string): readonly [string, string] {
+  const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
+  if (!isVariableName(name)) throw new UsageError('--var: expected name=value, with a name of letters, digits, _ and -');
+  return [name, value];
+}

@@ -1,0 +1,23 @@
+/** The schemas of a consumer block: those that its formats name, else the team's, else those that the messages name. */
+import type { EncoderContext } from '../client/schemas/encoder.ts';
+import { type DecoderOptions, undecoded } from '../client/schemas/recordDecoder.ts';
+import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';
+import { plainText } from '../kafkaFile/formats.ts';
+import type { ConsumerPlan } from '../kafkaFile/record.ts';
+import type { Side } from '../schema/wire.ts';
+
+export function consumerChoices(
+  plan: ConsumerPlan,
+  { choices: team, folder, root }: Pick<EncoderContext, 'choices' | 'folder' | 'root'>,
+): DecoderOptions['choices'] {
+  const choose = (side: Side): SchemaChoice | undefined => {
+    const format = plan[`${side}Format`];
+    const ofTeam = choiceFor(team, plan.topic.text, side);
+    if (format.name !== 'schema') return format === plainText ? ofTeam : undecoded;
+    const own = choiceOf(format.origin, folder);
+    const choice =
+      own === undefined ? ofTeam : { ...own, protoPaths: team.protoPaths, ...(root && { root }) };
+    return format.message === undefined ? choice : { ...choice, message: format.message };
+  };
+  return { key: choose('key'), value: choose('value') };
+}

@@ -1,0 +1,90 @@
+/** Checks the expectations of a CONSUMER block against what has arrived since the run began. */
+import { toKafkaError } from '../../client/errors.ts';
+import type { PartitionOffset } from '../../client/model.ts';
+import { failureOf } from '../../connection/failure.ts';
+import { expectationOf, expects } from '../../kafkaFile/expectation.ts';
+import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
+import { type ConsumerBlock, type KafkaFile, propertyOf, type Read } from '../../kafkaFile/syntax.ts';
+import { fillText } from '../../kafkaFile/variables/fill.ts';
+import { type Scope, scopeAt } from '../../kafkaFile/variables/scope.ts';
+import { type Outcome, RunError, recordLines } from '../outcome.ts';
+import type { RunContext } from '../runContext.ts';
+import { decodingFor } from './decoding.ts';
+import { readConditions } from './expressions.ts';
+import { Tally } from './tally.ts';
+import { offsetsOf, patiently } from './topicEnds.ts';
+import { TopicWatch } from './topicWatch.ts';
+
+type Offsets = readonly PartitionOffset[];
+
+/** Where the topics of the expectations end now; all topics, if a name depends on a block that has yet to run. @throws {KafkaError} */
+export async function beginningOf(file: KafkaFile, context: RunContext): Promise<Offsets> {
+  const names = file.blocks
+    .filter(({ block }) => expects(block))
+    .map((placed) => fillText(propertyOf(placed.block, 'topic')?.value.text ?? '', scopeAt(file, placed, context.variables)));
+  return await offsetsNow((topic) => names.some((name) => 'problem' in name || name.value === topic), 'latest', context);
+}
+
+/** @throws {RunError} when it cannot be told whether they are met */
+export async function checkBlock(block: ConsumerBlock, scope: Scope, beginning: Offsets, context: RunContext): Promise<Outcome> {
+  const { service, signal, l10n } = context;
+  const sure = <T>(read: Read<T>): T => {
+    if ('value' in read) return read.value;
+    throw new RunError(l10n.t(read.problem.template, ...read.problem.values));
+  };
+  const planned = planConsumer(block, scope);
+  const plan = sure('plan' in planned ? { value: planned.plan } : { problem: planned.error });
+  const { topic: { text: topic }, partitions } = plan;
+  if (partitions?.length === 0) throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
+  const expectation = expectationOf(block);
+  const group = expectation.group && sure(fillText(expectation.group.text, scope));
+  const tally = new Tally(expectation.expressions.flatMap((expression) => sure(readConditions(expression, scope))), expectation);
+  try {
+    const starts = [...(await startsOf(plan, beginning, context)), ...(await committedBy(group, context))].filter(
+      (start) => start.topic === topic && partitions?.includes(start.partition) !== false,
+    );
+    const watch = new TopicWatch({ service, topic, partitions, starts, tally, decode: decodingFor(plan, context), signal, l10n });
+    await watch.watch(expectation.withinMs);
+    if (group !== undefined) await commit(group, watch.positions, context);
+  } catch (error) {
+    throw error instanceof RunError ? error : new RunError(failureOf(toKafkaError(error), topic, l10n).message);
+  }
+  return {
+    state: tally.isMet ? 'passed' : 'failed',
+    text: tally.report(topic, l10n),
+    messages: tally.messages.map((record) => recordLines(record, l10n)),
+  };
+}
+
+async function startsOf({ topic, from }: ConsumerPlan, beginning: Offsets, context: RunContext): Promise<Offsets> {
+  if (from === 'latest') return beginning;
+  const oldest = await offsetsNow((name) => name === topic.text, 'earliest', context);
+  return from === 'earliest' ? oldest : oldest.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
+}
+
+function offsetsNow(isWanted: (topic: string) => boolean, place: 'earliest' | 'latest', { service, signal }: RunContext): Promise<Offsets> {
+  return patiently(async () => {
+    const { topics } = await service.metadata();
+    return await offsetsOf(service, topics.filter(({ name }) => isWanted(name)), place);
+  }, signal);
+}
+
+/** The group is not joined: a member would see only its share of the partitions, and take that from the service under test. */
+async function committedBy(group: string | undefined, { service, signal, l10n }: RunContext): Promise<Offsets> {
+  if (group === undefined) return [];
+  const { members, partitions } = await patiently(() => service.describeGroup(group), signal);
+  if (members.length > 0) {
+    throw new RunError(l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group));
+  }
+  return partitions.flatMap(({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
+    committed === undefined || committed < start || committed > end ? [] : [{ topic, partition, offset: committed }],
+  );
+}
+
+async function commit(group: string, positions: Offsets, { service, signal }: RunContext): Promise<void> {
+  if (positions.length === 0) return;
+  await patiently(async () => {
+    const [failure] = (await service.admin.alterGroupOffsets(group, positions)).failures;
+    if (failure !== undefined) throw failure.error;
+  }, signal);
+}

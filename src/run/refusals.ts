@@ -1,0 +1,66 @@
+/** Why a file is not run at all, found before anything is sent. A warning is among them where a part of the file would be left out. */
+import { diagnose } from '../kafkaFile/diagnose.ts';
+import { readStep } from '../kafkaFile/steps.ts';
+import type { KafkaFile, ProblemCode } from '../kafkaFile/syntax.ts';
+import { plain } from '../kafkaFile/typed.ts';
+import { clusterAt } from '../kafkaFile/variables/definitions.ts';
+import { type Action, lineCounter } from './actions.ts';
+import { expressionProblems } from './expecting/expressions.ts';
+import { insistsOnAnother } from './preconditions.ts';
+import type { RunContext } from './runContext.ts';
+
+export interface Refusal {
+  /** From 0. */
+  readonly line: number;
+  readonly text: string;
+}
+
+const leavesOut: readonly ProblemCode[] = ['block-keyword', 'block-not-separated', 'property-unknown'];
+
+export function refusalsOf(file: KafkaFile, actions: readonly Action[], context: RunContext): readonly Refusal[] {
+  const { l10n, variables } = context;
+  const lineAt = lineCounter(file.text);
+  const problems = [...diagnose(file, variables.functions), ...expressionProblems(file)]
+    .filter(({ severity, code }) => severity === 'error' || leavesOut.includes(code))
+    .sort((one, other) => one.start - other.start)
+    .map(({ start, template, values }) => ({ line: lineAt(start), text: l10n.t(template, ...values) }));
+  if (problems.length > 0) return problems;
+  const lost = lostLines(file, actions);
+  if (lost.length > 0) {
+    const text = l10n.t('This line would be ignored. Write "-- @expect" inside a CONSUMER block and "-- @do:" after "###", at the start of a line.');
+    return lost.map((line) => ({ line, text }));
+  }
+  if (actions.length === 0) return [{ line: 0, text: l10n.t('The file has no PRODUCER or CONSUMER block.') }];
+  for (const action of actions) {
+    const text = wrongCluster(file, action, context);
+    if (text !== undefined) return [{ line: action.line, text }];
+  }
+  return [];
+}
+
+/** Lines that look like an expectation or a step, and are none where they stand. */
+function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly number[] {
+  const used = new Set(
+    actions.flatMap((action) => {
+      if (action.kind === 'step') return [action.pragma.start];
+      const { start, block } = action.placed;
+      return block.kind === 'producer' ? [] : block.pragmas.filter(({ name }) => name.text !== 'do').map((pragma) => start + pragma.start);
+    }),
+  );
+  const lineAt = lineCounter(text);
+  return [...plain(text).matchAll(/^([ \t]*)-*[ \t]*@[ \t]*(?:expect|do\b)/gim)]
+    .filter(({ index, 1: indent = '' }) => !used.has(index + indent.length))
+    .map(({ index }) => lineAt(index));
+}
+
+function wrongCluster(file: KafkaFile, action: Action, { service, brokers, l10n }: RunContext): string | undefined {
+  const other = insistsOnAnother(clusterAt(file, action.kind === 'step' ? undefined : action.placed), service.profile, l10n);
+  if (other !== undefined || action.kind !== 'step') return other;
+  const { text } = action.pragma.value;
+  const step = readStep(text);
+  if ('problem' in step || step.value.verb === 'wait') return undefined;
+  if (brokers === undefined) return l10n.t('The step "{0}" requires the embedded cluster. Run the file there, or remove the step.', text);
+  const { length } = brokers.nodes();
+  const { broker = 1 } = step.value;
+  return broker > length ? l10n.t('Broker {0} does not exist. Use a number from 1 to {1}.', broker, length) : undefined;
+}
