@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import * as vscode from 'vscode';
+import { Templates } from './run/templates.ts';
 import { Activities } from './ui/activities/activities.ts';
 import { registerActivities } from './ui/activities/activityCommands.ts';
 import { StoppedActivities } from './ui/activities/stoppedActivities.ts';
@@ -18,7 +19,6 @@ import { registerRemoteCommands } from './ui/clusters/remoteCommands.ts';
 import { startOnOpen } from './ui/clusters/startOnOpen.ts';
 import { registerTopicsInCode } from './ui/code/register.ts';
 import { registerKafkaFiles } from './ui/editor/kafkaFiles.ts';
-import { Templates } from './ui/editor/templates.ts';
 import { every } from './ui/every.ts';
 import { registerAcls } from './ui/explorer/aclActions.ts';
 import { Explorer } from './ui/explorer/explorer.ts';

@@ -60,6 +60,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
 const typeArrows: readonly (readonly [from: string, to: string])[] = [
   ['src/ui', 'src/server/control.ts'],
   ['src/host', 'src/server/control.ts'],
+  ['src/run', 'src/server/control.ts'],
   ['src/package', 'src/server/control.ts'],
   ['src/ui', 'src/lint/control.ts'],
   ['webview', 'src/ui/panel/panelProtocol.ts'],

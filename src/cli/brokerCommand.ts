@@ -9,8 +9,15 @@ import { steer } from '../server/steering.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
 import type { FirstSchema } from './firstSchemas.ts';
-import { highestPort, parsePorts, parseSchema, parseTopic, prepareRegistry, whole } from './startArguments.ts';
 import { parseSecurity, type SecurityTexts } from './securityArguments.ts';
+import {
+  highestPort,
+  parsePorts,
+  parseSchema,
+  parseTopic,
+  prepareRegistry,
+  whole,
+} from './startArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
 
 const leastMemory = 16;
@@ -176,4 +183,3 @@ function parseFlush(text: string): FlushPolicy {
   if (text === 'os' || text === 'always') return text;
   throw new UsageError(`--flush ${text}: expected os or always`);
 }
-

@@ -3,7 +3,14 @@ import type { Brokers, FaultRequest } from '../run/faults.ts';
 import { startCluster } from '../server/hosting.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { complain } from './output.ts';
-import { highestPort, parsePorts, parseSchema, parseTopic, prepareRegistry, whole } from './startArguments.ts';
+import {
+  highestPort,
+  parsePorts,
+  parseSchema,
+  parseTopic,
+  prepareRegistry,
+  whole,
+} from './startArguments.ts';
 
 export const startOptions = {
   port: { type: 'string' },

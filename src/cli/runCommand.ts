@@ -29,7 +29,9 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   const isOwn = (values['bootstrap-servers'] ?? values.config) === undefined;
   const misplaced = isOwn ? undefined : Object.keys(startOptions).find((name) => name in values);
   if (misplaced !== undefined) {
-    throw new UsageError(`--${misplaced} is for the cluster that run starts: leave out --bootstrap-servers and --config`);
+    throw new UsageError(
+      `--${misplaced} is for the cluster that run starts: leave out --bootstrap-servers and --config`,
+    );
   }
   const name = values.env ?? (isOwn ? 'embedded' : undefined);
   const inputs = await readInputs(positionals, name, values.var ?? []);
@@ -40,7 +42,10 @@ export async function runCommand(args: readonly string[]): Promise<number> {
       'bootstrap-servers': own?.servers,
       'schema-registry': own?.registryUrl,
       ...values,
-      naming: { id: isOwn ? 'embedded' : 'terminal', name: name ?? values['bootstrap-servers'] ?? values.config ?? '' },
+      naming: {
+        id: isOwn ? 'embedded' : 'terminal',
+        name: name ?? values['bootstrap-servers'] ?? values.config ?? '',
+      },
     };
     const { code, files } = await runAll(inputs, cluster, own);
     if (values.junit !== undefined) {
@@ -66,7 +71,15 @@ async function runAll(
     for (const { path, file, ...input } of inputs) {
       await write(`${printable(path)}\n`);
       const variables = { ...input.variables, now: Date.now() };
-      const context = { ...input, variables, service, registry, brokers, l10n: inEnglish, signal: stop.signal };
+      const context = {
+        ...input,
+        variables,
+        service,
+        registry,
+        brokers,
+        l10n: inEnglish,
+        signal: stop.signal,
+      };
       files.push({ path, results: await runFile(file, context, { after: (result) => print(path, result) }) });
       await write('\n');
     }
@@ -74,7 +87,10 @@ async function runAll(
     await write(`${summary(all)}\n`);
     return stop.signal.aborted ? interrupted : exitCode(all);
   });
-  const unreached = inputs.slice(files.length).map(({ path }) => ({ path, results: [notRun('Cluster', 'The cluster could not be used. Standard error says why.')] }));
+  const unreached = inputs.slice(files.length).map(({ path }) => ({
+    path,
+    results: [notRun('Cluster', 'The cluster could not be used. Standard error says why.')],
+  }));
   return { code, files: [...files, ...unreached] };
 }
 

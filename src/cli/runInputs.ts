@@ -23,7 +23,11 @@ export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'fo
 const templates = new Templates();
 
 /** @param name of the environment @throws {UsageError} */
-export async function readInputs(given: readonly string[], name: string | undefined, assignments: readonly string[]): Promise<readonly RunInput[]> {
+export async function readInputs(
+  given: readonly string[],
+  name: string | undefined,
+  assignments: readonly string[],
+): Promise<readonly RunInput[]> {
   if (given.length === 0) throw new UsageError('missing FILE: name a .kafka file, or a folder with some');
   const overrides = new Map(assignments.map(parseAssignment));
   const inputs: RunInput[] = [];
@@ -36,21 +40,36 @@ export async function readInputs(given: readonly string[], name: string | undefi
   return inputs;
 }
 
-async function readInput(path: string, name: string | undefined, overrides: ReadonlyMap<string, string>): Promise<RunInput> {
+async function readInput(
+  path: string,
+  name: string | undefined,
+  overrides: ReadonlyMap<string, string>,
+): Promise<RunInput> {
   const read = await readTextFile(path, undefined, inEnglish);
   if ('failure' in read) throw new UsageError(read.failure);
   const file = parseKafkaFile(read.text);
   const folder = dirname(resolve(path));
-  const [environments, choices] = await Promise.all([readEnvironments(folder, inEnglish), nearestChoices(folder)]);
+  const [environments, choices] = await Promise.all([
+    readEnvironments(folder, inEnglish),
+    nearestChoices(folder),
+  ]);
   const [problem] = [...environments.problems, ...choices.problems];
   if (problem !== undefined) throw new UsageError(problem);
   const environment = environmentOf(environments, ...(name === undefined ? [] : [name]));
   const known = ['embedded', environment.name, ...file.blocks.map((block) => clusterAt(file, block))];
   if (name !== undefined && !known.some((one) => one?.toLowerCase() === name.toLowerCase())) {
-    throw new UsageError(`--env ${name}: neither ${environmentsPath} nor "@cluster:" in ${path} has this name`);
+    throw new UsageError(
+      `--env ${name}: neither ${environmentsPath} nor "@cluster:" in ${path} has this name`,
+    );
   }
   const functions = callsFunctions(file) ? await templates.load() : undefined;
-  return { path, file, folder, choices, variables: newVariables({ environment, overrides, functions, processEnvironment: process.env }) };
+  return {
+    path,
+    file,
+    folder,
+    choices,
+    variables: newVariables({ environment, overrides, functions, processEnvironment: process.env }),
+  };
 }
 
 async function filesIn(folder: string): Promise<readonly string[]> {
@@ -67,6 +86,7 @@ async function filesIn(folder: string): Promise<readonly string[]> {
 /** The error does not repeat the text, which may be a secret. */
 function parseAssignment(text: string): readonly [string, string] {
   const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
-  if (!isVariableName(name)) throw new UsageError('--var: expected name=value, with a name of letters, digits, _ and -');
+  if (!isVariableName(name))
+    throw new UsageError('--var: expected name=value, with a name of letters, digits, _ and -');
   return [name, value];
 }

@@ -2,8 +2,10 @@
  * What is to be said about a `.kafka` file: what keeps a block from running, and what silently does
  * something else than it looks like. Topic names are the linter's business.
  */
+import { expectationProblems } from './expectation.ts';
 import { looseLines, meantHeader } from './looseLines.ts';
 import { type Plan, planConsumer, planProducer } from './record.ts';
+import { stepProblems } from './steps.ts';
 import { strayLines } from './strayLines.ts';
 import {
   type ConsumerBlock,
@@ -31,7 +33,7 @@ export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readon
   for (const { start, block } of file.blocks) {
     for (const found of examine(block, functions)) problems.push(shifted(found, start));
   }
-  const loose = looseLines(file);
+  const loose = [...looseLines(file), ...stepProblems(file)];
   return loose.length === 0 ? problems : inOrder([...problems, ...loose]);
 }
 
@@ -99,6 +101,7 @@ function consumerProblems(block: ConsumerBlock): readonly Problem[] {
     ...problemsOfPlan(planConsumer(block)),
     ...block.properties.flatMap(consumerProperty),
     ...duplicates(block.properties),
+    ...expectationProblems(block),
     ...emptyPartitions(propertyOf(block, 'partitions')?.value),
   ];
 }

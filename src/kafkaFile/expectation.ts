@@ -1,6 +1,14 @@
 /** What a CONSUMER block expects, as its pragmas say it. The expressions stay text here: `run/` compiles them. */
 import { readDuration } from './steps.ts';
-import { type KafkaFileBlock, type Pragma, type Problem, pragmaOf, problem, shifted, type Text } from './syntax.ts';
+import {
+  type KafkaFileBlock,
+  type Pragma,
+  type Problem,
+  pragmaOf,
+  problem,
+  shifted,
+  type Text,
+} from './syntax.ts';
 
 export interface Expectation {
   /** A message matches when all are true of it. */
@@ -50,13 +58,29 @@ function problemOf(pragma: Pragma, block: KafkaFileBlock): Problem | undefined {
     isRight ? undefined : problem('pragma', 'error', pragma, template, text);
   switch (name.text) {
     case 'expect':
-      return unless(value.text !== '', 'Write a condition after "@expect:", such as {0}.', 'value.status == "PAID"');
+      return unless(
+        value.text !== '',
+        'Write a condition after "@expect:", such as {0}.',
+        'value.status == "PAID"',
+      );
     case 'expect-count':
-      return unless(/^\d{1,9}$/.test(value.text), '"{0}" is not a valid count. Use 0 or a higher whole number.', value.text);
+      return unless(
+        /^\d{1,9}$/.test(value.text),
+        '"{0}" is not a valid count. Use 0 or a higher whole number.',
+        value.text,
+      );
     case 'expect-none':
-      return unless(value.text === '', '"@expect-none" takes no value. Write "-- @expect: {0}" on its own line.', value.text);
+      return unless(
+        value.text === '',
+        '"@expect-none" takes no value. Write "-- @expect: {0}" on its own line.',
+        value.text,
+      );
     case 'group':
-      return unless(value.text !== '' || block.label.text !== '', 'Write the name of a consumer group after "@{0}:".', name.text);
+      return unless(
+        value.text !== '' || block.label.text !== '',
+        'Write the name of a consumer group after "@{0}:".',
+        name.text,
+      );
     case 'within': {
       const read = readDuration(value.text);
       return 'problem' in read ? shifted(read.problem, value.start) : undefined;

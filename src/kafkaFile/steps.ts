@@ -1,5 +1,6 @@
 /** Reads `-- @do:`, what a run does between blocks, and the durations of steps and of `@within`. */
-import { problem, type Read } from './syntax.ts';
+import { pragmasAbove } from './outerPragmas.ts';
+import { type KafkaFile, type Problem, problem, type Read, shifted } from './syntax.ts';
 
 export type Step =
   | { readonly verb: 'kill' | 'stop' | 'start' | 'isolate'; readonly broker: number }
@@ -17,6 +18,17 @@ export function readStep(text: string): Read<Step> {
   const template =
     '"{0}" is not a valid step. Use a step such as kill 2, stop 2, start 2, isolate 2, slow 2 200ms, heal, or wait 3s.';
   return { problem: problem('pragma', 'error', { start: 0, end: text.length }, template, text) };
+}
+
+export function stepProblems(file: KafkaFile): readonly Problem[] {
+  if (!file.text.includes('@do')) return [];
+  return Array.from({ length: file.blocks.length + 1 }, (_, index) => pragmasAbove(file, index))
+    .flat()
+    .filter(({ name }) => name.text === 'do')
+    .flatMap(({ value }) => {
+      const read = readStep(value.text);
+      return 'problem' in read ? [shifted(read.problem, value.start)] : [];
+    });
 }
 
 /** In milliseconds. */

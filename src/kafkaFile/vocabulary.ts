@@ -55,9 +55,11 @@ const rows: readonly Choice[] = [
 
 const steps: readonly Choice[] = [
   { text: 'kill 2', meaning: 'Stops a broker as in a crash.' },
+  { text: 'stop 2', meaning: 'Moves the partition leaders of a broker, then stops it.' },
   { text: 'start 2', meaning: 'Starts a broker again.' },
   { text: 'isolate 1', meaning: 'Disconnects a broker from the other brokers.' },
   { text: 'slow 3 200ms', meaning: 'Adds network latency to a broker.' },
+  { text: 'heal', meaning: 'Ends isolation and network latency.' },
   { text: 'wait 3s', meaning: 'Waits before the run continues.' },
 ];
 
@@ -222,7 +224,8 @@ export const pragmas: readonly Word[] = [
     name: 'group',
     places: ['consumer'],
     example: '-- @group: billing',
-    meaning: 'Checks the expectations as a member of this consumer group.',
+    meaning:
+      'Starts at the committed offsets of this consumer group, and commits what the expectation has read.',
   },
   {
     name: 'do',

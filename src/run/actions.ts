@@ -1,7 +1,13 @@
 /** What a run of a file consists of: its blocks and steps in their order. Pure. */
 import { expects, isExpectation } from '../kafkaFile/expectation.ts';
 import { pragmasAbove } from '../kafkaFile/outerPragmas.ts';
-import { type KafkaFile, type KafkaFileBlock, type PlacedBlock, type Pragma, propertyOf } from '../kafkaFile/syntax.ts';
+import {
+  type KafkaFile,
+  type KafkaFileBlock,
+  type PlacedBlock,
+  type Pragma,
+  propertyOf,
+} from '../kafkaFile/syntax.ts';
 
 interface Placed {
   /** No other action of the file has it. */
@@ -34,7 +40,11 @@ export function actionsOf(file: KafkaFile): readonly Action[] {
   return [
     ...file.blocks.flatMap((placed, index): readonly Action[] => [
       ...stepsAbove(index),
-      { kind: expects(placed.block) ? 'expectation' : placed.block.kind, placed, ...place(nameOf(placed.block), placed.start) },
+      {
+        kind: expects(placed.block) ? 'expectation' : placed.block.kind,
+        placed,
+        ...place(nameOf(placed.block), placed.start),
+      },
     ]),
     ...stepsAbove(file.blocks.length),
   ];
@@ -53,6 +63,8 @@ export function lineCounter(text: string): (offset: number) => number {
 function nameOf(block: KafkaFileBlock): string {
   const name = block.label.text || (propertyOf(block, 'topic')?.value.text ?? '');
   if (!expects(block)) return `${block.kind.toUpperCase()} ${name}`;
-  const expected = block.pragmas.filter(isExpectation).map(({ name, value }) => `${name.text} ${value.text}`.trim());
+  const expected = block.pragmas
+    .filter(isExpectation)
+    .map(({ name, value }) => `${name.text} ${value.text}`.trim());
   return block.label.text || `${name}: ${expected.join(', ')}`;
 }

@@ -40,8 +40,10 @@ export class Faults {
     for (const { nodeId, state, drill } of this.#brokers.nodes()) {
       const before = this.#before.find((node) => node.nodeId === nodeId);
       if (!this.#touched.has(nodeId)) continue;
-      if (drill !== undefined && before?.drill === undefined) await this.#brokers.changeNode({ type: 'healNode', nodeId });
-      if (state !== 'running' && before?.state === 'running') await this.#brokers.changeNode({ type: 'startNode', nodeId });
+      if (drill !== undefined && before?.drill === undefined)
+        await this.#brokers.changeNode({ type: 'healNode', nodeId });
+      if (state !== 'running' && before?.state === 'running')
+        await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
     await this.#settle();
   }
@@ -52,7 +54,9 @@ export class Faults {
    */
   async #settle(): Promise<void> {
     const nodes = this.#brokers.nodes();
-    const well = nodes.filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated').map(({ nodeId }) => nodeId);
+    const well = nodes
+      .filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated')
+      .map(({ nodeId }) => nodeId);
     const deadline = performance.now() + settleMs;
     while (well.length > nodes.length / 2 && performance.now() < deadline) {
       const cluster = await this.#service.metadata().catch(() => undefined);
@@ -60,7 +64,10 @@ export class Faults {
         cluster?.brokers.length === well.length &&
         cluster.topics
           .flatMap(({ partitions }) => partitions)
-          .every(({ leader, replicas, isr }) => leader === -1 || replicas.every((id) => isr.includes(id) === well.includes(id)));
+          .every(
+            ({ leader, replicas, isr }) =>
+              leader === -1 || replicas.every((id) => isr.includes(id) === well.includes(id)),
+          );
       if (isSettled) return;
       await sleep(lookEveryMs);
     }
@@ -69,5 +76,7 @@ export class Faults {
 
 function requestOf(fault: Fault): FaultRequest {
   if (fault.verb === 'slow') return { type: 'slowNode', nodeId: fault.broker, delayMs: fault.ms };
-  return fault.broker === undefined ? { type: 'healAll' } : { type: `${fault.verb}Node`, nodeId: fault.broker };
+  return fault.broker === undefined
+    ? { type: 'healAll' }
+    : { type: `${fault.verb}Node`, nodeId: fault.broker };
 }

@@ -47,12 +47,17 @@ function time(ms: number): string {
 }
 
 function attributes(values: Attributes): string {
-  return Object.entries(values).map(([name, value]) => `${name}="${escaped(String(value))}"`).join(' ');
+  return Object.entries(values)
+    .map(([name, value]) => `${name}="${escaped(String(value))}"`)
+    .join(' ');
 }
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 /** XML 1.0 has no way to write most control characters. */
 function escaped(text: string): string {
-  return text.replace(/[&<>"]|[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, (one) => entities[one] ?? '\ufffd');
+  return text.replace(
+    /[&<>"]|[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu,
+    (one) => entities[one] ?? '\ufffd',
+  );
 }

@@ -1,10 +1,10 @@
 /** What became of one block or step of a run, in the words that the terminal, JUnit, the Test Explorer and the debugger show. Pure. */
 import type { Localizer } from '../connection/localizer.ts';
+import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import { isReadable, textOf } from '../messages/bytes.ts';
 import type { Decoded } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import { printable } from '../text/textWidth.ts';
-import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import type { Action } from './actions.ts';
 
 export interface Outcome {
@@ -31,7 +31,10 @@ export class RunError extends Error {}
 export const keptMessages = 20;
 
 /** Its place, then `name: text` for key, headers and value. */
-export function messageLines({ partition, offset, key, value, headers }: BlockResult, l10n: Localizer): readonly string[] {
+export function messageLines(
+  { partition, offset, key, value, headers }: BlockResult,
+  l10n: Localizer,
+): readonly string[] {
   const pairs = headers.map((header) => `${header.key}=${header.value}`);
   return [
     l10n.t('partition {0}  offset {1}', partition, offset < 0 ? '?' : offset),
@@ -44,10 +47,14 @@ export function messageLines({ partition, offset, key, value, headers }: BlockRe
 export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly string[] {
   // Not as hex, in which a secret would not be found.
   const shown = (bytes: Uint8Array | null, decoded?: Decoded): string | null =>
-    bytes && (decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
+    bytes &&
+    (decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
   const { key, value, decoded } = record;
   const headers = record.headers.map((header) => ({ ...header, value: shown(header.value) }));
-  return messageLines({ ...record, key: shown(key, decoded?.key), value: shown(value, decoded?.value), headers }, l10n);
+  return messageLines(
+    { ...record, key: shown(key, decoded?.key), value: shown(value, decoded?.value), headers },
+    l10n,
+  );
 }
 
 const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
@@ -55,7 +62,9 @@ const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as 
 /** For a terminal, where the control characters of a message must not act. */
 export function resultLines({ state, title, text, ms }: Result): readonly string[] {
   const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${seconds(ms)})`}`;
-  return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) => printable(line));
+  return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
+    printable(line),
+  );
 }
 
 /** Expectations are the tests of a file; any other action counts only where it goes wrong. */
@@ -70,4 +79,3 @@ export function countOf(results: readonly Result[], state: Outcome['state']): nu
 export function seconds(ms: number): string {
   return `${Math.round(ms) / 1000}s`;
 }
-

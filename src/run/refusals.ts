@@ -17,7 +17,11 @@ export interface Refusal {
 
 const leavesOut: readonly ProblemCode[] = ['block-keyword', 'block-not-separated', 'property-unknown'];
 
-export function refusalsOf(file: KafkaFile, actions: readonly Action[], context: RunContext): readonly Refusal[] {
+export function refusalsOf(
+  file: KafkaFile,
+  actions: readonly Action[],
+  context: RunContext,
+): readonly Refusal[] {
   const { l10n, variables } = context;
   const lineAt = lineCounter(file.text);
   const problems = [...diagnose(file, variables.functions), ...expressionProblems(file)]
@@ -27,7 +31,9 @@ export function refusalsOf(file: KafkaFile, actions: readonly Action[], context:
   if (problems.length > 0) return problems;
   const lost = lostLines(file, actions);
   if (lost.length > 0) {
-    const text = l10n.t('This line would be ignored. Write "-- @expect" inside a CONSUMER block and "-- @do:" after "###", at the start of a line.');
+    const text = l10n.t(
+      'This line would be ignored. Write "-- @expect" inside a CONSUMER block and "-- @do:" after "###", at the start of a line.',
+    );
     return lost.map((line) => ({ line, text }));
   }
   if (actions.length === 0) return [{ line: 0, text: l10n.t('The file has no PRODUCER or CONSUMER block.') }];
@@ -44,7 +50,9 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
     actions.flatMap((action) => {
       if (action.kind === 'step') return [action.pragma.start];
       const { start, block } = action.placed;
-      return block.kind === 'producer' ? [] : block.pragmas.filter(({ name }) => name.text !== 'do').map((pragma) => start + pragma.start);
+      return block.kind === 'producer'
+        ? []
+        : block.pragmas.filter(({ name }) => name.text !== 'do').map((pragma) => start + pragma.start);
     }),
   );
   const lineAt = lineCounter(text);
@@ -53,14 +61,28 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
     .map(({ index }) => lineAt(index));
 }
 
-function wrongCluster(file: KafkaFile, action: Action, { service, brokers, l10n }: RunContext): string | undefined {
-  const other = insistsOnAnother(clusterAt(file, action.kind === 'step' ? undefined : action.placed), service.profile, l10n);
+function wrongCluster(
+  file: KafkaFile,
+  action: Action,
+  { service, brokers, l10n }: RunContext,
+): string | undefined {
+  const other = insistsOnAnother(
+    clusterAt(file, action.kind === 'step' ? undefined : action.placed),
+    service.profile,
+    l10n,
+  );
   if (other !== undefined || action.kind !== 'step') return other;
   const { text } = action.pragma.value;
   const step = readStep(text);
   if ('problem' in step || step.value.verb === 'wait') return undefined;
-  if (brokers === undefined) return l10n.t('The step "{0}" requires the embedded cluster. Run the file there, or remove the step.', text);
+  if (brokers === undefined)
+    return l10n.t(
+      'The step "{0}" requires the embedded cluster. Run the file there, or remove the step.',
+      text,
+    );
   const { length } = brokers.nodes();
   const { broker = 1 } = step.value;
-  return broker > length ? l10n.t('Broker {0} does not exist. Use a number from 1 to {1}.', broker, length) : undefined;
+  return broker > length
+    ? l10n.t('Broker {0} does not exist. Use a number from 1 to {1}.', broker, length)
+    : undefined;
 }

@@ -34,7 +34,11 @@ interface Run {
 const longestText = 4_000;
 
 /** A result for each action, or for each reason why the file was not run. No text of them has a secret. */
-export async function runFile(file: KafkaFile, context: RunContext, options: RunOptions = {}): Promise<readonly Result[]> {
+export async function runFile(
+  file: KafkaFile,
+  context: RunContext,
+  options: RunOptions = {},
+): Promise<readonly Result[]> {
   const { lastLine = Number.POSITIVE_INFINITY } = options;
   const { l10n, signal, brokers, service } = context;
   const results: Result[] = [];
@@ -44,7 +48,8 @@ export async function runFile(file: KafkaFile, context: RunContext, options: Run
     await options.after?.(shown);
   };
   const actions = actionsOf(file);
-  for (const { line, text } of refusalsOf(file, actions, context)) await report(notRun(l10n.t('Line {0}', line + 1), text, line));
+  for (const { line, text } of refusalsOf(file, actions, context))
+    await report(notRun(l10n.t('Line {0}', line + 1), text, line));
   if (results.length > 0) return results;
   const run: Run = { file, context, faults: brokers && new Faults(brokers, service) };
   let hasErrored = false;
@@ -53,9 +58,17 @@ export async function runFile(file: KafkaFile, context: RunContext, options: Run
       const { kind, title, line } = action;
       if (!hasErrored && !signal.aborted) await options.before?.(action);
       const started = performance.now();
-      const outcome: Outcome = hasErrored ? said('skipped', l10n.t('Not run because of an earlier error.')) : await attempt(action, run);
+      const outcome: Outcome = hasErrored
+        ? said('skipped', l10n.t('Not run because of an earlier error.'))
+        : await attempt(action, run);
       hasErrored ||= outcome.state === 'errored';
-      await report({ ...outcome, kind, title, line, ms: outcome.state === 'skipped' ? 0 : performance.now() - started });
+      await report({
+        ...outcome,
+        kind,
+        title,
+        line,
+        ms: outcome.state === 'skipped' ? 0 : performance.now() - started,
+      });
     }
   } finally {
     await run.faults?.undo();
@@ -69,8 +82,12 @@ export function notRun(title: string, text: string, line = 0): Result {
 
 async function attempt(action: Action, run: Run): Promise<Outcome> {
   const { signal, l10n } = run.context;
-  const outcome = await perform(action, run).catch((error: unknown) => said('errored', error instanceof Error ? error.message : String(error)));
-  return outcome.state === 'errored' && signal.aborted ? said('skipped', l10n.t('The run was cancelled.')) : outcome;
+  const outcome = await perform(action, run).catch((error: unknown) =>
+    said('errored', error instanceof Error ? error.message : String(error)),
+  );
+  return outcome.state === 'errored' && signal.aborted
+    ? said('skipped', l10n.t('The run was cancelled.'))
+    : outcome;
 }
 
 async function perform(action: Action, run: Run): Promise<Outcome> {
@@ -81,13 +98,17 @@ async function perform(action: Action, run: Run): Promise<Outcome> {
   if (action.kind === 'step') {
     const step = readStep(action.pragma.value.text);
     if ('problem' in step) return said('errored', l10n.t(step.problem.template, ...step.problem.values));
-    await (step.value.verb === 'wait' ? sleep(step.value.ms, undefined, { signal }) : run.faults?.apply(step.value));
+    await (step.value.verb === 'wait'
+      ? sleep(step.value.ms, undefined, { signal })
+      : run.faults?.apply(step.value));
     return said('passed', '');
   }
   if (action.kind === 'consumer') return said('skipped', l10n.t('The block has no expectation.'));
   const { block } = action.placed;
   const scope = scopeAt(file, action.placed, variables);
-  return block.kind === 'producer' ? await produce(block, scope, context) : await checkBlock(block, scope, run.beginning, context);
+  return block.kind === 'producer'
+    ? await produce(block, scope, context)
+    : await checkBlock(block, scope, run.beginning, context);
 }
 
 async function produce(block: ProducerBlock, scope: Scope, context: RunContext): Promise<Outcome> {

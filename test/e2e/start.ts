@@ -33,7 +33,7 @@ function openDesktop(): void {
     execFileSync('code', [...own, ...args], { stdio: 'inherit', shell: process.platform === 'win32' });
   };
   code('--install-extension', vsix, '--force');
-  code('--disable-workspace-trust', '--new-window', workspace, join(workspace, 'orders.kafka'));
+  code('--disable-workspace-trust', '--new-window', workspace, join(workspace, 'checkout.kafka'));
   say(
     'VS Code is open on a sample workspace; the cluster starts with it. Look for the eddy in the activity bar.',
   );
@@ -43,7 +43,7 @@ async function openInBrowser(): Promise<void> {
   installCodeServer(say);
   const settings = { 'eddy.cluster.startOnOpen': true };
   const host = await startCodeServer({ root, vsix, settings, trustWorkspace: true, port: requestedPort() });
-  const file = `vscode-remote://${new URL(host.url).host}${join(workspace, 'orders.kafka')}`;
+  const file = `vscode-remote://${new URL(host.url).host}${join(workspace, 'checkout.kafka')}`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
   const page = `${host.url}/?folder=${workspace}&payload=${payload}`;
   say(`\nVS Code runs in your browser. Open this page:\n\n  ${page}\n`);

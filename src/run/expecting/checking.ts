@@ -21,12 +21,23 @@ type Offsets = readonly PartitionOffset[];
 export async function beginningOf(file: KafkaFile, context: RunContext): Promise<Offsets> {
   const names = file.blocks
     .filter(({ block }) => expects(block))
-    .map((placed) => fillText(propertyOf(placed.block, 'topic')?.value.text ?? '', scopeAt(file, placed, context.variables)));
-  return await offsetsNow((topic) => names.some((name) => 'problem' in name || name.value === topic), 'latest', context);
+    .map((placed) =>
+      fillText(propertyOf(placed.block, 'topic')?.value.text ?? '', scopeAt(file, placed, context.variables)),
+    );
+  return await offsetsNow(
+    (topic) => names.some((name) => 'problem' in name || name.value === topic),
+    'latest',
+    context,
+  );
 }
 
 /** @throws {RunError} when it cannot be told whether they are met */
-export async function checkBlock(block: ConsumerBlock, scope: Scope, beginning: Offsets, context: RunContext): Promise<Outcome> {
+export async function checkBlock(
+  block: ConsumerBlock,
+  scope: Scope,
+  beginning: Offsets,
+  context: RunContext,
+): Promise<Outcome> {
   const { service, signal, l10n } = context;
   const sure = <T>(read: Read<T>): T => {
     if ('value' in read) return read.value;
@@ -34,20 +45,39 @@ export async function checkBlock(block: ConsumerBlock, scope: Scope, beginning: 
   };
   const planned = planConsumer(block, scope);
   const plan = sure('plan' in planned ? { value: planned.plan } : { problem: planned.error });
-  const { topic: { text: topic }, partitions } = plan;
-  if (partitions?.length === 0) throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
+  const {
+    topic: { text: topic },
+    partitions,
+  } = plan;
+  if (partitions?.length === 0)
+    throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = expectationOf(block);
   const group = expectation.group && sure(fillText(expectation.group.text, scope));
-  const tally = new Tally(expectation.expressions.flatMap((expression) => sure(readConditions(expression, scope))), expectation);
+  const tally = new Tally(
+    expectation.expressions.flatMap((expression) => sure(readConditions(expression, scope))),
+    expectation,
+  );
   try {
-    const starts = [...(await startsOf(plan, beginning, context)), ...(await committedBy(group, context))].filter(
-      (start) => start.topic === topic && partitions?.includes(start.partition) !== false,
-    );
-    const watch = new TopicWatch({ service, topic, partitions, starts, tally, decode: decodingFor(plan, context), signal, l10n });
+    const starts = [
+      ...(await startsOf(plan, beginning, context)),
+      ...(await committedBy(group, context)),
+    ].filter((start) => start.topic === topic && partitions?.includes(start.partition) !== false);
+    const watch = new TopicWatch({
+      service,
+      topic,
+      partitions,
+      starts,
+      tally,
+      decode: decodingFor(plan, context),
+      signal,
+      l10n,
+    });
     await watch.watch(expectation.withinMs);
     if (group !== undefined) await commit(group, watch.positions, context);
   } catch (error) {
-    throw error instanceof RunError ? error : new RunError(failureOf(toKafkaError(error), topic, l10n).message);
+    throw error instanceof RunError
+      ? error
+      : new RunError(failureOf(toKafkaError(error), topic, l10n).message);
   }
   return {
     state: tally.isMet ? 'passed' : 'failed',
@@ -56,28 +86,49 @@ export async function checkBlock(block: ConsumerBlock, scope: Scope, beginning: 
   };
 }
 
-async function startsOf({ topic, from }: ConsumerPlan, beginning: Offsets, context: RunContext): Promise<Offsets> {
+async function startsOf(
+  { topic, from }: ConsumerPlan,
+  beginning: Offsets,
+  context: RunContext,
+): Promise<Offsets> {
   if (from === 'latest') return beginning;
   const oldest = await offsetsNow((name) => name === topic.text, 'earliest', context);
-  return from === 'earliest' ? oldest : oldest.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
+  return from === 'earliest'
+    ? oldest
+    : oldest.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
 }
 
-function offsetsNow(isWanted: (topic: string) => boolean, place: 'earliest' | 'latest', { service, signal }: RunContext): Promise<Offsets> {
+function offsetsNow(
+  isWanted: (topic: string) => boolean,
+  place: 'earliest' | 'latest',
+  { service, signal }: RunContext,
+): Promise<Offsets> {
   return patiently(async () => {
     const { topics } = await service.metadata();
-    return await offsetsOf(service, topics.filter(({ name }) => isWanted(name)), place);
+    return await offsetsOf(
+      service,
+      topics.filter(({ name }) => isWanted(name)),
+      place,
+    );
   }, signal);
 }
 
 /** The group is not joined: a member would see only its share of the partitions, and take that from the service under test. */
-async function committedBy(group: string | undefined, { service, signal, l10n }: RunContext): Promise<Offsets> {
+async function committedBy(
+  group: string | undefined,
+  { service, signal, l10n }: RunContext,
+): Promise<Offsets> {
   if (group === undefined) return [];
   const { members, partitions } = await patiently(() => service.describeGroup(group), signal);
   if (members.length > 0) {
-    throw new RunError(l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group));
+    throw new RunError(
+      l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group),
+    );
   }
   return partitions.flatMap(({ topic, partition, committed, start = 0, end = Number.POSITIVE_INFINITY }) =>
-    committed === undefined || committed < start || committed > end ? [] : [{ topic, partition, offset: committed }],
+    committed === undefined || committed < start || committed > end
+      ? []
+      : [{ topic, partition, offset: committed }],
   );
 }
 

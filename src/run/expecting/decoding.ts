@@ -22,10 +22,17 @@ function inFormat(record: StoredRecord, side: Side, format: Format, l10n: Locali
   const bytes = record[side];
   const isPlain = format.name === 'none' || (format.name === 'string' && format.encoding === 'utf8');
   if (bytes === null || isPlain || record.decoded?.[side] !== undefined) return record;
-  const undecoded = (reason: string): StoredRecord => ({ ...record, decoded: { ...record.decoded, [side]: { reason } } });
+  const undecoded = (reason: string): StoredRecord => ({
+    ...record,
+    decoded: { ...record.decoded, [side]: { reason } },
+  });
   if (format.name === 'schema') {
-    return undecoded(l10n.t('The bytes do not name a schema. Add "{0}-schema:" with a file or subject.', side));
+    return undecoded(
+      l10n.t('The bytes do not name a schema. Add "{0}-schema:" with a file or subject.', side),
+    );
   }
   const read = decode(bytes, format);
-  return 'value' in read ? { ...record, [side]: Buffer.from(read.value) } : undecoded(l10n.t(read.problem.template, ...read.problem.values));
+  return 'value' in read
+    ? { ...record, [side]: Buffer.from(read.value) }
+    : undecoded(l10n.t(read.problem.template, ...read.problem.values));
 }

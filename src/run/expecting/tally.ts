@@ -50,7 +50,9 @@ export class Tally {
 
   /** The first that match, else the nearest. */
   get messages(): readonly StoredRecord[] {
-    return this.#matched > 0 || this.isMet || this.#nearest === undefined ? this.#matches : [this.#nearest.record];
+    return this.#matched > 0 || this.isMet || this.#nearest === undefined
+      ? this.#matches
+      : [this.#nearest.record];
   }
 
   /** A sentence, and below it the message that explains a failure. */
@@ -60,21 +62,42 @@ export class Tally {
     const { sentence, title, record } = this.#failure(l10n);
     if (record === undefined) return `${sentence}\n${counts}`;
     const reasons = this.#conditions.flatMap((condition) => whyNot(condition, record, l10n) ?? []);
-    return [sentence, counts, title, ...[...reasons, ...recordLines(record, l10n)].map((line) => `  ${line}`)].join('\n');
+    return [
+      sentence,
+      counts,
+      title,
+      ...[...reasons, ...recordLines(record, l10n)].map((line) => `  ${line}`),
+    ].join('\n');
   }
 
   #failure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
     const { count, withinMs } = this.#wanted;
     const nearest = { title: l10n.t('Nearest message:'), record: this.#nearest?.record };
-    if (count === undefined) return { ...nearest, sentence: l10n.t('No message matched within {0}.', seconds(withinMs)) };
+    if (count === undefined)
+      return { ...nearest, sentence: l10n.t('No message matched within {0}.', seconds(withinMs)) };
     if (this.#matched < count) {
-      return { ...nearest, sentence: l10n.t('{0} of {1} expected messages arrived within {2}.', this.#matched, count, seconds(withinMs)) };
+      return {
+        ...nearest,
+        sentence: l10n.t(
+          '{0} of {1} expected messages arrived within {2}.',
+          this.#matched,
+          count,
+          seconds(withinMs),
+        ),
+      };
     }
     const title = l10n.t('Unexpected message:');
     if (this.#matched === count) {
-      return { title, record: this.#doubtful, sentence: l10n.t('The count is unknown because a message could not be evaluated.') };
+      return {
+        title,
+        record: this.#doubtful,
+        sentence: l10n.t('The count is unknown because a message could not be evaluated.'),
+      };
     }
-    const sentence = count === 0 ? l10n.t('A message arrived, but none was expected.') : l10n.t('More messages arrived than the expected {0}.', count);
+    const sentence =
+      count === 0
+        ? l10n.t('A message arrived, but none was expected.')
+        : l10n.t('More messages arrived than the expected {0}.', count);
     return { title, record: this.#lastMatch, sentence };
   }
 }
@@ -97,5 +120,8 @@ function whyNot(condition: Condition, record: StoredRecord, l10n: Localizer): st
     const text = fieldText(field, record);
     return text === undefined ? [] : [l10n.t('{0} is {1}', field, text)];
   });
-  return l10n.t('false: {0}', found.length === 0 ? condition.text : `${condition.text} (${found.join(', ')})`);
+  return l10n.t(
+    'false: {0}',
+    found.length === 0 ? condition.text : `${condition.text} (${found.join(', ')})`,
+  );
 }

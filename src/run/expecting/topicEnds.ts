@@ -16,16 +16,24 @@ export async function offsetsOf(
   place: 'earliest' | 'latest',
   isolation: Isolation = 'read_uncommitted',
 ): Promise<readonly PartitionOffset[]> {
-  const partitions = topics.flatMap(({ name, partitions }) => partitions.map(({ partition }) => ({ topic: name, partition })));
+  const partitions = topics.flatMap(({ name, partitions }) =>
+    partitions.map(({ partition }) => ({ topic: name, partition })),
+  );
   const { items, failures } = await service.admin.offsetsForTimes(partitions, place, { isolation });
   if (failures[0] !== undefined) throw failures[0].error;
-  const known = items.flatMap(({ topic, partition, offset }) => (offset === undefined ? [] : [{ topic, partition, offset }]));
+  const known = items.flatMap(({ topic, partition, offset }) =>
+    offset === undefined ? [] : [{ topic, partition, offset }],
+  );
   if (known.length < partitions.length) throw localError('NETWORK', 'A partition did not return its offset.');
   return known;
 }
 
 /** Tries again while the failure is one that passes. */
-export async function patiently<T>(work: () => Promise<T>, signal: AbortSignal, patienceMs = usualPatienceMs): Promise<T> {
+export async function patiently<T>(
+  work: () => Promise<T>,
+  signal: AbortSignal,
+  patienceMs = usualPatienceMs,
+): Promise<T> {
   const deadline = performance.now() + patienceMs;
   for (;;) {
     try {

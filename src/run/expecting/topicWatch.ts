@@ -57,7 +57,9 @@ export class TopicWatch {
     // Behind an open transaction there may be committed messages: the last look waits for it.
     this.#topic = undefined;
     if (await patiently(() => this.#catchUp('read_uncommitted'), signal, patienceMs)) return;
-    throw new RunError(l10n.t('Topic "{0}" does not exist. Check its name, or create it before the run.', topic));
+    throw new RunError(
+      l10n.t('Topic "{0}" does not exist. Check its name, or create it before the run.', topic),
+    );
   }
 
   /** False while there is no such topic. @param isolation says where partitions end */
@@ -78,14 +80,28 @@ export class TopicWatch {
     const { length } = topic.partitions;
     const missing = partitions.find((partition) => partition >= length);
     if (missing !== undefined) {
-      throw new RunError(l10n.t('Topic "{0}" has no partition {1}. It has {2} partitions, numbered from 0.', name, missing, length));
+      throw new RunError(
+        l10n.t(
+          'Topic "{0}" has no partition {1}. It has {2} partitions, numbered from 0.',
+          name,
+          missing,
+          length,
+        ),
+      );
     }
-    return { ...topic, partitions: topic.partitions.filter(({ partition }) => partitions.includes(partition)) };
+    return {
+      ...topic,
+      partitions: topic.partitions.filter(({ partition }) => partitions.includes(partition)),
+    };
   }
 
   async #readTo(ends: readonly PartitionOffset[]): Promise<void> {
     const { service, tally, signal, l10n, topic, patienceMs = usualPatienceMs } = this.#options;
-    const ranges = ends.map((end) => ({ ...end, offset: this.#next.get(end.partition) ?? 0, until: end.offset }));
+    const ranges = ends.map((end) => ({
+      ...end,
+      offset: this.#next.get(end.partition) ?? 0,
+      until: end.offset,
+    }));
     const open = new Set(ends.map(({ partition }) => partition));
     let failure: KafkaError | undefined;
     const stop = (): void => void reading.close();
@@ -100,7 +116,12 @@ export class TopicWatch {
         onEnd: ({ partition }) => open.delete(partition),
         onError: (error) => {
           if (error.retriable && !skipsMessages.includes(error.name)) return;
-          failure ??= new KafkaError({ code: error.code, name: error.name, message: error.message, retriable: false });
+          failure ??= new KafkaError({
+            code: error.code,
+            name: error.name,
+            message: error.message,
+            retriable: false,
+          });
           stop();
         },
       },
@@ -114,7 +135,13 @@ export class TopicWatch {
     if (tally.isDecided) return;
     if (failure !== undefined) throw failure;
     if (open.size > 0) {
-      throw new RunError(l10n.t('Partition {0} of "{1}" could not be read to its end. Check for stopped brokers and open transactions.', [...open].join(', '), topic));
+      throw new RunError(
+        l10n.t(
+          'Partition {0} of "{1}" could not be read to its end. Check for stopped brokers and open transactions.',
+          [...open].join(', '),
+          topic,
+        ),
+      );
     }
     for (const { partition, offset } of ends) this.#next.set(partition, offset);
   }

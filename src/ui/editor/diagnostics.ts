@@ -12,6 +12,8 @@ import {
   placed,
   propertyOf,
 } from '../../kafkaFile/syntax.ts';
+import { expressionProblems } from '../../run/expecting/expressions.ts';
+import type { Templates } from '../../run/templates.ts';
 import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
 import { rangeOf } from '../documents/openBlock.ts';
@@ -19,7 +21,6 @@ import { inSlices } from '../slices.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 import { problemText } from './recordText.ts';
-import type { Templates } from './templates.ts';
 
 const source = 'Eddy';
 const unknownTopicCode = 'topic-unknown';
@@ -90,7 +91,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       await inSlices(file.blocks, ({ block }) => examine(block, functions), isPresent);
       if (!isPresent()) return;
     }
-    const problems = mostSevere(diagnose(file, functions));
+    const problems = mostSevere([...diagnose(file, functions), ...expressionProblems(file)]);
     const diagnostics = problems.map((problem) => diagnosticOf(document, problem));
     this.#collection.set(document.uri, [...diagnostics, ...this.#unknownTopics(document, file)]);
   }

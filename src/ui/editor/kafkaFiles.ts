@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import { asReference, type BlockReference, languageId } from '../documents/blocks.ts';
 import { blockAtCursor } from '../documents/openBlock.ts';
+import { registerTesting } from '../testing/register.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
@@ -38,6 +39,7 @@ export function registerKafkaFiles(
     consumers,
     lenses,
     diagnostics,
+    registerTesting(clusters, environments),
     new SchemaChecks(dependencies, owner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {

@@ -14,6 +14,7 @@ import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { RecordToSend } from '../../messages/message.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import { insistsOnAnother, missingPartition } from '../../run/preconditions.ts';
+import type { Templates } from '../../run/templates.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, idOf } from '../documents/blocks.ts';
@@ -27,7 +28,6 @@ import type { Failures } from './failures.ts';
 import { idleProducer, type ProducerState } from './lenses.ts';
 import { problemText } from './recordText.ts';
 import { sentSummary } from './sentSummary.ts';
-import type { Templates } from './templates.ts';
 
 /** Records per request to the client: progress stays visible and no call grows without bound. */
 const batchSize = 500;

@@ -6,6 +6,7 @@
 import { join } from 'node:path';
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
+import type { Templates } from '../../run/templates.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { faultWords } from '../clusters/faultChoices.ts';
@@ -13,7 +14,6 @@ import type { LiveCluster } from '../clusters/liveCluster.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
 import { openSchema, register, workspaceEncoder } from '../editor/encoders.ts';
 import { problemText } from '../editor/recordText.ts';
-import type { Templates } from '../editor/templates.ts';
 import { every } from '../every.ts';
 import { showsUtc } from '../timeZone.ts';
 import { isPanelView } from './arrival.ts';

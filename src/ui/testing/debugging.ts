@@ -22,16 +22,31 @@ export class Debugging implements vscode.Disposable {
         },
       }),
       vscode.debug.registerDebugAdapterDescriptorFactory(type, {
-        createDebugAdapterDescriptor: () => this.#adapter && new vscode.DebugAdapterInlineImplementation(this.#adapter),
+        createDebugAdapterDescriptor: () =>
+          this.#adapter && new vscode.DebugAdapterInlineImplementation(this.#adapter),
       }),
     );
   }
 
   /** undefined when VS Code has not started a session; it has said why. */
-  async start(uri: vscode.Uri, actions: readonly Action[], testRun: vscode.TestRun, cancel: () => void): Promise<Stepper | undefined> {
+  async start(
+    uri: vscode.Uri,
+    actions: readonly Action[],
+    testRun: vscode.TestRun,
+    cancel: () => void,
+  ): Promise<Stepper | undefined> {
     const sent = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
-    const source = { name: posix.basename(uri.path), path: uri.scheme === 'file' ? uri.fsPath : uri.toString() };
-    const stepper = new Stepper({ source, actions, l10n: vscode.l10n, send: (message) => sent.fire(message), cancel });
+    const source = {
+      name: posix.basename(uri.path),
+      path: uri.scheme === 'file' ? uri.fsPath : uri.toString(),
+    };
+    const stepper = new Stepper({
+      source,
+      actions,
+      l10n: vscode.l10n,
+      send: (message) => sent.fire(message),
+      cancel,
+    });
     this.#adapter = {
       onDidSendMessage: sent.event,
       handleMessage: (message) => stepper.handle(message as DebugRequest),

@@ -54,7 +54,7 @@ export class Stepper {
     this.#options = options;
   }
 
-  async before(action: Action, variables: ReadonlyMap<string, string>): Promise<void> {
+  async before(action: Action, variables = this.#variables): Promise<void> {
     this.#variables = variables;
     if (this.#breakpoints.includes(action.line)) await this.#stop(action, 'breakpoint');
     else if (this.#mode === 'stepping') await this.#stop(action, 'step');
@@ -62,10 +62,17 @@ export class Stepper {
 
   async after(result: Result): Promise<void> {
     const { title, text, state, messages, kind } = result;
-    const children = messages.map(([place = '', ...fields]) => this.#variable(place, '', fields.map((field) => this.#field(field))));
+    const children = messages.map(([place = '', ...fields]) =>
+      this.#variable(
+        place,
+        '',
+        fields.map((field) => this.#field(field)),
+      ),
+    );
     this.#done.push(this.#variable(title, text.split('\n')[0] ?? '', children));
     this.#event('output', { category: 'stdout', output: `${resultLines(result).join('\n')}\n` });
-    if (kind !== 'problem' && (state === 'failed' || state === 'errored')) await this.#stop(result, 'exception', text);
+    if (kind !== 'problem' && (state === 'failed' || state === 'errored'))
+      await this.#stop(result, 'exception', text);
   }
 
   end(): void {
@@ -118,10 +125,16 @@ export class Stepper {
       case 'threads':
         return { threads: [{ id: threadId, name: source.name }] };
       case 'stackTrace':
-        return { totalFrames: 1, stackFrames: [{ id: 1, name: this.#place.title, source, line: this.#place.line + 1, column: 1 }] };
+        return {
+          totalFrames: 1,
+          stackFrames: [{ id: 1, name: this.#place.title, source, line: this.#place.line + 1, column: 1 }],
+        };
       case 'scopes': {
         const variables = [...this.#variables].map(([name, value]) => this.#variable(name, value));
-        const scopes = [this.#variable(l10n.t('Published and read'), '', this.#done), this.#variable(l10n.t('Variables'), '', variables)];
+        const scopes = [
+          this.#variable(l10n.t('Published and read'), '', this.#done),
+          this.#variable(l10n.t('Variables'), '', variables),
+        ];
         return { scopes: scopes.filter(({ variablesReference }) => variablesReference > 0) };
       }
       case 'variables':
@@ -139,8 +152,12 @@ export class Stepper {
   #setBreakpoints({ source, breakpoints = [] }: NonNullable<DebugRequest['arguments']>): readonly object[] {
     if (source?.path !== this.#options.source.path) return breakpoints.map(() => ({ verified: false }));
     const { actions } = this.#options;
-    this.#breakpoints = breakpoints.map(({ line }) => (actions.findLast((action) => action.line < line) ?? actions[0])?.line);
-    return this.#breakpoints.map((line) => (line === undefined ? { verified: false } : { verified: true, line: line + 1 }));
+    this.#breakpoints = breakpoints.map(
+      ({ line }) => (actions.findLast((action) => action.line < line) ?? actions[0])?.line,
+    );
+    return this.#breakpoints.map((line) =>
+      line === undefined ? { verified: false } : { verified: true, line: line + 1 },
+    );
   }
 
   async #stop(place: Place, reason: string, text?: string): Promise<void> {

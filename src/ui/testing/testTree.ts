@@ -47,7 +47,9 @@ export class TestTree implements vscode.Disposable {
   /** The file's item, as its text is now. The ids of its children are the titles of their actions. */
   show(uri: vscode.Uri, file: KafkaFile): vscode.TestItem {
     const controller = this.#controller;
-    const item = controller.items.get(uri.toString()) ?? controller.createTestItem(uri.toString(), posix.basename(uri.path), uri);
+    const item =
+      controller.items.get(uri.toString()) ??
+      controller.createTestItem(uri.toString(), posix.basename(uri.path), uri);
     item.description = posix.dirname(vscode.workspace.asRelativePath(uri)).replace(/^\.$/, '');
     item.range = new vscode.Range(0, 0, 0, 0);
     item.children.replace(
@@ -80,7 +82,9 @@ export class TestTree implements vscode.Disposable {
   }
 
   async #read(uri: vscode.Uri): Promise<void> {
-    const open = vscode.workspace.textDocuments.find((document) => document.uri.toString() === uri.toString());
+    const open = vscode.workspace.textDocuments.find(
+      (document) => document.uri.toString() === uri.toString(),
+    );
     const file = open === undefined ? parseKafkaFile(await savedText(uri)) : parseDocument(open);
     // Also one that is misplaced: then the file is listed, and its run says what is wrong.
     if (/^--\s*@expect/m.test(file.text)) this.show(uri, file);
@@ -96,6 +100,10 @@ export class TestTree implements vscode.Disposable {
 
 /** Empty for what is gone, or is not part of the workspace. */
 async function savedText(uri: vscode.Uri): Promise<string> {
-  if (vscode.workspace.getWorkspaceFolder(uri) === undefined || uri.path.includes('/node_modules/')) return '';
-  return await vscode.workspace.fs.readFile(uri).then((bytes) => decodeText(bytes)?.text ?? '', () => '');
+  if (vscode.workspace.getWorkspaceFolder(uri) === undefined || uri.path.includes('/node_modules/'))
+    return '';
+  return await vscode.workspace.fs.readFile(uri).then(
+    (bytes) => decodeText(bytes)?.text ?? '',
+    () => '',
+  );
 }

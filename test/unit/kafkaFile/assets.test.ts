@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { templateFunctions } from '../../../src/ui/editor/templateFunctions.ts';
+import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 
 interface Snippet {
   readonly prefix: string;

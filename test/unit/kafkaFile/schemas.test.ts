@@ -7,8 +7,8 @@ import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { exampleText } from '../../../src/kafkaFile/schemaExample.ts';
 import { writeSchemaFormat } from '../../../src/kafkaFile/schemaFormat.ts';
 import { schemaFormatOf, schemaUses, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';
+import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 import { readSchema } from '../../../src/schema/kinds.ts';
-import { templateFunctions } from '../../../src/ui/editor/templateFunctions.ts';
 import { countingFunctions } from './functions.ts';
 
 function record(types: Readonly<Record<string, unknown>>) {

@@ -4,9 +4,9 @@
  */
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { planText } from '../../../kafkaFile/producerText.ts';
+import type { Templates } from '../../../run/templates.ts';
 import type { Activities } from '../../activities/activities.ts';
 import type { Listening } from '../../clusters/liveCluster.ts';
-import type { Templates } from '../../editor/templates.ts';
 import type { PracticePool } from '../groups/practicePool.ts';
 import { publish } from '../publish/publishing.ts';
 import { PublishSchedule } from '../publish/publishSchedule.ts';

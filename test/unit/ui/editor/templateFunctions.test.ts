@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import { parseTemplate, renderTemplate, unknownCalls } from '../../../../src/kafkaFile/template.ts';
-import { templateFunctions } from '../../../../src/ui/editor/templateFunctions.ts';
+import { templateFunctions } from '../../../../src/run/templateFunctions.ts';
 
 const functions = templateFunctions(faker);
 

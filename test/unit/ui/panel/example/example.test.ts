@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterInfo, NewTopic } from '../../../../../src/client/model.ts';
 import type { RecordToSend } from '../../../../../src/messages/message.ts';
+import { Templates } from '../../../../../src/run/templates.ts';
 import { Activities } from '../../../../../src/ui/activities/activities.ts';
-import { Templates } from '../../../../../src/ui/editor/templates.ts';
 import { Example, type ExampleConnection } from '../../../../../src/ui/panel/example/example.ts';
 import { PracticePool } from '../../../../../src/ui/panel/groups/practicePool.ts';
 import { FakeConsumer } from '../fakeCluster.ts';

@@ -3,7 +3,7 @@
  * anything else. faker itself is handed in, since it is a bundle of its own; see `templates.ts`.
  */
 import type { Faker } from '@faker-js/faker';
-import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import type { TemplateFunctions } from '../kafkaFile/template.ts';
 
 /** The modules of faker and their methods; calling one that is not listed throws. */
 export function templateFunctions(faker: Faker): TemplateFunctions {

@@ -1,5 +1,5 @@
 /** Loads faker once, when a file first needs it: half a megabyte that most sessions never do. */
-import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import type { TemplateFunctions } from '../kafkaFile/template.ts';
 import { templateFunctions } from './templateFunctions.ts';
 
 export class Templates {

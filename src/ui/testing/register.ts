@@ -1,0 +1,44 @@
+/** `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the same for any file. */
+import * as vscode from 'vscode';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
+import type { WorkspaceEnvironments } from '../editor/environments.ts';
+import { Debugging } from './debugging.ts';
+import { TestRuns } from './testRuns.ts';
+import { TestTree } from './testTree.ts';
+
+export function registerTesting(
+  clusters: ClusterAccess,
+  environments: WorkspaceEnvironments,
+): vscode.Disposable {
+  const { l10n, commands, TestRunProfileKind } = vscode;
+  const controller = vscode.tests.createTestController('eddy', 'Eddy');
+  const tree = new TestTree(controller);
+  const debugging = new Debugging(() => void runOpenFile(debug));
+  const runs = new TestRuns({ controller, tree, debugging, clusters, environments });
+  const start = (request: vscode.TestRunRequest) => runs.start(request);
+  const run = controller.createRunProfile(l10n.t('Run file'), TestRunProfileKind.Run, start, true);
+  const debug = controller.createRunProfile(l10n.t('Debug file'), TestRunProfileKind.Debug, start, true);
+
+  /** @param uri of the editor whose button was pressed, which need not be the active one */
+  async function runOpenFile(profile: vscode.TestRunProfile, uri?: unknown): Promise<void> {
+    const document =
+      uri instanceof vscode.Uri
+        ? await vscode.workspace.openTextDocument(uri)
+        : vscode.window.activeTextEditor?.document;
+    if (document === undefined || !isKafkaFile(document)) {
+      void vscode.window.showInformationMessage(l10n.t('Open a .kafka file first.'));
+      return;
+    }
+    const item = tree.show(document.uri, parseDocument(document));
+    await start(new vscode.TestRunRequest([item], [], profile, false, false));
+  }
+
+  return vscode.Disposable.from(
+    controller,
+    tree,
+    debugging,
+    commands.registerCommand('eddy.kafkaFile.runFile', (uri: unknown) => runOpenFile(run, uri)),
+    commands.registerCommand('eddy.kafkaFile.debugFile', (uri: unknown) => runOpenFile(debug, uri)),
+  );
+}

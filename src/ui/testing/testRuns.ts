@@ -1,0 +1,150 @@
+/** Runs what the Test Explorer asks for on the selected cluster. One file runs at a time: files share topics and brokers. */
+import * as vscode from 'vscode';
+import { actionsOf } from '../../run/actions.ts';
+import type { Brokers } from '../../run/faults.ts';
+import { countOf, type Result, resultLines } from '../../run/outcome.ts';
+import type { RunContext } from '../../run/runContext.ts';
+import { notRun, runFile } from '../../run/runFile.ts';
+import { shownVariables } from '../../run/shownVariables.ts';
+import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { parseDocument } from '../documents/blocks.ts';
+import { fileAccessOf } from '../editor/encoders.ts';
+import type { WorkspaceEnvironments } from '../editor/environments.ts';
+import { workspaceChoices } from '../schemaChoices.ts';
+import type { Debugging } from './debugging.ts';
+import type { TestTree } from './testTree.ts';
+
+interface Dependencies {
+  readonly controller: vscode.TestController;
+  readonly tree: TestTree;
+  readonly debugging: Debugging;
+  readonly clusters: ClusterAccess;
+  readonly environments: WorkspaceEnvironments;
+}
+
+interface Session {
+  readonly request: vscode.TestRunRequest;
+  readonly run: vscode.TestRun;
+  readonly connection: ClusterConnection;
+  readonly brokers: Brokers | undefined;
+  readonly stop: AbortController;
+}
+
+export class TestRuns {
+  readonly #dependencies: Dependencies;
+  #queue: Promise<void> = Promise.resolve();
+
+  constructor(dependencies: Dependencies) {
+    this.#dependencies = dependencies;
+  }
+
+  async start(request: vscode.TestRunRequest): Promise<void> {
+    const { controller, clusters } = this.#dependencies;
+    const connection = await clusters.ensure();
+    if (connection === undefined) return;
+    const { own } = clusters;
+    const brokers = own && { nodes: () => clusters.own?.nodes ?? [], changeNode: own.changeNode };
+    const run = controller.createTestRun(request);
+    const stop = new AbortController();
+    const subscriptions = vscode.Disposable.from(
+      run.token.onCancellationRequested(() => stop.abort()),
+      clusters.onDidChange((current) => current !== connection && stop.abort()),
+    );
+    const asked = request.include ?? [...controller.items].map(([, item]) => item);
+    const files = new Set(
+      asked.filter((item) => !request.exclude?.includes(item)).map((item) => item.parent ?? item),
+    );
+    for (const item of files) {
+      run.enqueued(item);
+      this.#queue = this.#queue
+        .then(() => this.#runFile(item, { request, run, connection, brokers, stop }))
+        .catch((error: unknown) =>
+          report(run, item, notRun(item.label, error instanceof Error ? error.message : String(error))),
+        );
+    }
+    await this.#queue;
+    subscriptions.dispose();
+    run.end();
+  }
+
+  async #runFile(item: vscode.TestItem, session: Session): Promise<void> {
+    const { request, run, stop } = session;
+    if (item.uri === undefined || stop.signal.aborted) return run.skipped(item);
+    const { tree, debugging } = this.#dependencies;
+    const document = await vscode.workspace.openTextDocument(item.uri);
+    const context = await this.#contextOf(document, session);
+    if (context === undefined) return run.skipped(item);
+    const file = parseDocument(document);
+    tree.show(item.uri, file);
+    const isDebugged = request.profile?.kind === vscode.TestRunProfileKind.Debug;
+    const stepper = isDebugged
+      ? await debugging.start(item.uri, actionsOf(file), run, () => stop.abort())
+      : undefined;
+    if (isDebugged && stepper === undefined) return run.skipped(item);
+    stop.signal.addEventListener('abort', () => stepper?.end());
+    run.started(item);
+    run.appendOutput(`${item.label} (${context.service.profile.name})\r\n`);
+    const results = await runFile(file, context, {
+      lastLine: lastLineOf(item, request),
+      before: async (action) => {
+        await stepper?.before(
+          action,
+          action.kind === 'step' ? undefined : shownVariables(file, action.placed, context.variables),
+        );
+        const child = item.children.get(action.title);
+        if (child !== undefined) run.started(child);
+      },
+      after: async (result) => {
+        report(run, item, result);
+        await stepper?.after(result);
+      },
+    }).finally(() => stepper?.end());
+    if (countOf(results, 'errored') > 0) run.errored(item, []);
+    else if (countOf(results, 'failed') > 0) run.failed(item, []);
+    else if (stop.signal.aborted) run.skipped(item);
+    else run.passed(item);
+  }
+
+  /** undefined when the user has been asked for something, and has not given it. */
+  async #contextOf(
+    document: vscode.TextDocument,
+    { connection, brokers, stop }: Session,
+  ): Promise<RunContext | undefined> {
+    const { service, registry } = connection;
+    const variables = await this.#dependencies.environments.variables(document, service.profile);
+    const choices = await workspaceChoices();
+    if (choices.problems[0] !== undefined) throw new Error(choices.problems[0]);
+    return (
+      variables && {
+        ...fileAccessOf(document.uri),
+        service,
+        registry,
+        brokers,
+        variables,
+        choices,
+        signal: stop.signal,
+      }
+    );
+  }
+}
+
+/** An expectation depends on all that stands above it, so the file runs down to the last one that was asked for. */
+function lastLineOf(file: vscode.TestItem, { include }: vscode.TestRunRequest): number | undefined {
+  if (include === undefined || include.includes(file)) return undefined;
+  const lines = include.flatMap(({ parent, range }) => (parent === file && range ? [range.start.line] : []));
+  return lines.length === 0 ? undefined : Math.max(...lines);
+}
+
+function report(run: vscode.TestRun, file: vscode.TestItem, result: Result): void {
+  const { state, title, text, line, ms } = result;
+  const child = file.children.get(title);
+  run.appendOutput(`${resultLines(result).join('\r\n')}\r\n`);
+  if (state === 'failed' || state === 'errored') {
+    const message = new vscode.TestMessage(text);
+    if (file.uri !== undefined)
+      message.location = new vscode.Location(file.uri, new vscode.Position(line, 0));
+    run[state](child ?? file, message, ms);
+  } else if (child !== undefined) {
+    run[state](child, ms);
+  }
+}
