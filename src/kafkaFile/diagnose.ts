@@ -3,12 +3,15 @@
  * something else than it looks like. Topic names are the linter's business.
  */
 import { expectationProblems } from './expectation.ts';
+import { takenGuards } from './guards.ts';
 import { looseLines, meantHeader } from './looseLines.ts';
+import { lostPragma } from './pragmaProblems.ts';
 import { type Plan, planConsumer, planProducer } from './record.ts';
 import { stepProblems } from './steps.ts';
 import { strayLines } from './strayLines.ts';
 import {
   type ConsumerBlock,
+  changeTo,
   type Examined,
   type KafkaFile,
   type KafkaFileBlock,
@@ -33,7 +36,7 @@ export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readon
   for (const { start, block } of file.blocks) {
     for (const found of examine(block, functions)) problems.push(shifted(found, start));
   }
-  const loose = [...looseLines(file), ...stepProblems(file)];
+  const loose = [...looseLines(file), ...takenGuards(file), ...stepProblems(file)];
   return loose.length === 0 ? problems : inOrder([...problems, ...loose]);
 }
 
@@ -112,10 +115,18 @@ function problemsOfPlan(planned: Plan<unknown>): readonly Problem[] {
 
 function consumerProperty(property: Property): readonly Problem[] {
   const { name, colon } = property;
+  const lost = lostPragma({ ...property, text: ' '.repeat(name.start - property.start) + name.text });
+  if (lost !== undefined) return [lost];
   if (colon === undefined) {
     const header = meantHeader(name);
     const template = 'Missing ":" after "{0}".';
-    return [header ?? { ...problem('property-colon', 'error', name, template, name.text), ...fixOf(name) }];
+    return [
+      header ?? {
+        ...problem('property-colon', 'error', name, template, name.text),
+        ...colonFix(name),
+        ...(readNamedLine(name.text) && fixOf(name)),
+      },
+    ];
   }
   if (name.text === '') {
     return [problem('property-name', 'error', property, 'Write the name of a property before ":".')];
@@ -137,7 +148,14 @@ function fixOf({ text, start, end }: Text): Pick<Problem, 'fix'> {
   if (meant === undefined) return {};
   const newText = named === undefined ? meant : `${meant}:`;
   const span = { start, end: named === undefined ? end : start + named.end };
-  return { fix: { ...span, newText, title: 'Change to {0}', values: [newText] } };
+  return { fix: changeTo(span, newText) };
+}
+
+/** For `from` and `from earliest`. */
+function colonFix({ text, start }: Text): Pick<Problem, 'fix'> {
+  const [word = ''] = text.split(/\s/, 1);
+  const meant = meantName(word, consumerProperties)?.name;
+  return meant === undefined ? {} : { fix: changeTo({ start, end: start + word.length }, `${meant}:`) };
 }
 
 function duplicates(properties: readonly Property[]): readonly Problem[] {

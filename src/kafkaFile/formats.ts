@@ -2,13 +2,22 @@
  * Formats of keys and values: `string(base64)`, `long` … Text to bytes and back. Numbers are big-endian,
  * as Kafka's own serializers write them.
  */
+
 import { formatOfKind, readOrigin } from '../schema/origin.ts';
 import type { Schema } from '../schema/schema.ts';
 import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
 import { problem, type Read, shortened } from './syntax.ts';
+import { formats } from './vocabulary.ts';
 
-const formatNames = ['string', 'double', 'float', 'integer', 'long', 'short'] as const;
-export const encodings = ['utf8', 'utf16le', 'base64', 'latin1', 'hex'] as const;
+export const encodings = ['utf8', 'utf16le', 'base64', 'latin1', 'hex', 'ascii'] as const;
+/** Node's other names for them. */
+const aliases = new Map([
+  ['utf-8', 'utf8'],
+  ['utf-16le', 'utf16le'],
+  ['ucs2', 'utf16le'],
+  ['ucs-2', 'utf16le'],
+  ['binary', 'latin1'],
+]);
 
 export type Encoding = (typeof encodings)[number];
 
@@ -31,6 +40,9 @@ export function readFormat(text: string, forConsumer: boolean): Read<Format> {
   const argument = (match?.[2] ?? '').split(',')[0]?.trim() ?? '';
   const span = { start: 0, end: name.length };
   switch (name) {
+    case '':
+      if (text === '') return { value: plainText };
+      break;
     case 'string':
       return readEncoding(text, argument);
     case 'double':
@@ -51,7 +63,9 @@ export function readFormat(text: string, forConsumer: boolean): Read<Format> {
     case 'json-schema':
       return readSchemaFormat(text, 'JSON');
   }
-  const known = [...(forConsumer ? ['none'] : []), ...formatNames, ...Object.values(formatOfKind)].join(', ');
+  const known = formats
+    .flatMap(({ text, only }) => (forConsumer || only === undefined ? text : []))
+    .join(', ');
   return { problem: problem('format', 'error', span, 'Unknown format "{0}". Use one of: {1}.', name, known) };
 }
 
@@ -69,7 +83,8 @@ export function withSchema(format: Format, text: string): Read<Format> {
 }
 
 function readEncoding(text: string, argument: string): Read<Format> {
-  const encoding = argument === '' ? 'utf8' : encodings.find((each) => each === argument);
+  const name = argument.toLowerCase() || 'utf8';
+  const encoding = encodings.find((each) => each === (aliases.get(name) ?? name));
   if (encoding !== undefined) {
     return { value: { name: 'string', encoding } };
   }
@@ -117,7 +132,7 @@ function encodeText(written: string, encoding: Encoding): Read<Uint8Array> {
       ? /^(?:[0-9a-fA-F]{2})*$/.test(text)
       : encoding === 'base64'
         ? /^[A-Za-z0-9+/_-]*={0,2}$/.test(text.replace(/\s/g, ''))
-        : encoding !== 'latin1' || !/[^\0-\xff]/.test(text);
+        : (encoding !== 'latin1' && encoding !== 'ascii') || !/[^\0-\xff]/.test(text);
   return fits ? { value: Buffer.from(text, encoding) } : unwritable(written, encoding);
 }
 

@@ -1,5 +1,7 @@
 /** Lines outside of all blocks that were meant to begin one, or to belong to one: nothing of them runs. */
 
+import { readPragma } from './parse.ts';
+import { lostPragma, pragmaProblems } from './pragmaProblems.ts';
 import { type KafkaFile, type Problem, placed, problem, shifted, shortened, type Text } from './syntax.ts';
 import { meantName, plain, readNamedLine } from './typed.ts';
 import { consumerProperties, producerProperties } from './vocabulary.ts';
@@ -8,7 +10,7 @@ const keywords = ['PRODUCER', 'CONSUMER'] as const;
 const properties = [...new Set([...producerProperties, ...consumerProperties])];
 
 /** Notes may stand outside of blocks: a stretch without such a word, or full-width letters, is not looked at closely. */
-const mayBeMeant = /produc|consum|topic|[\uff21-\uff5a]/i;
+const mayBeMeant = /produc|consum|ducer|sumer|topic|@|[\uff21-\uff5a]/i;
 
 export function looseLines({ text, blocks }: KafkaFile): readonly Problem[] {
   const problems: Problem[] = [];
@@ -31,17 +33,24 @@ function problemsIn(stretch: string): readonly Problem[] {
   const problems: Problem[] = [];
   let header: Problem | undefined;
   let isInBlock = false;
-  for (const { index, 0: text } of stretch.matchAll(/[^\r\n]+/g)) {
-    if (text.startsWith('--') || text.trim() === '') continue;
+  for (const { index, 0: text } of stretch.matchAll(/[^\r\n\uFEFF]+/g)) {
     const line = { text, start: index, end: index + text.length };
+    const pragma = readPragma(stretch, line.start, line.end);
+    const lost = lostPragma(line);
+    if (pragma !== undefined) problems.push(...pragmaProblems([pragma], 'outside'));
+    else if (lost !== undefined) problems.push(lost);
+    if (text.startsWith('--') || text.trim() === '') continue;
     const meant = meantHeader(line);
+    // Prose does not begin so. Any other spelling counts only above a property.
+    const isCertain = meant !== undefined && /^[A-Z]{7}/.test(text);
+    if (isCertain) problems.push(meant);
     const name = meant === undefined ? readNamedLine(text)?.name : undefined;
     const isProperty = name !== undefined && meantName(name, properties)?.isCertain === true;
     if (isProperty && !isInBlock) {
       const found = header ?? (text.startsWith('topic:') ? outside(line) : undefined);
       if (found !== undefined) problems.push(found);
     }
-    isInBlock = isProperty;
+    isInBlock = isProperty || isCertain;
     header = meant;
   }
   return problems;
@@ -58,7 +67,7 @@ export function meantHeader(line: Text): Problem | undefined {
     'No block starts here, so it cannot be run: write "{0}" in capital letters at the start of the line.';
   const newText = separator === undefined ? keyword : `###\n${keyword}`;
   const fix = { ...span, newText, title: 'Change to {0}', values: [keyword] };
-  return { ...problem('block-keyword', 'warning', span, template, keyword), fix };
+  return { ...problem('block-keyword', 'error', span, template, keyword), fix };
 }
 
 function outside(line: Text): Problem {

@@ -1,9 +1,11 @@
 /**
  * From a block to what it does: a plan that is checked once. `render.ts` makes records of it; nothing is sent here.
  */
+
 import type { Side } from '../schema/wire.ts';
 import { type Encoder, type Format, plainText, readFormat, withSchema } from './formats.ts';
 import { nullFormat } from './jsonPragmas.ts';
+import { pragmaProblems } from './pragmaProblems.ts';
 import { fieldsOf, type ProducerField, type ProducerFields, type Report } from './producerFields.ts';
 import {
   type ConsumerBlock,
@@ -103,7 +105,7 @@ export function planProducer(
   functions?: TemplateFunctions,
   scope?: Scope,
 ): Plan<ProducerPlan> {
-  const problems: Problem[] = [];
+  const problems = pragmaMistakes(block, scope);
   const add = (found: Problem) => problems.push(found);
   const report: Report = (_field, found) => add(found);
   const topic = topicOf(block, scope, problems);
@@ -190,7 +192,7 @@ export function planFields(
 
 /** How a consumer block reads, or every reason why it cannot. Without a scope its variables are not filled in. */
 export function planConsumer(block: ConsumerBlock, scope?: Scope): Plan<ConsumerPlan> {
-  const problems: Problem[] = [];
+  const problems = pragmaMistakes(block, scope);
   const read = <T>(text: Text | undefined, reader: (text: string) => Read<T>) =>
     readText(text, reader, (found) => problems.push(found));
   const format = (side: Side): Format => {
@@ -248,6 +250,10 @@ function filled(text: Text | undefined, scope: Scope | undefined, problems: Prob
       (one) => problems.push(one),
     );
   return found === undefined ? undefined : { ...text, text: found };
+}
+
+function pragmaMistakes({ pragmas, kind }: KafkaFileBlock, scope: Scope | undefined): Problem[] {
+  return [...(scope?.brokenGuard ? [scope.brokenGuard] : []), ...pragmaProblems(pragmas, kind)];
 }
 
 function topicOf(block: KafkaFileBlock, scope: Scope | undefined, problems: Problem[]): Text {

@@ -12,7 +12,7 @@ import {
   shortened,
   type Text,
 } from './syntax.ts';
-import { meantName, plain, readNamedLine } from './typed.ts';
+import { meantName, type NamedLine, plain, readNamedLine } from './typed.ts';
 import { readAcks, readPartition, readTimestamp } from './values.ts';
 import { producerProperties } from './vocabulary.ts';
 
@@ -71,11 +71,26 @@ function firstLines({ text, start }: Text): readonly Text[] {
 
 /** @param start where the line begins, with its blanks */
 function strayAt(line: Text, start: number, below: readonly Text[]): Stray | undefined {
-  return strayProperty(line, start) ?? strayComment(line, start, below);
+  return (
+    strayProperty(line, start, readNamedLine(line.text) ?? withoutColon(line, below)) ??
+    strayComment(line, start, below)
+  );
 }
 
-function strayProperty(line: Text, start: number): Stray | undefined {
-  const named = readNamedLine(line.text);
+/** `topic orders` above JSON or a property. Anywhere else it may be prose. */
+function withoutColon({ text }: Text, below: readonly Text[]): NamedLine | undefined {
+  const name = producerProperties.find((one) => text.startsWith(`${one} `));
+  return name !== undefined && beginsWithCode(below)
+    ? { name, value: text.slice(name.length).trim(), end: name.length }
+    : undefined;
+}
+
+function beginsWithCode(lines: readonly Text[]): boolean {
+  const first = lines.find(({ text }) => text.trim() !== '');
+  return first !== undefined && (/^\s*[{[]/.test(first.text) || isProducerProperty(first.text));
+}
+
+function strayProperty(line: Text, start: number, named: NamedLine | undefined): Stray | undefined {
   if (named === undefined) return undefined;
   const written = { start: line.start, end: line.start + named.end };
   const text = line.text.slice(0, named.end);
@@ -114,8 +129,7 @@ const otherComment = /^\s*(?:#+|\/\/+|--?)(?=\s)/;
 function strayComment(line: Text, start: number, below: readonly Text[]): Stray | undefined {
   const marker = otherComment.exec(plain(line.text.slice(0, 100)))?.[0];
   const isPlainDash = marker?.trim() === '-' && /^\s*-/.test(line.text);
-  const next = below.find(({ text }) => text.trim() !== '');
-  const isBeforeCode = next !== undefined && (/^\s*[{[]/.test(next.text) || isProducerProperty(next.text));
+  const isBeforeCode = beginsWithCode(below);
   const isHeading = below[0]?.text.trim() === '' && !isBeforeCode;
   if (marker === undefined || isPlainDash || isHeading) return undefined;
   const span = { start: line.start, end: line.end };

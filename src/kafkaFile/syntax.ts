@@ -127,6 +127,10 @@ export function problem(
   return { code, severity, start: span.start, end: span.end, template, values };
 }
 
+export function changeTo({ start, end }: Span, newText: string): Fix {
+  return { start, end, newText, title: 'Change to {0}', values: [newText] };
+}
+
 /** The same, for a piece of text that starts at `offset`. */
 export function placed<Part extends Span>(part: Part, offset: number): Part {
   return { ...part, start: part.start + offset, end: part.end + offset };

@@ -2,10 +2,13 @@
  * Templates in keys, headers and values: `{{string.uuid}}`, `{{$timestamp}}`. Finds them, tells mistakes
  * from ordinary nested JSON, and fills them in; it does not know the functions themselves.
  */
+
 import { readArguments } from './arguments.ts';
+import { formerCall, successorOf } from './formerNames.ts';
 import { literalAt, lostCall } from './literal.ts';
 import { type Problem, problem, type Read, type Span } from './syntax.ts';
 import { type Reference, referenceAt } from './variables/reference.ts';
+import { clocks } from './vocabulary.ts';
 
 /** The functions templates call, handed in: there are hundreds and they are random. */
 export interface TemplateFunctions {
@@ -17,8 +20,8 @@ export interface TemplateFunctions {
   call(module: string, method: string, values: readonly unknown[]): unknown;
 }
 
-export type Clock = '$timestamp' | '$date.now' | '$date.iso' | '$date.unix';
-const clockNames: readonly Clock[] = ['$timestamp', '$date.now', '$date.iso', '$date.unix'];
+export type Clock = (typeof clocks)[number]['text'];
+const clockNames = clocks.map(({ text }) => text);
 
 /** A `{{…}}` with a meaning; the span includes the braces. */
 export type TemplateCall =
@@ -97,18 +100,8 @@ export function unknownCalls(
       return [];
     }
     const span = { start, end: start + name.length };
-    const now = formerNames[`${call.module}.${call.method}`];
-    if (now !== undefined) {
-      const template = '"{0}" was renamed to "{1}".';
-      const names = {
-        start: call.start + 2,
-        end: call.start + 2 + call.module.length + 1 + call.method.length,
-      };
-      const fix = { ...names, title: 'Change to {0}', values: [now], newText: now };
-      return [
-        { ...problem('template', 'error', names, template, `${call.module}.${call.method}`, now), fix },
-      ];
-    }
+    const successor = successorOf(call, functions);
+    if (successor !== undefined) return [formerCall(call, successor, template.text)];
     return [
       methods === undefined
         ? problem('template', 'error', span, 'Unknown template module "{0}".', name)
@@ -166,7 +159,10 @@ function resultOf(
   functions: TemplateFunctions | undefined,
 ): unknown {
   try {
-    return functions?.call(module, method, values);
+    const now = functions && successorOf({ module, method, values }, functions);
+    return now?.fits
+      ? functions?.call(now.module, now.method, [...values, ...now.defaults])
+      : functions?.call(module, method, values);
   } catch (error) {
     throw new TemplateFailure(`${module}.${method}`, error instanceof Error ? error.message : String(error));
   }
@@ -292,30 +288,3 @@ function mistake(text: string, open: number): Found {
     end,
   };
 }
-
-/** Names of older releases of faker that files of "Tools for Apache Kafka" still hold. */
-const formerNames: Readonly<Record<string, string>> = {
-  'random.uuid': 'string.uuid',
-  'datatype.uuid': 'string.uuid',
-  'random.number': 'number.int',
-  'datatype.number': 'number.int',
-  'datatype.float': 'number.float',
-  'random.float': 'number.float',
-  'random.boolean': 'datatype.boolean',
-  'random.word': 'lorem.word',
-  'random.words': 'lorem.words',
-  'random.alphaNumeric': 'string.alphanumeric',
-  'random.arrayElement': 'helpers.arrayElement',
-  'name.firstName': 'person.firstName',
-  'name.lastName': 'person.lastName',
-  'name.fullName': 'person.fullName',
-  'name.findName': 'person.fullName',
-  'name.jobTitle': 'person.jobTitle',
-  'address.city': 'location.city',
-  'address.country': 'location.country',
-  'address.streetAddress': 'location.streetAddress',
-  'address.zipCode': 'location.zipCode',
-  'internet.userName': 'internet.username',
-  'phone.phoneNumber': 'phone.number',
-  'company.companyName': 'company.name',
-};

@@ -18,7 +18,7 @@ export function plain(text: string): string {
 }
 
 /** A line that looks like `name: value`. */
-interface NamedLine {
+export interface NamedLine {
   readonly name: string;
   readonly value: string;
   /** Behind the separator. */

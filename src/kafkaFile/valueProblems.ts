@@ -1,5 +1,7 @@
 /** What the value of a producer has swallowed: a separator that is none, the next block, properties below it. */
+
 import { isProducerProperty } from './parse.ts';
+import { meantPragma } from './pragmaProblems.ts';
 import { type Problem, type ProducerBlock, pragmaOf, problem, shortened, type Text } from './syntax.ts';
 
 export function valueProblems(block: ProducerBlock): readonly Problem[] {
@@ -12,6 +14,7 @@ export function valueProblems(block: ProducerBlock): readonly Problem[] {
     ...typedQuotes(value),
     ...lostSeparators(value),
     ...swallowedBlocks(value),
+    ...swallowedPragmas(value),
     ...propertiesBelow(value, valueLine),
   ];
 }
@@ -60,6 +63,22 @@ function swallowedBlocks({ text, start: offset }: Text): readonly Problem[] {
     const span = { start, end: start + keyword.length };
     return { ...problem('block-not-separated', 'warning', span, template, keyword), fix };
   });
+}
+
+function swallowedPragmas({ text, start }: Text): readonly Problem[] {
+  if (!text.includes('@')) return [];
+  const template = 'The message includes "{0}". Move it above the value, or end the message with a ### line.';
+  return [...text.matchAll(/(?:^|(?<=[\r\n])--[ \t]*)@([\w-]+)/g)]
+    .filter(({ 1: name = '' }) => meantPragma(name) !== undefined)
+    .map(({ index, 0: written }) =>
+      problem(
+        'comment-misplaced',
+        'warning',
+        { start: start + index, end: start + index + written.length },
+        template,
+        written,
+      ),
+    );
 }
 
 /** Properties end no further up; a bound for values of megabytes. */

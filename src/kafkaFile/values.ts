@@ -9,6 +9,7 @@ export type From = 'earliest' | 'latest' | number;
 
 /** `earliest`, `latest` or an offset; what follows the digits is passed over (`1abc` is 1). */
 export function readFrom(text: string): Read<From> {
+  if (text === '') return { value: 'latest' };
   if (text === 'earliest' || text === 'latest') {
     return { value: text };
   }

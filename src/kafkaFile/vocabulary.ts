@@ -67,6 +67,29 @@ function examples(...texts: readonly string[]): readonly Choice[] {
   return texts.map((text) => ({ text }));
 }
 
+export const keywords: readonly Word[] = [
+  {
+    name: 'PRODUCER',
+    places: ['outside', 'consumer'],
+    example: 'PRODUCER created',
+    meaning: 'Starts a block that publishes a message: its properties, then its value. A ### line ends it.',
+  },
+  {
+    name: 'CONSUMER',
+    places: ['outside', 'consumer'],
+    example: 'CONSUMER billing',
+    meaning: 'Starts a block that reads a topic. The rest of the line is its consumer group.',
+  },
+];
+
+/** Templates of the current time. */
+export const clocks = [
+  { text: '$timestamp', meaning: 'The current time in epoch milliseconds.' },
+  { text: '$date.now', meaning: 'The current time in epoch milliseconds.' },
+  { text: '$date.iso', meaning: 'The current time in ISO 8601 format.' },
+  { text: '$date.unix', meaning: 'The current time in epoch seconds.' },
+] as const;
+
 export const properties: readonly Word[] = [
   {
     name: 'topic',

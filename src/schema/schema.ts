@@ -20,6 +20,16 @@ export interface Schema {
   encode(json: string): Encoded;
   /** The smallest value that is valid, as JSON text over several lines. */
   example(): string;
+  /** The fields of the object that these names lead to in its JSON. Arrays do not count in the path. */
+  fieldsAt(path: readonly string[]): readonly SchemaField[];
+}
+
+export interface SchemaField {
+  readonly name: string;
+  /** In the words of the schema. */
+  readonly type: string;
+  /** Of an enum. */
+  readonly symbols: readonly string[];
 }
 
 export type Encoded =

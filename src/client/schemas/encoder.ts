@@ -26,7 +26,7 @@ export interface EncoderContext {
   readonly l10n: { t(message: string, ...values: readonly (string | number)[]): string };
 }
 
-export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 'example'> {
+export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 'example' | 'fieldsAt'> {
   /** Of a `.proto`; none for the other kinds. */
   readonly messages: readonly string[];
   /** Absolute. */
@@ -181,5 +181,6 @@ async function encoderOf(
     registered: undefined,
     encode,
     example: () => schema.example(),
+    fieldsAt: (path) => schema.fieldsAt(path),
   };
 }

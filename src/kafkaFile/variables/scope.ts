@@ -1,6 +1,8 @@
 /** Which values a block can name, and where they come from: `--var`, then the block, the file and the environment. */
+
 import type { JsonNode } from '../../schema/exactJson.ts';
-import type { KafkaFile, PlacedBlock } from '../syntax.ts';
+import { brokenGuard } from '../guards.ts';
+import type { KafkaFile, PlacedBlock, Problem } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
 import { clusterAt, type Definition, definitionsAt, producerNames } from './definitions.ts';
 
@@ -45,6 +47,8 @@ export interface Scope {
   readonly producers: ReadonlyMap<string, unknown>;
   /** `-- @cluster:` of the block, else of the file. */
   readonly cluster: string | undefined;
+  /** Such a line is misspelt, so the block must not run. */
+  readonly brokenGuard?: Problem | undefined;
   readonly row?: JsonNode | undefined;
 }
 
@@ -54,6 +58,7 @@ export function scopeAt(file: KafkaFile, block: PlacedBlock, variables: Variable
     definitions: definitionsAt(file, block),
     producers: producerNames(file),
     cluster: clusterAt(file, block),
+    brokenGuard: brokenGuard(file, block),
   };
 }
 

@@ -1,9 +1,11 @@
 /** An Avro schema as Eddy uses one of any kind. */
+
 import { parseJson, printJson } from '../exactJson.ts';
 import { type Encoded, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
 import { decodeAvro } from './decode.ts';
 import { Encoder } from './encode.ts';
 import { exampleOfAvro } from './example.ts';
+import { fieldsAt } from './fields.ts';
 import { parseAvroSchema } from './parseSchema.ts';
 
 /** @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has */
@@ -23,6 +25,7 @@ export function readAvro(text: string, references: readonly SchemaReference[]): 
         return { problems: [{ start: node.start, end: node.end, message: `The value ${error.message}.` }] };
       }
     },
+    fieldsAt: (path) => fieldsAt(type, path),
     example: () => printJson(exampleOfAvro(type), 'lines'),
   };
 }

@@ -1,10 +1,12 @@
 /** JSON Schema as one of the kinds of schemas. A value is checked when it is written, and shown as it is when it is read. */
+
 import { memberOf, parseJson, printJson } from '../exactJson.ts';
 import { readableJson, textOf, treeOf, withSortedNames } from '../jsonText.ts';
 import type { Kind } from '../kind.ts';
 import { type Encoded, SchemaError, type SchemaSource } from '../schema.ts';
 import { findJsonIncompatibilities } from './compatibility.ts';
 import { exampleOf } from './example.ts';
+import { fieldsAt } from './fields.ts';
 import { ParsedSchema } from './parseSchema.ts';
 import type { Subschema } from './subschema.ts';
 import { Validator } from './validate.ts';
@@ -17,6 +19,7 @@ export const jsonSchema: Kind = {
       name: textOf(memberOf(parsed.root.node, 'title')),
       decode,
       encode: (json) => encode(parsed, json),
+      fieldsAt: (path) => fieldsAt(parsed.root, path),
       example: () => printJson(exampleOf(rootOf(parsed)), 'lines'),
     };
   },

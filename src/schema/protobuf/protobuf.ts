@@ -1,7 +1,9 @@
 /** A `.proto` schema: bytes of its messages ↔ JSON text. */
+
 import { parseJson, printJson } from '../exactJson.ts';
-import { type Encoded, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
+import { type Encoded, type Schema, SchemaError, type SchemaField, type SchemaReference } from '../schema.ts';
 import { exampleOf } from './example.ts';
+import { fieldsAt } from './fields.ts';
 import { type LinkedFile, readLinkedFile } from './files.ts';
 import { type DescField, type DescMessage, fromBinary, reflect, toBinary } from './library.ts';
 import { indexesOf, messagesAt } from './messageIndexes.ts';
@@ -80,6 +82,10 @@ class MessageSchema implements ProtobufSchema {
     const { message } = reader.message(this.#message, parsed.node);
     if (reader.problems.length > 0) return { problems: reader.problems };
     return { bytes: toBinary(this.#message, message) };
+  }
+
+  fieldsAt(path: readonly string[]): readonly SchemaField[] {
+    return fieldsAt(this.#message, path);
   }
 
   example(): string {

@@ -2,7 +2,9 @@
  * How the name under the pointer was found, and what the cluster knows of the topic, with ways to see it: where links are shown,
  * for they ask.
  */
+
 import * as vscode from 'vscode';
+import { isKafkaFile } from '../documents/blocks.ts';
 import { readerText } from '../explorer/topicItems.ts';
 import { type NamedPlace, type NameSources, placesIn } from '../naming/places.ts';
 import { zoneOptions } from '../timeZone.ts';
@@ -21,12 +23,16 @@ export class TopicHover implements vscode.HoverProvider {
   }
 
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
+    // These files have a hover of their own, for the cluster of each block.
+    if (isKafkaFile(document)) return undefined;
     const place = placesIn(document, this.#sources).find(({ range }) => range.contains(position));
     if (place === undefined) return undefined;
     const { cluster } = this.#watch;
     const facts = this.#watch.facts(place.name);
     const texts = [
-      ...(cluster === undefined || facts === undefined ? [] : [this.#text(place.name, cluster, facts)]),
+      ...(cluster === undefined || facts === undefined
+        ? []
+        : [this.#text(place.name, cluster, facts), topicLinks(place.name)]),
       ...(place.through === undefined ? [] : [this.#found(place.name, place.through)]),
     ];
     return texts.length === 0 ? undefined : new vscode.Hover(texts, place.range);
@@ -40,7 +46,6 @@ export class TopicHover implements vscode.HoverProvider {
 
   #text(topic: string, cluster: string, facts: TopicFacts): vscode.MarkdownString {
     const text = new vscode.MarkdownString(undefined, true);
-    text.isTrusted = { enabledCommands: ['eddy.topic.reveal', 'eddy.topic.messages', 'eddy.topic.publish'] };
     const caveat = this.#watch.caveat(this.#words);
     text.appendText(joined([this.#words.t('{0} on {1}', topic, cluster), caveat]));
     text.appendMarkdown('\n\n');
@@ -51,15 +56,24 @@ export class TopicHover implements vscode.HoverProvider {
       text.appendMarkdown('\n- ');
       text.appendText(this.#words.t('{0}: {1}', reader.group.groupId, readerText(reader, this.#words)));
     }
-    const link = (title: string, command: string, argument: unknown): string =>
-      `[${title}](command:${command}?${encodeURIComponent(JSON.stringify([argument]))})`;
-    text.appendMarkdown(
-      `\n\n${[
-        link(this.#words.t('Show in Kafka View'), 'eddy.topic.reveal', topic),
-        link(this.#words.t('View Messages'), 'eddy.topic.messages', { topic }),
-        link(this.#words.t('Publish'), 'eddy.topic.publish', { topic }),
-      ].join(' · ')}`,
-    );
     return text;
   }
+}
+
+export function topicLinks(topic: string): vscode.MarkdownString {
+  const links = [
+    [vscode.l10n.t('Show in Kafka View'), 'eddy.topic.reveal', topic],
+    [vscode.l10n.t('View Messages'), 'eddy.topic.messages', { topic }],
+    [vscode.l10n.t('Publish'), 'eddy.topic.publish', { topic }],
+  ] as const;
+  const text = new vscode.MarkdownString(
+    links
+      .map(
+        ([title, command, argument]) =>
+          `[${title}](command:${command}?${encodeURIComponent(JSON.stringify([argument]))})`,
+      )
+      .join(' · '),
+  );
+  text.isTrusted = { enabledCommands: links.map(([, command]) => command) };
+  return text;
 }

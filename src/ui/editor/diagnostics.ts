@@ -2,8 +2,10 @@
  * Problems of `.kafka` files as diagnostics with quick fixes, and topics the connected cluster does not
  * have. What is a problem is decided in `kafkaFile/`; names are the linter's (`ui/naming/`).
  */
+
 import * as vscode from 'vscode';
 import { callsFunctions, diagnose, examine } from '../../kafkaFile/diagnose.ts';
+import { fixes } from '../../kafkaFile/service/fixes.ts';
 import {
   type Fix,
   type KafkaFile,
@@ -12,6 +14,7 @@ import {
   placed,
   propertyOf,
 } from '../../kafkaFile/syntax.ts';
+import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { expressionProblems } from '../../run/expecting/expressions.ts';
 import type { Templates } from '../../run/templates.ts';
 import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
@@ -64,7 +67,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       .flatMap((diagnostic) =>
         diagnostic.code === unknownTopicCode
           ? [createTopicAction(document, diagnostic)]
-          : fixActions(document, diagnostic, problems),
+          : fixActions(document, diagnostic, problems, this.#templates.loaded),
       );
   }
 
@@ -181,16 +184,15 @@ function fixActions(
   document: vscode.TextDocument,
   diagnostic: vscode.Diagnostic,
   problems: readonly Problem[],
+  functions: TemplateFunctions | undefined,
 ): readonly vscode.CodeAction[] {
   return problems.flatMap((problem) => {
-    const { fix, keep, code } = problem;
-    if (code !== diagnostic.code || !rangeOf(document, problem).isEqual(diagnostic.range)) {
+    if (problem.code !== diagnostic.code || !rangeOf(document, problem).isEqual(diagnostic.range)) {
       return [];
     }
-    return [
-      ...(fix === undefined ? [] : [fixAction(document, diagnostic, fix, true)]),
-      ...(keep === undefined ? [] : [fixAction(document, diagnostic, keep, false)]),
-    ];
+    return fixes(parseDocument(document), problem, functions).map((fix, index) =>
+      fixAction(document, diagnostic, fix, index === 0),
+    );
   });
 }
 

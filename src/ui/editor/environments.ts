@@ -59,7 +59,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   /** As saved now, without the values of secrets. While no cluster is connected, that of the embedded one. */
   async of(
     document: vscode.Uri,
-    profile = this.#dependencies.clusters.current?.service.profile,
+    profile: ClusterName | undefined = this.#dependencies.clusters.current?.service.profile,
   ): Promise<ClusterEnvironment> {
     const cluster = profile ?? { id: 'embedded', name: 'embedded' };
     const { folder, root, l10n } = fileAccessOf(document);

@@ -2,6 +2,7 @@
  * `.kafka` files in the editor: lenses, diagnostics and the commands behind them. It wires the parts of this
  * folder together; what they do is in their own files.
  */
+
 import * as vscode from 'vscode';
 import { asReference, type BlockReference, languageId } from '../documents/blocks.ts';
 import { blockAtCursor } from '../documents/openBlock.ts';
@@ -11,6 +12,7 @@ import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
 import { WorkspaceEnvironments } from './environments.ts';
 import { Failures } from './failures.ts';
+import { registerLanguage } from './language/providers.ts';
 import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
 import { Producers } from './producers.ts';
@@ -41,6 +43,7 @@ export function registerKafkaFiles(
     diagnostics,
     registerTesting(clusters, environments),
     new SchemaChecks(dependencies, owner),
+    registerLanguage(dependencies, environments, owner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],

@@ -7,7 +7,9 @@ import type { Fix } from '../../../src/kafkaFile/syntax.ts';
 const block = (...lines: readonly string[]): string => ['PRODUCER p', 'topic: a', ...lines].join('\n');
 
 function warnings(text: string) {
-  return diagnose(parseKafkaFile(text)).filter(({ severity }) => severity === 'warning');
+  return diagnose(parseKafkaFile(text)).filter(
+    ({ severity, code }) => severity === 'warning' || code === 'block-keyword',
+  );
 }
 
 function applied(text: string, fix: Fix | undefined): string {

@@ -97,7 +97,7 @@ describe('mistakes in templates', () => {
     ],
     ['{{strin.uuid}}', 'error "strin": Unknown template module "strin".'],
     ['x {{string.guid}}', 'error "guid": Template module "string" has no method "guid".'],
-    ['{{random.uuid}}', 'error "random.uuid": "random.uuid" was renamed to "string.uuid".'],
+    ['{{random.uuid}}', 'information "random.uuid": "random.uuid" was renamed to "string.uuid".'],
     ['{{}}', 'warning "{{}}": "{{}}" is not a template, so it is published as plain text.'],
     [
       '{{ string.uuid }}',

@@ -33,7 +33,7 @@ describe('from', () => {
   for (const [text, expected] of table) {
     it(text, () => assert.equal(outcome(readFrom(text)), expected));
   }
-  for (const text of ['', '-1', 'abc', 'Earliest', '99999999999999999999']) {
+  for (const text of ['-1', 'abc', 'Earliest', '99999999999999999999']) {
     it(`refuses ${JSON.stringify(text)}`, () =>
       assert.match(String(outcome(readFrom(text))), /" is not a valid start position\./));
   }

@@ -1,0 +1,120 @@
+/** Functions of older releases of faker, which files of "Tools for Apache Kafka" still call, and what took their place. */
+import { changeTo, type Problem, problem, type Span } from './syntax.ts';
+
+interface Call {
+  readonly module: string;
+  readonly method: string;
+  readonly values: readonly unknown[];
+}
+
+export interface Successor {
+  readonly module: string;
+  readonly method: string;
+  /** What makes it behave as the former function did without arguments. */
+  readonly defaults: readonly unknown[];
+  /** It can be called in place of the former function. */
+  readonly fits: boolean;
+}
+
+type Names = Readonly<Record<string, string | readonly [name: string, ...defaults: readonly unknown[]]>>;
+
+const modules = new Map([
+  ['name', 'person'],
+  ['address', 'location'],
+]);
+
+/** With the same arguments. */
+const renamed: Names = {
+  'company.bs': 'company.buzzPhrase',
+  'company.bsAdjective': 'company.buzzAdjective',
+  'company.bsBuzz': 'company.buzzVerb',
+  'company.bsNoun': 'company.buzzNoun',
+  'datatype.bigInt': 'number.bigInt',
+  'datatype.hexadecimal': 'string.hexadecimal',
+  'datatype.number': ['number.int', 99_999],
+  'datatype.string': 'string.sample',
+  'datatype.uuid': 'string.uuid',
+  'finance.account': 'finance.accountNumber',
+  'git.shortSha': ['git.commitSha', { length: 7 }],
+  'image.avatarLegacy': 'image.avatar',
+  'internet.avatar': 'image.avatar',
+  'internet.userName': 'internet.username',
+  'location.cityName': 'location.city',
+  'location.stateAbbr': ['location.state', { abbreviated: true }],
+  'location.streetName': 'location.street',
+  'random.alphaNumeric': 'string.alphanumeric',
+  'random.arrayElement': ['helpers.arrayElement', ['a', 'b', 'c']],
+  'random.boolean': 'datatype.boolean',
+  'random.number': ['number.int', 99_999],
+  'random.numeric': 'string.numeric',
+  'random.uuid': 'string.uuid',
+  'random.word': 'lorem.word',
+  'random.words': 'lorem.words',
+};
+
+const images =
+  'abstract animals business cats city fashion food image imageUrl nature nightlife people sports technics transport urlPlaceholder';
+
+/** With other arguments, so only a call without any still runs. */
+const changed: Names = {
+  ...Object.fromEntries(images.split(' ').map((name) => [`image.${name}`, 'image.url'])),
+  'commerce.color': 'color.human',
+  'company.companyName': 'company.name',
+  'datatype.datetime': 'date.anytime',
+  'datatype.float': ['number.float', { max: 99_999, fractionDigits: 2 }],
+  'internet.color': 'color.rgb',
+  'location.zipCodeByState': 'location.zipCode',
+  'person.findName': 'person.fullName',
+  'phone.phoneNumber': 'phone.number',
+  'random.alpha': 'string.alpha',
+  'random.float': ['number.float', { max: 99_999, fractionDigits: 2 }],
+};
+
+/** With another kind of result. */
+const replaced: Names = {
+  'company.companySuffix': 'company.name',
+  'company.suffixes': 'company.name',
+  'finance.mask': 'finance.accountNumber',
+  'finance.maskedNumber': 'finance.accountNumber',
+  'helpers.regexpStyleStringParse': 'helpers.fromRegExp',
+  'helpers.replaceSymbolWithNumber': 'helpers.replaceSymbols',
+  'random.locale': 'location.language',
+};
+
+export const formerNames: readonly string[] = Object.keys({ ...renamed, ...changed, ...replaced });
+
+/** undefined for a function that exists, and for one that never did. */
+export function successorOf(
+  call: Call,
+  functions: { readonly modules: ReadonlyMap<string, ReadonlySet<string>> },
+): Successor | undefined {
+  if (functions.modules.get(call.module)?.has(call.method)) return undefined;
+  const former = `${modules.get(call.module) ?? call.module}.${call.method}`;
+  const entry = renamed[former] ?? changed[former] ?? replaced[former] ?? former;
+  const [name, ...defaults] = typeof entry === 'string' ? [entry] : entry;
+  const [module = '', method = ''] = name.split('.');
+  const isBare = call.values.length === 0;
+  const fits = !(former in replaced) && (isBare || !(former in changed));
+  return functions.modules.get(module)?.has(method)
+    ? { module, method, defaults: isBare ? defaults : [], fits }
+    : undefined;
+}
+
+/** @param text of the template that the call stands in */
+export function formerCall(
+  call: Call & Span,
+  { module, method, defaults, fits }: Successor,
+  text: string,
+): Problem {
+  const [former, now] = [`${call.module}.${call.method}`, `${module}.${method}`];
+  const span = { start: call.start + 2, end: call.start + 2 + former.length };
+  const values =
+    defaults.length === 0 || text[span.end] === '(' ? '' : `(${JSON.stringify(defaults).slice(1, -1)})`;
+  const template = fits
+    ? '"{0}" was renamed to "{1}".'
+    : '"{0}" no longer exists. Use "{1}", and check its arguments.';
+  return {
+    ...problem('template', fits ? 'information' : 'error', span, template, former, now),
+    fix: changeTo(span, now + values),
+  };
+}

@@ -1,0 +1,60 @@
+/** The parts of a `.kafka` file as the outline lists them and as the editor folds them. */
+import { pragmasAbove } from '../outerPragmas.ts';
+import { type KafkaFile, type PlacedBlock, placed, propertyOf, type Span } from '../syntax.ts';
+
+export interface OutlineItem extends Span {
+  readonly kind: 'producer' | 'consumer' | 'variable' | 'step';
+  readonly name: string;
+  readonly detail: string;
+}
+
+/** Blocks with their topics, and the variables and steps between them. */
+export function outline(file: KafkaFile): readonly OutlineItem[] {
+  const above = (index: number) =>
+    pragmasAbove(file, index).flatMap(({ name, value, start, end }): readonly OutlineItem[] => {
+      const kind = name.text === 'do' ? 'step' : name.text === 'var' ? 'variable' : undefined;
+      const title = value.text.split('=')[0]?.trim();
+      return kind && title ? [{ kind, name: title, detail: `@${name.text}`, start, end }] : [];
+    });
+  const blocks = file.blocks.flatMap((at, index) => {
+    const { kind, label } = at.block;
+    const name = `${kind.toUpperCase()} ${label.text}`.trim();
+    const detail = propertyOf(at.block, 'topic')?.value.text ?? '';
+    return [...above(index), { kind, name, detail, ...withoutBlankEnd(file, at) }];
+  });
+  return [...blocks, ...above(file.blocks.length)];
+}
+
+/** Blocks, and the objects and arrays of their values. A fold hides the lines below its start, down to that of its end. */
+export function folds(file: KafkaFile): readonly Span[] {
+  return file.blocks.flatMap((at) => {
+    const whole = withoutBlankEnd(file, at);
+    if (!/[\r\n]/.test(file.text.slice(whole.start, whole.end))) return [];
+    const value = at.block.kind === 'producer' ? at.block.value : undefined;
+    const inner = value && bracketFolds(value.text).map((span) => placed(span, at.start + value.start));
+    return [whole, ...(inner ?? [])];
+  });
+}
+
+/** The line of the closing bracket stays in sight. */
+function bracketFolds(json: string): readonly Span[] {
+  const spans: Span[] = [];
+  const open: { readonly start: number; readonly line: number }[] = [];
+  let line = 0;
+  let lineEnd = 0;
+  for (const { index, 0: token } of json.matchAll(/"(?:[^"\\\r\n]|\\.){0,10000}"?|[{}[\]]|\r\n?|\n/g)) {
+    if (token === '{' || token === '[') open.push({ start: index, line });
+    else if (token === '}' || token === ']') {
+      const opened = open.pop();
+      if (opened !== undefined && line - opened.line > 1) spans.push({ start: opened.start, end: lineEnd });
+    } else if (!token.startsWith('"')) {
+      line += 1;
+      lineEnd = index;
+    }
+  }
+  return spans;
+}
+
+function withoutBlankEnd({ text }: KafkaFile, { start, end }: PlacedBlock): Span {
+  return { start, end: start + text.slice(start, end).trimEnd().length };
+}

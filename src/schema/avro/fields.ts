@@ -1,0 +1,34 @@
+/** The fields of an Avro schema at a path into its JSON. */
+import type { SchemaField } from '../schema.ts';
+import { type AvroType, nameOfType, withoutNamespace } from './types.ts';
+
+export function fieldsAt(root: AvroType, path: readonly string[]): readonly SchemaField[] {
+  return path
+    .reduce((types, name) => [...new Set(types.flatMap((type) => below(type, name)))], alternatives(root))
+    .flatMap((type) => (type.type === 'record' ? type.fields : []))
+    .map(({ name, type }) => ({
+      name,
+      type: typeText(type),
+      symbols: alternatives(type).flatMap((one) => (one.type === 'enum' ? one.symbols : [])),
+    }));
+}
+
+/** The name is that of a field, a key of a map, or a branch of a union. */
+function below(type: AvroType, name: string): readonly AvroType[] {
+  if (type.type === 'map') return alternatives(type.values);
+  if (type.type !== 'record') return [];
+  const field = type.fields.find((one) => one.name === name);
+  if (field !== undefined) return alternatives(field.type);
+  return type.name === name ? [type] : [];
+}
+
+function alternatives(type: AvroType): readonly AvroType[] {
+  if (type.type === 'union') return type.branches.flatMap(alternatives);
+  return type.type === 'array' ? alternatives(type.items) : [type];
+}
+
+function typeText(type: AvroType): string {
+  if (type.type === 'union') return type.branches.map(typeText).join(' | ');
+  if (type.type === 'array') return `array<${typeText(type.items)}>`;
+  return ('logical' in type && type.logical?.name) || withoutNamespace(nameOfType(type));
+}

@@ -1,0 +1,29 @@
+/** The properties of a JSON Schema at a path into a value, of all its branches together. */
+import type { SchemaField } from '../schema.ts';
+import type { Subschema } from './subschema.ts';
+
+export function fieldsAt(root: Subschema, path: readonly string[]): readonly SchemaField[] {
+  const below = (schemas: readonly Subschema[], name: string) =>
+    withBranches(schemas.flatMap((one) => one.part('properties', name) ?? one.list('additionalProperties')));
+  return path
+    .reduce(below, withBranches([root]))
+    .flatMap((schema) => [...(schema.parts.get('properties') ?? [])])
+    .map(([name, schema]) => {
+      const branches = withBranches([schema]);
+      return {
+        name,
+        type: branches.find(({ values }) => values.has('type'))?.types.join(' | ') ?? '',
+        symbols: branches.flatMap((one) => [...one.texts('const'), ...one.texts('enum')]),
+      };
+    });
+}
+
+const branching = ['$ref', 'allOf', 'anyOf', 'oneOf', 'then', 'else', 'items'];
+
+function withBranches(schemas: readonly Subschema[]): readonly Subschema[] {
+  const all = new Set(schemas);
+  for (const schema of all) {
+    for (const branch of branching.flatMap((keyword) => schema.list(keyword))) all.add(branch);
+  }
+  return [...all];
+}

@@ -1,0 +1,25 @@
+/** The fields of a Protobuf message at a path into its JSON. */
+import type { SchemaField } from '../schema.ts';
+import { type DescMessage, ScalarType } from './library.ts';
+import { formOf } from './wellKnown.ts';
+
+export function fieldsAt(
+  message: DescMessage | undefined,
+  [name, ...rest]: readonly string[],
+): readonly SchemaField[] {
+  if (message === undefined || formOf(message) !== 'message') return [];
+  if (name === undefined) {
+    return message.fields.map((field) => {
+      const type =
+        (field.message ?? field.enum)?.name ?? ScalarType[field.scalar ?? ScalarType.STRING].toLowerCase();
+      return {
+        name: field.jsonName,
+        type: field.fieldKind === 'list' ? `repeated ${type}` : field.fieldKind === 'map' ? 'map' : type,
+        symbols: field.enum?.values.map((value) => value.name) ?? [],
+      };
+    });
+  }
+  const field = message.fields.find((one) => one.jsonName === name || one.name === name);
+  if (field?.fieldKind !== 'map') return fieldsAt(field?.message, rest);
+  return rest.length === 0 ? [] : fieldsAt(field.message, rest.slice(1));
+}

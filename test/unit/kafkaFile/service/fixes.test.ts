@@ -1,0 +1,102 @@
+/** Mistakes with their quick fixes, guards that are misspelt, and what files of "Tools for Apache Kafka" may hold. */
+import assert from 'node:assert/strict';
+import { diagnose } from '../../../../src/kafkaFile/diagnose.ts';
+import { encode, readFormat } from '../../../../src/kafkaFile/formats.ts';
+import { formerNames } from '../../../../src/kafkaFile/formerNames.ts';
+import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
+import { planConsumer, planProducer } from '../../../../src/kafkaFile/record.ts';
+import { exampleOf } from '../../../../src/kafkaFile/service/examples.ts';
+import { fixes } from '../../../../src/kafkaFile/service/fixes.ts';
+import { scopeAt } from '../../../../src/kafkaFile/variables/scope.ts';
+import { newVariables } from '../../../../src/run/variables.ts';
+import { consumer, functions, producer } from './support.ts';
+
+const problems = (text: string) => diagnose(parseKafkaFile(text), functions);
+const severities = (text: string) =>
+  problems(text)
+    .map(({ severity }) => severity)
+    .join();
+
+describe('quick fixes', () => {
+  const rows: readonly (readonly [above: string, typed: string, severity: string, fixed: string])[] = [
+    ['', 'PRODUCER a\n{}', 'error', 'PRODUCER a\ntopic: \n{}'],
+    ['', 'PRODUCR x', 'error', 'PRODUCER x'],
+    ['', '-- @clustr: prod', 'error', '-- @cluster: prod'],
+    ['', '# @cluster: prod', 'error', '-- @cluster: prod'],
+    [consumer, 'from earliest', 'error', 'from: earliest'],
+    [consumer, 'from', 'error', 'from:'],
+    [consumer, '-- @expected: true', 'error', '-- @expect: true'],
+    [consumer, '  -- @expect: true', 'error', '-- @expect: true'],
+    [consumer, 'key-format: strng(hex)', 'error', 'key-format: string(hex)'],
+    [consumer, 'key-format: string(bas64)', 'error', 'key-format: string(base64)'],
+    [consumer, `\n-- @cluster: a\n${consumer}`, 'warning', `\n###\n-- @cluster: a\n${consumer}`],
+    [producer, 'key a\n{}', 'warning', 'key: a\n{}'],
+    [producer, '{{string.uudi}}', 'error', '{{string.uuid}}'],
+    [producer, '{{address.city}}', 'information', '{{location.city}}'],
+    [producer, '{{random.number}}', 'information', '{{number.int(99999)}}'],
+    [producer, '{{internet.color(1)}}', 'error', '{{color.rgb(1)}}'],
+  ];
+  for (const [above, typed, severity, fixed] of rows) {
+    it(JSON.stringify(typed), () => {
+      const text = above + typed;
+      assert.equal(severities(text), severity);
+      const [fix] = problems(text).flatMap((found) => fixes(parseKafkaFile(text), found, functions));
+      assert.equal(fix && text.slice(0, fix.start) + fix.newText + text.slice(fix.end), above + fixed);
+    });
+  }
+});
+
+describe('pragmas without effect', () => {
+  const runs = (text: string) => {
+    const file = parseKafkaFile(text);
+    return file.blocks.map((at) => {
+      const scope = scopeAt(file, at, newVariables());
+      return (
+        'plan' in
+        (at.block.kind === 'producer'
+          ? planProducer(at.block, functions, scope)
+          : planConsumer(at.block, scope))
+      );
+    });
+  };
+
+  for (const guard of ['-- @clustr: prod', '-- @Cluster: prod', ' -- @cluster: prod', '-- @ cluster: prod']) {
+    it(`"${guard}" stops the blocks that it was to guard`, () => {
+      assert.deepEqual(runs(`${guard}\n${consumer}${producer}v`), [false, false]);
+      assert.deepEqual(runs(`${consumer}###\n${guard}\n${producer}v`), [true, false]);
+      assert.deepEqual(runs(`${consumer}${guard}\n###\n${producer}v`), [false, true]);
+    });
+  }
+
+  it('a good guard, and a comment that only looks like a pragma, stop nothing', () => {
+    const text = `\uFEFF-- @cluster: a\n${producer}-- @author Kim\nv`;
+    assert.deepEqual([runs(text), severities(text)], [[true], 'warning']);
+  });
+
+  it('one in the wrong place is told', () => {
+    assert.equal(severities(`${producer}-- @expect-none\nv`), 'error');
+    assert.equal(severities(`${consumer}-- @acks: 1`), 'warning');
+    assert.equal(severities(`${producer}v\n-- @do: kill 2`), 'warning');
+  });
+});
+
+describe('files of Tools for Apache Kafka', () => {
+  it('may leave from and formats empty', () => {
+    assert.equal(severities(`${consumer}from:\nkey-format:\n${producer}value-format:\nv`), '');
+  });
+
+  it('may name encodings as Node does', () => {
+    for (const name of ['ascii', 'utf-8', 'ucs2', 'binary'] as const) {
+      const format = readFormat(`string(${name})`, false);
+      assert.deepEqual('value' in format && encode('aé', format.value), { value: Buffer.from('aé', name) });
+    }
+  });
+
+  it('may call former functions: each runs or is an error, and its fix runs', () => {
+    for (const name of formerNames) {
+      const [found] = problems(`${producer}{{${name}}}`);
+      assert.equal(exampleOf(`{{${name}}}`, { functions }) === undefined, found?.severity === 'error', name);
+      assert.equal(severities(`${producer}{{${found?.fix?.newText ?? 'no.fix'}}}`), '', name);
+    }
+  });
+});

@@ -1,0 +1,65 @@
+/** What helps to read a file: hover, folds and outline. */
+import assert from 'node:assert/strict';
+import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
+import { neededToHover } from '../../../../src/kafkaFile/service/facts.ts';
+import { hover } from '../../../../src/kafkaFile/service/hover.ts';
+import { folds, outline } from '../../../../src/kafkaFile/service/structure.ts';
+import { english } from '../../ui/editor/localizer.ts';
+import { at, consumer, only, producer } from './support.ts';
+
+describe('hover', () => {
+  const rows: readonly (readonly [string, RegExp])[] = [
+    ['PROD|UCER', /publishes a message/],
+    ['CONSUMER\ntopic: or|ders', /^orders on prod Partitions: 3 · replication factor: 2 7 messages$/],
+    [`${consumer}fr|om: 1`, /^Where reading starts/],
+    [`${consumer}from: earl|iest`, /oldest/],
+    [`${consumer}ke|y: a`, /^$/],
+    [`${producer}key-format: str|ing(hex)`, /^Text/],
+    [`${producer}-- @ac|ks: 1`, /replicas/],
+    ['-- @do: ki|ll 3', /crash/],
+    [`${producer}{{number.i|nt({min: 4, max: 4})}}`, /example: 4$/],
+    [`${producer}{{$date.un|ix}}`, /seconds. 5$/],
+    [`${producer}{{no.su|ch}}`, /^$/],
+    [`-- @var host = b\n${producer}-- @var host = c\n{{ho|st}}`, /line 4: c$/],
+    [`${producer}{{ho|st}}`, /environments.json: a$/],
+    [`${producer}{{tok|en}}`, /is a secret/],
+    [`${producer}text\nke|y: a`, /^$/],
+  ];
+  for (const [text, expected] of rows) {
+    it(JSON.stringify(text), () => {
+      const { sentences = [], code = '' } = hover(at(text), only(neededToHover(at(text)))) ?? {};
+      assert.match([...sentences.map((sentence) => english.t(...sentence)), code].join(' ').trim(), expected);
+    });
+  }
+});
+
+describe('the structure of a file', () => {
+  const text = `-- @var a = 1\n${producer}{\n"a": "[",\n"b": []\n}\n\n###\n${consumer}\n-- @do: kill 2\n-- @var b = 2\nCONSUMER`;
+
+  it('folds blocks of several lines, and JSON down to its last field', () => {
+    for (const ending of ['\n', '\r\n']) {
+      const file = parseKafkaFile(text.replaceAll('\n', ending));
+      const line = (offset: number) => file.text.slice(0, offset).split('\n').length;
+      assert.deepEqual(
+        folds(file).map(({ start, end }) => `${line(start)}-${line(end)}`),
+        ['2-7', '4-6', '10-11'],
+      );
+    }
+  });
+
+  it('lists blocks, variables and steps, also those below a consumer', () => {
+    assert.deepEqual(
+      outline(parseKafkaFile(text)).map(({ name }) => name),
+      ['a', 'PRODUCER p', 'CONSUMER g', 'kill 2', 'b', 'CONSUMER'],
+    );
+  });
+
+  it('leaves a consumer its own variables', () => {
+    for (const rest of ['', '\n\nCONSUMER', '\n-- @expect-none\nCONSUMER']) {
+      assert.equal(
+        parseKafkaFile(`${consumer}-- @var b = 2${rest}`).blocks[0]?.block.pragmas[0]?.name.text,
+        'var',
+      );
+    }
+  });
+});

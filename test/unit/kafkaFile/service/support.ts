@@ -1,0 +1,47 @@
+/** Texts with `|` for the cursor, and facts of a small shop. */
+import { faker } from '@faker-js/faker/locale/en';
+import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
+import { type Context, contextAt } from '../../../../src/kafkaFile/service/context.ts';
+import type { Facts } from '../../../../src/kafkaFile/service/facts.ts';
+import { templateFunctions } from '../../../../src/run/templateFunctions.ts';
+
+export const producer = 'PRODUCER p\ntopic: orders\n';
+export const consumer = 'CONSUMER g\ntopic: orders\n';
+export const functions = templateFunctions(faker);
+
+const shape = { name: 'orders', partitions: 3, replicas: 2 };
+
+export const shop: Facts = {
+  now: 5000,
+  functions,
+  clusters: ['embedded', 'prod'],
+  topics: [shape],
+  topic: { name: 'orders', cluster: 'prod', isSelected: true, shape, lines: ['7 messages'] },
+  groups: ['billing'],
+  subjects: ['orders-value'],
+  files: ['order.avsc', 'order.proto', 'rows.csv'],
+  columns: ['id', 'first name'],
+  environment: new Map([
+    ['host', 'a'],
+    ['token', undefined],
+  ]),
+  messages: [
+    {
+      key: '{"shop":1}',
+      value: '{"status":"PAID","items":[{"sku":"a"}]}',
+      headers: [
+        ['trace-id', '7'],
+        ['bytes', '\0'],
+      ],
+    },
+  ],
+};
+
+export function at(marked: string): Context {
+  return contextAt(parseKafkaFile(marked.replace('|', '')), marked.indexOf('|'));
+}
+
+/** As the editor hands them in: only those that were asked for. */
+export function only(needed: readonly (keyof Facts)[], facts = shop): Facts {
+  return Object.fromEntries(needed.map((name) => [name, facts[name]]));
+}
