@@ -24,6 +24,8 @@ export interface RegistryProfile {
     | { readonly username: string; readonly password: string }
     | Extract<SaslOptions, BearerOptions>;
   readonly tls?: TlsOptions;
+  /** Why `tls` is missing. No request is sent then. */
+  readonly tlsProblem?: string;
   /** What Confluent Cloud requires beside a token. */
   readonly logicalCluster?: string | undefined;
   readonly identityPool?: string | undefined;

@@ -106,7 +106,7 @@ export function awsRegionOf({ bootstrapServers, awsRegion }: SavedCluster): stri
   return bootstrapServers.map(regionOf).find((region) => region !== undefined) ?? awsRegion;
 }
 
-/** @throws what `readFile` throws for a file that cannot be read */
+/** @throws what `readFile` throws for a file of the brokers that cannot be read */
 export async function profileOf(
   saved: SavedCluster,
   secrets: ClusterSecrets,
@@ -133,8 +133,18 @@ async function registryOf(
     ...(idBytes && { idBytes }),
     ...(auth === 'basic' && { login: { username, password: secrets.password ?? '' } }),
     ...(auth === 'bearer' && { login: bearerOf(saved, secrets), logicalCluster, identityPool }),
-    ...(url.startsWith('https:') && { tls: await tlsOf(saved, secrets, readFile) }),
+    ...(url.startsWith('https:') &&
+      (await tlsOf(saved, secrets, readFile).then((tls) => ({ tls }), unreadable))),
   };
+}
+
+/** The brokers can be used without the registry. */
+function unreadable({
+  path = 'a PEM file',
+  code,
+  message,
+}: NodeJS.ErrnoException): Pick<RegistryProfile, 'tlsProblem'> {
+  return { tlsProblem: `Cannot read ${path}: ${code ?? message}. Check the file and connect again.` };
 }
 
 async function tlsOf(

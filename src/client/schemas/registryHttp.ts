@@ -30,6 +30,11 @@ export async function send(
   path: string,
   body?: object,
 ): Promise<Answer> {
+  if (profile.tlsProblem !== undefined)
+    throw new RegistryError(
+      'unauthorized',
+      `The schema registry ${profile.url} is not used. ${profile.tlsProblem}`,
+    );
   const headers = {
     ...(await loginHeaders(profile)),
     accept: `${mediaType}, application/json, */*`,
