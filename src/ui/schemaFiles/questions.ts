@@ -1,4 +1,4 @@
-/** Asks which schema file and which subject a command is about. */
+/** Asks which schema file, Protobuf message and subject a command or a view is to use. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import type { TopicRemark } from './marks.ts';
@@ -9,16 +9,11 @@ const mostFiles = 500;
 /** Of the workspace, those that are open first. */
 export async function pickFile(): Promise<vscode.Uri | undefined> {
   const title = vscode.l10n.t('Select a schema file');
-  const found = await vscode.workspace.findFiles(
-    '**/*.{avsc,proto,schema.json}',
-    '**/node_modules/**',
-    mostFiles,
-  );
+  const found = await findSchemaFiles();
   const shown = vscode.window.visibleTextEditors.flatMap(({ document }) =>
     maybeSchema(document) ? document.uri : [],
   );
-  const sorted = found.sort((one, other) => one.path.localeCompare(other.path));
-  const files = new Map([...shown, ...sorted].map((uri) => [vscode.workspace.asRelativePath(uri), uri]));
+  const files = new Map([...shown, ...found].map((uri) => [vscode.workspace.asRelativePath(uri), uri]));
   const items = Array.from(files, ([description, uri]) => ({
     label: basename(uri.fsPath),
     description,
@@ -26,7 +21,26 @@ export async function pickFile(): Promise<vscode.Uri | undefined> {
   }));
   const browse = { label: vscode.l10n.t('Browse…'), alwaysShow: true, uri: undefined };
   const picked = await vscode.window.showQuickPick([...items, browse], { title, matchOnDescription: true });
-  return picked === browse ? (await vscode.window.showOpenDialog({ title }))?.[0] : picked?.uri;
+  return picked === browse ? await browseForFile() : picked?.uri;
+}
+
+/** Of the workspace, by their paths. */
+export async function findSchemaFiles(): Promise<readonly vscode.Uri[]> {
+  const found = await vscode.workspace.findFiles(
+    '**/*.{avsc,proto,schema.json}',
+    '**/node_modules/**',
+    mostFiles,
+  );
+  return found.sort((one, other) => one.path.localeCompare(other.path));
+}
+
+export async function browseForFile(): Promise<vscode.Uri | undefined> {
+  const filters = { 'Avro, Protobuf, JSON Schema': ['avsc', 'proto', 'json'] };
+  return (await vscode.window.showOpenDialog({ title: vscode.l10n.t('Select a schema file'), filters }))?.[0];
+}
+
+export async function pickMessage(messages: readonly string[]): Promise<string | undefined> {
+  return await vscode.window.showQuickPick(messages, { placeHolder: vscode.l10n.t('Select a message type') });
 }
 
 export interface SubjectChoices {

@@ -1,17 +1,18 @@
 /** What a schema is called: as a file and in a `.kafka` block, and to which topic its subject leads. Pure. */
 import type { RegisteredSchema, SubjectVersion } from '../../client/schemas/registryService.ts';
+import { writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import type { SchemaKind } from '../../schema/schema.ts';
 
-const names = {
-  AVRO: { extension: 'avsc', format: 'avro' },
-  PROTOBUF: { extension: 'proto', format: 'protobuf' },
-  JSON: { extension: 'schema.json', format: 'json-schema' },
-} as const satisfies Record<SchemaKind, object>;
+const extensions: Readonly<Record<SchemaKind, string>> = {
+  AVRO: 'avsc',
+  PROTOBUF: 'proto',
+  JSON: 'schema.json',
+};
 
 /** Without folders, whatever the subject is called. */
 export function fileNameOf({ kind, subject, id }: RegisteredSchema, suffix = ''): string {
   const name = (subject ?? `schema-${id}`).replace(/\.(avsc|proto|(schema\.)?json)$/, '');
-  return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${names[kind].extension}`;
+  return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${extensions[kind]}`;
 }
 
 /** Of `orders-value`, `orders-key` and `orders-shop.Order`. A record's name is known by its capital: `orders-eu` is none. */
@@ -28,11 +29,13 @@ export function blocksFor(
 ): string {
   const side = subject.endsWith('-key') ? 'key' : 'value';
   const isNamed = isPinned || subject !== `${topic}-${side}`;
+  const origin = { type: 'subject', subject, version: isPinned ? version : 'latest' } as const;
+  const { format, schema } = writeSchemaFormat({ kind, origin, message: undefined });
   return [
     `PRODUCER ${topic}`,
     `topic: ${topic}`,
-    `${side}-format: ${names[kind].format}`,
-    ...(isNamed ? [`${side}-schema: ${subject}${isPinned ? ` ${version}` : ''}`] : []),
+    `${side}-format: ${format}`,
+    ...(isNamed ? [`${side}-schema: ${schema}`] : []),
     ...(side === 'key' ? [`key: ${example.replaceAll(/\n\s*/g, ' ')}`, '{}'] : [example]),
     '',
     '###',

@@ -6,7 +6,7 @@ import type { SchemaFormat } from '../../../kafkaFile/schemaFormat.ts';
 import type { SchemaOrigin } from '../../../schema/origin.ts';
 import type { Side } from '../../../schema/wire.ts';
 import { folderOf, workspaceEncoder } from '../../editor/encoders.ts';
-import { pickFile } from '../../schemaFiles/questions.ts';
+import { pickFile, pickMessage } from '../../schemaFiles/questions.ts';
 
 interface Item extends vscode.QuickPickItem {
   /** Asks what else there is to know. */
@@ -28,9 +28,7 @@ export async function pickSchema(
   if (encoder === undefined) return void vscode.window.showErrorMessage(loaded.failure?.message ?? '');
   const { kind, messages } = encoder;
   if (messages.length < 2) return { kind, origin, message: undefined };
-  const message = await vscode.window.showQuickPick(messages, {
-    placeHolder: vscode.l10n.t('Select a message type'),
-  });
+  const message = await pickMessage(messages);
   return message === undefined ? undefined : { kind, origin, message };
 }
 

@@ -7,6 +7,7 @@ import type { RegistryService } from '../../../client/schemas/registryService.ts
 import { SchemaCache } from '../../../client/schemas/schemaCache.ts';
 import { choicesPath, type SchemaChoice } from '../../../client/schemas/topicChoices.ts';
 import type { Side } from '../../../schema/wire.ts';
+import { browseForFile, findSchemaFiles, pickMessage } from '../../schemaFiles/questions.ts';
 
 interface Question {
   readonly topic: string;
@@ -27,8 +28,6 @@ interface Item extends vscode.QuickPickItem {
   /** May ask on; absent where the item only says something. */
   readonly pick?: () => Picked | Promise<Picked | undefined>;
 }
-
-const mostFiles = 500;
 
 /** undefined when the user turns back. */
 export async function pickDecoding(question: Question): Promise<Picked | undefined> {
@@ -82,26 +81,19 @@ function generalItems({ own, current, messages }: Question): readonly Item[] {
 }
 
 async function fileItems(question: Question): Promise<readonly Item[]> {
-  const found = await vscode.workspace.findFiles(
-    '**/*.{avsc,proto,schema.json}',
-    '**/node_modules/**',
-    mostFiles,
-  );
+  const found = await findSchemaFiles();
   const browse = async (): Promise<Picked | undefined> => {
-    const filters = { 'Avro, Protobuf, JSON Schema': ['avsc', 'proto', 'json'] };
-    const [uri] = (await vscode.window.showOpenDialog({ filters })) ?? [];
+    const uri = await browseForFile();
     return uri && (await checked(fileChoice(uri), question));
   };
   return [
     { label: vscode.l10n.t('schema files'), kind: vscode.QuickPickItemKind.Separator },
-    ...found
-      .toSorted((one, other) => one.path.localeCompare(other.path))
-      .map((uri) => ({
-        label: `${mark(question.own?.file === uri.fsPath)} ${basename(uri.fsPath)}`,
-        description: vscode.workspace.asRelativePath(uri).split('/').slice(0, -1).join('/'),
-        pick: () => checked(fileChoice(uri), question),
-      })),
-    { label: `$(folder-opened) ${vscode.l10n.t('Another file…')}`, pick: browse },
+    ...found.map((uri) => ({
+      label: `${mark(question.own?.file === uri.fsPath)} ${basename(uri.fsPath)}`,
+      description: vscode.workspace.asRelativePath(uri).split('/').slice(0, -1).join('/'),
+      pick: () => checked(fileChoice(uri), question),
+    })),
+    { label: `$(folder-opened) ${vscode.l10n.t('Browse…')}`, pick: browse },
   ];
 }
 
@@ -145,9 +137,7 @@ async function checked(
 }
 
 async function withMessage(choice: SchemaChoice, messages: readonly string[]): Promise<Picked | undefined> {
-  const message = await vscode.window.showQuickPick(messages, {
-    placeHolder: vscode.l10n.t('Protobuf message type'),
-  });
+  const message = await pickMessage(messages);
   return message === undefined ? undefined : { ...choice, message };
 }
 

@@ -19,7 +19,11 @@ describe('names of schemas', () => {
   it('names the subject in a block only where the topic does not lead to it', () => {
     assert.match(blocksFor(schema, false, 'orders', '{}'), /value-format: protobuf\n\{\}/);
     assert.match(blocksFor(schema, true, 'orders', '{}'), /value-schema: orders-value 3\n/);
-    assert.match(blocksFor(schema, false, 'other', '{}'), /value-schema: orders-value\n/);
+    assert.match(blocksFor(schema, false, 'other', '{}'), /value-schema: orders-value latest\n/);
+  });
+
+  it('does not let a subject pass for a file', () => {
+    assert.match(blocksFor({ ...schema, subject: 'money.proto' }, false, 'a', '{}'), /money.proto latest\n/);
   });
 
   it('puts a key on one line', () => {
