@@ -14,7 +14,9 @@ import { complain } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
 import { nearestChoices } from './schemaOptions.ts';
 
-type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
+interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
+  decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
+}
 
 /** Each is told once, with the first message that has it. */
 const mostReasons = 5;
@@ -23,7 +25,7 @@ const mostReasons = 5;
 export async function decodingFor(
   query: ReadArguments,
   registry: RegistryService | undefined,
-): Promise<Decode | undefined> {
+): Promise<Decoding | undefined> {
   if (query.raw) return undefined;
   const team = await nearestChoices();
   for (const problem of team.problems) complain(printable(problem));
@@ -43,7 +45,7 @@ export async function decodingFor(
   if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
   const decoder = new RecordDecoder({ registry, choices, l10n: inEnglish });
   const told = new Set<string>();
-  return async (records) => {
+  const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
     for (const record of decoded) tellFailures(record, told);
     const { trouble } = decoder;
@@ -53,6 +55,7 @@ export async function decodingFor(
     }
     return decoded;
   };
+  return { decode, forgetSchemas: () => decoder.forgetSchemas() };
 }
 
 function tellFailures({ partition, offset, decoded }: StoredRecord, told: Set<string>): void {

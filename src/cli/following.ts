@@ -4,11 +4,16 @@ import type { KafkaError } from '../client/errors.ts';
 import { complain } from './output.ts';
 import type { Range, Take } from './reading.ts';
 
-/** @param read what was read before: it goes on where that ended. @throws {KafkaError} when nothing more can be read */
+/**
+ * @param read what was read before: it goes on where that ended
+ * @param onInterrupted what comes afterwards may be of a cluster that was started anew
+ * @throws {KafkaError} when nothing more can be read
+ */
 export async function followRanges(
   service: Pick<ClusterService, 'read'>,
   read: readonly Range[],
   take: Take,
+  onInterrupted?: () => void,
 ): Promise<void> {
   let failure: KafkaError | undefined;
   let isOver = false;
@@ -25,6 +30,7 @@ export async function followRanges(
         void reading.close();
       },
       onError: (error) => {
+        onInterrupted?.();
         if (error.retriable && !isFailing) complain(`${error.message} Trying again.`);
         isFailing ||= error.retriable;
         if (!error.retriable && error.name !== 'OFFSET_OUT_OF_RANGE') failure = error;

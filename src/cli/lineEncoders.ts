@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { loadEncoder, type TopicEncoder } from '../client/schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
+import { isBase64 } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
 import { membersOf } from '../messages/rawJson.ts';
 import { readOrigin } from '../schema/origin.ts';
@@ -63,8 +64,8 @@ export function encodeMessageLine(line: string, read: MessageToSend, encoders: L
   let message = read;
   for (const [side, encoder] of encoders) {
     if (read[side] === undefined || read[side] === null) continue;
-    const encoded = encodeMember(membersOf(line).get(side) ?? '', encoder);
-    if ('reason' in encoded) return { reason: `The ${side} does not match its schema. ${encoded.reason}` };
+    const encoded = encodeSide(membersOf(line), side, encoder);
+    if ('reason' in encoded) return encoded;
     const headers = (message.headers ?? []).filter((one) => readFrame(side, noBytes, [one]) === undefined);
     message = { ...message, [side]: encoded.bytes, headers };
   }
@@ -72,6 +73,21 @@ export function encodeMessageLine(line: string, read: MessageToSend, encoders: L
 }
 
 const noBytes = new Uint8Array();
+
+function encodeSide(members: ReadonlyMap<string, string>, side: Side, encoder: TopicEncoder): Encoded {
+  const json = members.get(side) ?? 'null';
+  const wasDecoded = members.has(side === 'key' ? 'exactKey' : 'exactValue');
+  if (!wasDecoded && isBase64(JSON.parse(json))) {
+    return {
+      reason: `The ${side} is bytes that were not decoded. Read it with --schema-registry or --${side}-schema.`,
+    };
+  }
+  const encoded = wasDecoded ? encodeJson(json, encoder) : encodeMember(json, encoder);
+  if (!('reason' in encoded)) return encoded;
+  const hint =
+    side === 'value' && !members.has('offset') ? ' If the whole line is the value, add --format text.' : '';
+  return { reason: `The ${side} does not match its schema. ${encoded.reason}${hint}` };
+}
 
 /** A string is the value itself, or holds the JSON, as `read` writes that of a topic without a schema. */
 function encodeMember(json: string, encoder: TopicEncoder): Encoded {

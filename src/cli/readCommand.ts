@@ -24,20 +24,20 @@ async function read(
   registry: RegistryService | undefined,
   query: ReadArguments,
 ): Promise<number> {
-  const decode = await decodingFor(query, registry);
+  const decoding = await decodingFor(query, registry);
   const { ranges, leaderless } = await rangesOf(service, query);
   const selection = new Selection(query);
-  const textOf = textIn(query.format, decode !== undefined);
+  const textOf = textIn(query.format, decoding !== undefined);
   // The same as an export: with the mark, Excel reads every language.
-  if (query.format === 'csv') await write(`\uFEFF${decode === undefined ? csvHead : decodedCsvHead}\r\n`);
+  if (query.format === 'csv') await write(`\uFEFF${decoding === undefined ? csvHead : decodedCsvHead}\r\n`);
   const take = async (records: readonly StoredRecord[]): Promise<boolean> => {
-    await write(textOf(selection.of((await decode?.(records)) ?? records)));
+    await write(textOf(selection.of((await decoding?.decode(records)) ?? records)));
     return !selection.isFull;
   };
   const isWhole = await readInOrder(service, ranges, take);
   if (!isWhole) complain('some messages were removed from the topic before they could be read');
   selection.follow();
-  if (query.follow && !selection.isFull) await followRanges(service, ranges, take);
+  if (query.follow && !selection.isFull) await followRanges(service, ranges, take, decoding?.forgetSchemas);
   for (const sentence of selection.unjudged()) complain(sentence);
   for (const partition of leaderless) complain(`partition ${partition} has no leader, and was not read`);
   return leaderless.length === 0 ? 0 : 3;

@@ -4,7 +4,6 @@
 import { avro } from './avro/avroKind.ts';
 import { jsonSchema } from './jsonSchema/jsonSchemaKind.ts';
 import type { Kind } from './kind.ts';
-import type { ProtobufSchema } from './protobuf/protobuf.ts';
 import { protobuf } from './protobuf/protobufKind.ts';
 import {
   type Incompatibility,
@@ -30,10 +29,6 @@ const kinds: Readonly<Record<SchemaKind, Kind>> = { AVRO: avro, PROTOBUF: protob
  */
 export function readSchema(source: SchemaSource, message?: string): Schema {
   return kindOf(source).read(source, message);
-}
-
-export function isProtobuf(schema: Schema): schema is ProtobufSchema {
-  return schema.kind === 'PROTOBUF';
 }
 
 /** What is wrong in the schema's own text. Stricter than `readSchema`, which reads whatever a registry may hold. */

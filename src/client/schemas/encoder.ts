@@ -6,6 +6,7 @@ import { basename } from 'node:path';
 import { formatOfKind, type WantedSchema } from '../../schema/origin.ts';
 import { type Encoded, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { confluentFrame, type Side } from '../../schema/wire.ts';
+import { isProtobuf } from './frameBody.ts';
 import { lookUpSource } from './registerSource.ts';
 import { RegistryError, type RegistryService, type SubjectVersion } from './registryService.ts';
 import { readSchemaFile } from './schemaFile.ts';
@@ -97,8 +98,9 @@ function choose(
     if (named !== undefined) return named;
     // The entry that could not be read may be this topic's.
     if (ofTeam === undefined) return { mistake: choices.problems[0] };
-    // One with neither only says how to read.
-    return ofTeam.file !== undefined || ofTeam.subject !== undefined ? ofTeam : {};
+    if (ofTeam.file !== undefined || ofTeam.subject !== undefined) return ofTeam;
+    // With neither, its frame only says how to read.
+    return ofTeam.message === undefined ? {} : { message: ofTeam.message };
   }
   return {
     ...named,
@@ -162,7 +164,7 @@ async function encoderOf(
       ),
     );
   }
-  const { isProtobuf, readSchema } = await import('../../schema/kinds.ts');
+  const { readSchema } = await import('../../schema/kinds.ts');
   const schema = readSchema(source, message);
   const { indexes, messages = [] } = isProtobuf(schema) ? schema : {};
   const encode = (json: string): Encoded => {

@@ -12,7 +12,7 @@ import { SchemaError } from '../../schema/schema.ts';
 import { type Frame, readFrame, type Side } from '../../schema/wire.ts';
 import { type Body, bodyOf, isProtobuf } from './frameBody.ts';
 import { type CacheOptions, type Lookup, SchemaCache } from './schemaCache.ts';
-import type { SchemaChoice } from './topicChoices.ts';
+import { isOfTeam, type SchemaChoice } from './topicChoices.ts';
 
 type SideChoices = { readonly [side in Side]?: SchemaChoice | undefined };
 
@@ -58,6 +58,11 @@ export class RecordDecoder {
   /** What is wrong with the registry or with a chosen schema, even if messages are decoded without it. */
   get trouble(): string | undefined {
     return this.#schemas.trouble;
+  }
+
+  /** For when the connection was lost: a cluster that starts empty gives the same ids to other schemas. */
+  forgetSchemas(): void {
+    this.#schemas.clear();
   }
 
   /**
@@ -139,13 +144,26 @@ export class RecordDecoder {
     const choice = this.#options.choices[side];
     const frame = this.#frameOf(record, side);
     const chosen = choice && (await this.#asChosen(choice, bytes, frame));
-    if (frame === undefined || chosen?.decoded.json !== undefined) return chosen;
+    if (frame === undefined) return chosen;
+    if (choice !== undefined && chosen?.decoded.json !== undefined)
+      return isOfTeam(choice) ? await this.#asWritten(chosen, `${record.topic}-${side}`) : chosen;
     const lookup = await this.#schemas.named(frame.schema, `${record.topic}-${side}`);
     const named = attempt(lookup, bytes, frame, chosen === undefined ? choice?.message : undefined);
     if (named.decoded.json !== undefined) return named;
     // Kafka's long begins like a frame, and many keys are one.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
     return chosen ?? (isLong ? undefined : (asPlainJson(frame) ?? named));
+  }
+
+  /** Avro's bytes have no names: another version of the type may fit them, and show values in the wrong fields. */
+  async #asWritten(chosen: Attempt, subject: string): Promise<Attempt> {
+    const { frame, decoded } = chosen;
+    if (frame === undefined || decoded.schema?.kind !== 'AVRO') return chosen;
+    const named = attempt(await this.#schemas.named(frame.schema, subject), frame.body, frame);
+    const { json, schema } = named.decoded;
+    return json !== undefined && schema?.kind === 'AVRO' && schema.name === decoded.schema.name
+      ? named
+      : chosen;
   }
 
   async #asChosen(

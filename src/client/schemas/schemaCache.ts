@@ -29,7 +29,7 @@ interface Entry {
 }
 
 const keptSchemas = 200;
-/** Milliseconds for which a failure, a file and a latest version hold. What an id names never changes. */
+/** Milliseconds for which a failure, a file and a latest version hold. What an id names holds until `clear`. */
 const holdsFor = 30_000;
 const patienceSeconds = 5;
 /** In that time. Bytes that only look like frames, such as Kafka's longs, name another id in each message. */
@@ -90,6 +90,11 @@ export class SchemaCache {
     else if (subject !== undefined) lookup = await this.#ofSubject(subject, version);
     if (lookup !== undefined && 'reason' in lookup) this.trouble ??= lookup.reason;
     return lookup;
+  }
+
+  clear(): void {
+    this.#entries.clear();
+    this.#misses.clear();
   }
 
   async #ofSubject(subject: string, version: number | 'latest'): Promise<Lookup> {

@@ -53,6 +53,11 @@ export function choiceFor({ choices }: TopicChoices, topic: string, side: Side):
   return ofSide.find((one) => one.topic === topic) ?? ofSide.find((one) => matches(one.topic, topic));
 }
 
+/** Whether it comes from the file, not from one person. */
+export function isOfTeam(choice: SchemaChoice): choice is TopicChoice {
+  return 'topic' in choice;
+}
+
 /** Of these folders, in their order. A folder need not have the file. Never rejects. */
 export async function readTopicChoices(roots: readonly string[]): Promise<TopicChoices> {
   const all = await Promise.all(roots.map(choicesIn));

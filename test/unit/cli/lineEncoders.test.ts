@@ -60,6 +60,29 @@ describe('publish with a schema', () => {
     );
   });
 
+  it('does not take bytes that were not decoded for an object that fits', async () => {
+    const source = async () => ({ kind: 'JSON', text: '{}', references: [] }) as const;
+    const encoders = await loadLineEncoders(values, 'orders', { ...listedRegistry, source });
+    const lines = [
+      '{"value":{"base64":"AA=="},"exactValue":"old"}',
+      '{"value":"[1]","exactValue":"old"}',
+      '{"value":{"base64":"AA=="}}',
+    ];
+    const { messages, fault } = new LineReader(undefined, encoders).read(
+      Buffer.from(`${lines.join('\n')}\n`),
+    );
+    assert.deepEqual(
+      messages.map(({ value }) => Buffer.from(value ?? []).toString('utf8', 5)),
+      ['{"base64":"AA=="}', '"[1]"'],
+    );
+    assert.match(fault?.reason ?? '', /not decoded/);
+  });
+
+  it('says how to send a value that looks like a line of read', async () => {
+    assert.match((await read(values, '{"timestamp":1,"value":21.5}')).fault?.reason ?? '', /--format text/);
+    assert.doesNotMatch((await read(values, '{"offset":1,"value":21.5}')).fault?.reason ?? '', /--format/);
+  });
+
   it('refuses options that it could not follow', async () => {
     await assert.rejects(loadLineEncoders(values, 'orders', undefined), /needs --schema-registry/);
     await assert.rejects(read({ ...values, 'no-schema-id': true }), /needs a file/);

@@ -60,6 +60,14 @@ describe('the encoder of a topic', () => {
     assert.match(await written('protobuf(Other)', 'shop'), /It has Order, Refund/);
   });
 
+  it('writes the message that the team reads the topic as', async () => {
+    const registry = { ...listedRegistry, version: () => listedRegistry.version('shop', 1) };
+    assert.equal(
+      await written('protobuf', '', { registry, ...team({ message: 'Refund' }) }),
+      '000000000902021001',
+    );
+  });
+
   it('writes no frame with a file in the format', async () => {
     assert.equal(await written('avro(order.avsc)'), '02');
     assert.equal(await written('json-schema(order.json)'), Buffer.from('{"id":1}').toString('hex'));

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import { inEnglish } from '../../../../src/cli/english.ts';
 import { RecordDecoder, undecoded } from '../../../../src/client/schemas/recordDecoder.ts';
-import type { SchemaChoice } from '../../../../src/client/schemas/topicChoices.ts';
+import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { record } from '../../ui/panel/records/story.ts';
 import { avroOrder, avroText, bytes, FakeRegistry, orderJson, protoOrder, protoText } from './orders.ts';
@@ -90,6 +90,26 @@ describe('the decoder of records', () => {
     assert.equal(await shown(message(framedProto), decoder({ message: 'shop.Refund' })), '{"full":false}');
     assert.equal(await shown(message(framedProto), byFile('order.avsc')), protoJson);
     assert.equal(await shown(message(framedAvro), decoder(undecoded)), '');
+  });
+
+  it("reads Avro with the version that wrote it, though the team's file fits the bytes", async () => {
+    const next = avroText.replace('"id"', '"total"');
+    writeFileSync(join(root, 'next.avsc'), next);
+    writeFileSync(join(root, 'refund.avsc'), next.replace('Order', 'Refund'));
+    const team: TopicChoice = { topic: '*', side: 'value' };
+    assert.equal(await shown(message(framedAvro), byFile('next.avsc', team)), orderJson);
+    assert.match(await shown(message(framedAvro), byFile('next.avsc')), /total/);
+    assert.match(await shown(message(framedAvro), byFile('refund.avsc', team)), /total/);
+    registry.failure = 'unreachable';
+    assert.match(await shown(message(framedAvro), byFile('next.avsc', team)), /total/);
+  });
+
+  it('takes the schema that an id has after a restart', async () => {
+    const one = decoder();
+    assert.equal(await shown(message(framedAvro), one), orderJson);
+    registry.named = () => registry.version('nulls');
+    one.forgetSchemas();
+    assert.equal(await shown(message('00 00000001 0200'), one), '[null]');
   });
 
   it('tells of a chosen file that is missing, though the registry has the schema', async () => {
