@@ -162,6 +162,22 @@ describe('schemas in the workbench', function () {
     await panel.getByText('Matches the schema').waitFor();
   });
 
+  it('opens a version from the tree, and compares two', async () => {
+    const row = (name: RegExp | string): Locator => page.getByRole('treeitem', { name });
+    await row(/^Schemas/).click();
+    await row(subject).click();
+    await row(/^Version 1/).click();
+    await page.locator('.tab', { hasText: `${subject}.v1.avsc` }).waitFor();
+    await page.locator('.editor-group-container.active .view-line', { hasText: 'orderId' }).waitFor();
+    await row(/^Version 2/).hover();
+    await row(/^Version 2/)
+      .getByRole('button', { name: 'Compare with Previous Version' })
+      .click();
+    await page.locator('.tab', { hasText: `${subject} v1 ↔ v2` }).waitFor();
+    await page.locator('.monaco-diff-editor .modified .view-line', { hasText: 'KRW' }).waitFor();
+    await page.locator('.monaco-diff-editor .line-insert').first().waitFor();
+  });
+
   function saveSchema(...more: readonly object[]): void {
     const fields = [{ name: 'orderId', type: 'string' }, { name: 'amount', type: 'long' }, ...more];
     writeFileSync(
