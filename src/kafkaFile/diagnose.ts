@@ -28,6 +28,7 @@ import type { TemplateFunctions } from './template.ts';
 import { meantName, readNamedLine } from './typed.ts';
 import { valueProblems } from './valueProblems.ts';
 import { readHeaders, readPartitions } from './values.ts';
+import { variableProblems } from './variables/problems.ts';
 import { consumerProperties } from './vocabulary.ts';
 
 /** Problems in the order of the text. With template functions, calls of functions that do not exist, too. */
@@ -36,7 +37,12 @@ export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readon
   for (const { start, block } of file.blocks) {
     for (const found of examine(block, functions)) problems.push(shifted(found, start));
   }
-  const loose = [...looseLines(file), ...takenGuards(file), ...stepProblems(file)];
+  const loose = [
+    ...looseLines(file),
+    ...takenGuards(file),
+    ...stepProblems(file),
+    ...variableProblems(file, functions),
+  ];
   return loose.length === 0 ? problems : inOrder([...problems, ...loose]);
 }
 

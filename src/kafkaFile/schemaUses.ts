@@ -52,7 +52,7 @@ export function schemaFormatOf(format: string, schema = ''): SchemaFormat | unde
 
 /**
  * Encodes one rendering of a template, with seed 0. Problems point into the text as it is written.
- * @returns undefined when the template itself is wrong, which is told elsewhere
+ * @returns undefined when the template itself is wrong, which is told elsewhere, or names values that only a run has
  */
 export function tryEncoding(
   text: string,
@@ -84,7 +84,8 @@ interface Filled {
 }
 
 function fill(text: string, now: number, functions: TemplateFunctions | undefined): Filled | undefined {
-  const template = parseTemplate(text);
+  const template = parseTemplate(text, true);
+  if (template.calls.some(({ kind }) => kind === 'reference')) return undefined;
   const problems = [...template.problems, ...unknownCalls(template, functions ?? { modules: new Map() })];
   if (problems.some(({ severity }) => severity === 'error')) return undefined;
   const calls: Filled['calls'][number][] = [];

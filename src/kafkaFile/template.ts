@@ -56,8 +56,8 @@ export class TemplateFailure extends Error {
 /** More than anybody reads. With an error nothing is sent, so what follows need not be looked at. */
 const mostErrors = 100;
 
-/** @param hasVariables true in a file; the Publish form has none */
-export function parseTemplate(text: string, hasVariables = false): Template {
+/** @param isInFile the Publish form has no variables, and no warnings: an unfinished template is an error there */
+export function parseTemplate(text: string, isInFile = false): Template {
   const calls: TemplateCall[] = [];
   const problems: Problem[] = [];
   let errors = 0;
@@ -70,8 +70,8 @@ export function parseTemplate(text: string, hasVariables = false): Template {
     if (open === text.length) {
       break;
     }
-    const reference = hasVariables ? referenceAt(text, open) : undefined;
-    const found = reference === undefined ? readCall(text, open) : { call: reference };
+    const reference = isInFile ? referenceAt(text, open) : undefined;
+    const found = reference === undefined ? readCall(text, open, isInFile) : { call: reference };
     if ('call' in found) {
       calls.push(found.call);
       at = found.call.end;
@@ -212,7 +212,7 @@ type Found =
 
 const functionName = /([a-z]\w*)\.([a-zA-Z]\w*)/y;
 
-function readCall(text: string, open: number): Found {
+function readCall(text: string, open: number, isInFile: boolean): Found {
   const start = open + 2;
   const clock = clockNames.find((name) => text.startsWith(`${name}}}`, start));
   if (clock !== undefined) {
@@ -232,7 +232,7 @@ function readCall(text: string, open: number): Found {
       };
     }
   }
-  return mistake(text, open);
+  return mistake(text, open, isInFile);
 }
 
 /** Arguments as values, else everything up to `)}}` as one text, as faker itself takes it. */
@@ -252,7 +252,7 @@ function parenthesised(text: string, start: number): ReturnType<typeof readArgum
 const callEnd = /\{\{|\)\}\}/g;
 
 /** What is wrong with a `{{` that begins no call; most other tools' braces are none of our business. */
-function mistake(text: string, open: number): Found {
+function mistake(text: string, open: number, isInFile: boolean): Found {
   const start = open + 2;
   const near = text.slice(start, start + longestCall).indexOf('}}');
   const close = near === -1 ? -1 : start + near;
@@ -265,7 +265,9 @@ function mistake(text: string, open: number): Found {
     const span = { start: open, end: start + (newline === -1 ? rest.length : newline) };
     const shown = text.slice(start, span.end).trim();
     const template = 'Template "{0}" does not end with }}, so it is published as plain text.';
-    const found = problem('template', 'warning', span, template, shown);
+    const found = isInFile
+      ? problem('template', 'warning', span, template, shown)
+      : problem('template', 'error', span, 'Template "{0}" must end with }}.', shown);
     return { problems: startsCall ? [found] : [], end: start };
   }
   const content = text.slice(start, close);

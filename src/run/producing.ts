@@ -35,6 +35,8 @@ export interface PublishFailure {
   readonly problem?: Problem;
   readonly schema?: EncoderFailure;
   readonly error?: KafkaError;
+  /** Between two requests, so `sent` is all that has arrived. */
+  readonly isCancelled?: true;
 }
 
 /** Its texts are without secrets. */
@@ -179,7 +181,7 @@ async function makeMessages(
 }
 
 function cancelled(l10n: Localizer): PublishFailure {
-  return { message: l10n.t('Publishing was cancelled.') };
+  return { message: l10n.t('Publishing was cancelled.'), isCancelled: true };
 }
 
 function textOf({ template, values }: Problem, { variables }: Scope, l10n: Localizer): string {

@@ -23,16 +23,23 @@ const moment = 1_000;
 /** The same for work that is quick as a rule: it shows only when it takes longer than a moment. */
 export async function withLateProgress<Result>(
   title: string,
-  work: (signal: AbortSignal) => Promise<Result>,
+  work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
 ): Promise<Result> {
   const stop = new AbortController();
-  const working = work(stop.signal);
+  const early = { message: '', increment: 0 };
+  let shown: Progress = {
+    report: ({ message, increment }) =>
+      Object.assign(early, { message, increment: early.increment + increment }),
+  };
+  const working = work(stop.signal, { report: (step) => shown.report(step) });
   const over = working.then(
     () => true,
     () => true,
   );
   if (await Promise.race([over, sleep(moment, false, { ref: false })])) return await working;
-  return await withProgress(title, async (signal) => {
+  return await withProgress(title, async (signal, progress) => {
+    shown = progress;
+    if (early.increment > 0) progress.report(early);
     signal.addEventListener('abort', () => stop.abort());
     return await working;
   });

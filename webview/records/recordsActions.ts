@@ -1,6 +1,7 @@
 /** What a person can do in the Messages view: each function changes the state and tells the host. It renders nothing. */
 import { computed, effect } from '@preact/signals-core';
 import type {
+  MessagesStart,
   PanelNews,
   RecordPart,
   RecordPlace,
@@ -59,6 +60,16 @@ export function read(change: Partial<RecordsQuery>): void {
   state.holdReason.value = null;
   if (isKnown(query.from)) {
     post({ type: 'readRecords', query });
+  }
+}
+
+function showTopic(topic: string, start: MessagesStart | undefined): void {
+  if (start === undefined) {
+    if (topic !== state.query.value.topic) read({ topic, from: { kind: 'tail' } });
+  } else if ('time' in start) {
+    read({ topic, partitions: null, from: { kind: 'time', at: start.time, until: null } });
+  } else {
+    read({ topic, partitions: [start.partition], from: { kind: 'offset', offset: start.offset } });
   }
 }
 
@@ -282,13 +293,7 @@ function take(message: PanelNews): void {
   keepInPlace();
   switch (message.type) {
     case 'show':
-      if (
-        message.view === 'messages' &&
-        message.topic !== undefined &&
-        message.topic !== state.query.value.topic
-      ) {
-        read({ topic: message.topic, from: { kind: 'tail' } });
-      }
+      if (message.view === 'messages' && message.topic !== undefined) showTopic(message.topic, message.start);
       break;
     case 'cluster': {
       const [first, ...others] = message.cluster.topics;

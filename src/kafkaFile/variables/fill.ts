@@ -67,7 +67,9 @@ export function unknownName(reference: Reference): Problem {
   const { name, path } = reference;
   const say = (template: string): Problem => problem('variable', 'error', reference, template, name);
   if (name === 'row')
-    return say('"{0}" is only available in the key, headers and value of a block with "-- @messages:".');
+    return say(
+      '"{0}" is not available here. Use it in the key and headers of a block with "-- @messages:", or in the value if that names a file.',
+    );
   if (name === 'env') return say('Write one name after "{0}", such as env.HOME.');
   return path.length === 0
     ? say('Variable "{0}" is not defined. Add "-- @var {0} = …" above, or set it in .eddy/environments.json.')

@@ -22,6 +22,16 @@ const wholeName = new RegExp(`^${name}$`, 'u');
 const step = /\.([\p{L}\p{N}_-]{1,100})|\[(\d{1,9})\]|\["([^"\r\n]{0,200})"\]|\['([^'\r\n]{0,200})'\]/gu;
 const reference = new RegExp(String.raw`\{\{(${name})((?:${step.source}){0,30})\}\}`, 'uy');
 
+const sign = new RegExp(
+  String.raw`@var|\{\{(?:(?:env|row)\b|${name}(?:\}\}|\[|\.(?:${resultParts.join('|')})\b))`,
+  'u',
+);
+
+/** False for a text that neither defines nor names any, without parsing it. */
+export function mayHaveVariables(text: string): boolean {
+  return sign.test(text);
+}
+
 export function isVariableName(text: string): boolean {
   return wholeName.test(text) && text !== 'env' && text !== 'row';
 }

@@ -1,6 +1,6 @@
 /** `-- @messages:` makes many messages of a block: of the lines or the array in its value, or of the rows of a file. */
 import { parseJson } from '../../schema/exactJson.ts';
-import { problem, type Read, type Text } from '../syntax.ts';
+import { type KafkaFileBlock, placed, pragmaOf, problem, type Read, type Text } from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
 
 export type RowSource =
@@ -16,6 +16,23 @@ export function readRowSource(text: string): Read<RowSource> {
   return { problem: problem('pragma', 'error', { start: 0, end: text.length }, template, text) };
 }
 
+/** The path that a block names, at the place of its pragma's value. */
+export function rowFileOf(block: KafkaFileBlock): Text | undefined {
+  const written = pragmaOf(block, 'messages')?.value;
+  if (written === undefined || block.kind !== 'producer') return undefined;
+  const read = readRowSource(written.text);
+  return 'value' in read && read.value.kind === 'file' ? { ...written, text: read.value.path } : undefined;
+}
+
+/** The lines or items of a block's value, at their places in the block; undefined when the value is one message. */
+export function writtenRows(block: KafkaFileBlock): readonly Text[] | undefined {
+  const kind = pragmaOf(block, 'messages')?.value.text;
+  const value = block.kind === 'producer' ? block.value : undefined;
+  if (value === undefined || (kind !== 'lines' && kind !== 'array')) return undefined;
+  const read = splitValue(value.text, kind);
+  return 'value' in read ? read.value.map((text) => placed(text, value.start)) : [];
+}
+
 /** The template of each message, with its place in the value. */
 export function splitValue(value: string, kind: 'lines' | 'array'): Read<readonly Text[]> {
   if (kind === 'lines') {
@@ -24,7 +41,7 @@ export function splitValue(value: string, kind: 'lines' | 'array'): Read<readonl
         text,
         start: index,
         end: index + text.length,
-      })),
+      })).filter(({ text }) => !text.startsWith('--')),
     };
   }
   const { node, problem: fault } = parseJson(withDigitsForCalls(value));

@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import {
   type ConsumerBlock,
+  type KafkaFile,
   type KafkaFileBlock,
   type Problem,
   type ProducerBlock,
@@ -15,6 +16,9 @@ export interface OpenBlock<Block> {
   readonly block: Block;
   /** Where the block starts: what is said of it counts from there. */
   readonly start: number;
+  readonly end: number;
+  /** As it was when the block was found. */
+  readonly file: KafkaFile;
 }
 
 export async function openBlock(
@@ -30,12 +34,13 @@ export async function openBlock(
   kind: KafkaFileBlock['kind'],
 ): Promise<OpenBlock<KafkaFileBlock> | undefined> {
   const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(reference.uri));
-  const found = keyedBlocks(parseDocument(document)).find(({ key }) => key === reference.key);
+  const file = parseDocument(document);
+  const found = keyedBlocks(file).find(({ key }) => key === reference.key);
   if (found?.block.kind !== kind) {
     await vscode.window.showWarningMessage(vscode.l10n.t('This block no longer exists in the file.'));
     return undefined;
   }
-  return { document, block: found.block, start: found.start };
+  return { document, block: found.block, start: found.start, end: found.end, file };
 }
 
 /** The block at the cursor of the active `.kafka` editor. */

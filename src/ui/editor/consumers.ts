@@ -9,17 +9,19 @@ import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
-import { insistsOnAnother } from '../../run/preconditions.ts';
+import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
+import type { Scope } from '../../kafkaFile/variables/scope.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, idOf } from '../documents/blocks.ts';
-import { openBlock } from '../documents/openBlock.ts';
+import { type OpenBlock, openBlock } from '../documents/openBlock.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { workspaceChoices } from '../schemaChoices.ts';
 import { showsUtc } from '../timeZone.ts';
 import { consumerDecoder } from './consumerDecoder.ts';
 import { type ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
+import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
 import type { ConsumerState } from './lenses.ts';
 import { choosesPlace, readingHeader, readingOptions, unknownPartitions } from './reading.ts';
@@ -36,6 +38,7 @@ interface Running {
 export class Consumers implements vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
+  readonly #environments: WorkspaceEnvironments;
   readonly #failures: Failures;
   readonly #activities: Activities;
   readonly #changed = new vscode.EventEmitter<void>();
@@ -47,7 +50,12 @@ export class Consumers implements vscode.Disposable {
   /** Fires when some consumer starts, runs or stops. */
   readonly onDidChange = this.#changed.event;
 
-  constructor({ clusters, topics, activities }: KafkaFileDependencies, failures: Failures) {
+  constructor(
+    { clusters, topics, activities }: KafkaFileDependencies,
+    environments: WorkspaceEnvironments,
+    failures: Failures,
+  ) {
+    this.#environments = environments;
     this.#clusters = clusters;
     this.#topics = topics;
     this.#failures = failures;
@@ -61,14 +69,12 @@ export class Consumers implements vscode.Disposable {
 
   /** Starts the block's consumer and shows its output. Never rejects: failures are shown. */
   async start(reference: BlockReference): Promise<void> {
-    const plan = await this.#plan(reference);
-    const connection = plan === undefined ? undefined : await this.#clusters.ensure();
+    const found = await openBlock(reference, 'consumer');
+    if (found === undefined || (await this.#plan(found)) === undefined) return;
+    const connection = await this.#clusters.ensure();
+    const scope = connection && (await this.#environments.scope(found, connection.service.profile));
+    const plan = scope && (await this.#plan(found, scope));
     if (plan === undefined || connection === undefined || this.#running.has(idOf(reference))) {
-      return;
-    }
-    const refusal = insistsOnAnother(plan.cluster, connection.service.profile, vscode.l10n);
-    if (refusal !== undefined) {
-      await vscode.window.showErrorMessage(refusal);
       return;
     }
     await this.#topics.refresh(true);
@@ -108,19 +114,10 @@ export class Consumers implements vscode.Disposable {
     this.#outputs.dispose();
   }
 
-  async #plan(reference: BlockReference): Promise<ConsumerPlan | undefined> {
-    const found = await openBlock(reference, 'consumer');
-    if (found === undefined) {
-      return undefined;
-    }
-    const planned = planConsumer(found.block);
-    if ('plan' in planned) {
-      return planned.plan;
-    }
-    const problem = planned.problems.find(({ severity }) => severity === 'error');
-    if (problem !== undefined) {
-      await this.#failures.showProblem(problem, found);
-    }
+  async #plan(found: OpenBlock<ConsumerBlock>, scope?: Scope): Promise<ConsumerPlan | undefined> {
+    const planned = planConsumer(found.block, scope);
+    if ('plan' in planned) return planned.plan;
+    await this.#failures.showProblem(planned.error, found);
     return undefined;
   }
 

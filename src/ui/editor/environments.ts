@@ -5,8 +5,10 @@
 import * as vscode from 'vscode';
 import type { ClusterProfile } from '../../client/model.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
-import type { PlacedBlock } from '../../kafkaFile/syntax.ts';
-import { type BlockResult, scopeAt, type Variables } from '../../kafkaFile/variables/scope.ts';
+import type { KafkaFileBlock, PlacedBlock } from '../../kafkaFile/syntax.ts';
+import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
+import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
+import { type BlockResult, type Scope, scopeAt, type Variables } from '../../kafkaFile/variables/scope.ts';
 import { secretsNamed } from '../../kafkaFile/variables/secrets.ts';
 import {
   type Environment,
@@ -15,12 +17,14 @@ import {
   environmentsPath,
   readEnvironments,
 } from '../../run/environments.ts';
+import { insistsOnAnother } from '../../run/preconditions.ts';
 import { newVariables } from '../../run/variables.ts';
 import { parseDocument } from '../documents/blocks.ts';
+import type { OpenBlock } from '../documents/openBlock.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { fileAccessOf } from './encoders.ts';
 
-export type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
+type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
 
 export interface ClusterEnvironment extends Environment, Environments {
   readonly cluster: ClusterName;
@@ -56,12 +60,8 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     );
   }
 
-  /** As saved now, without the values of secrets. While no cluster is connected, that of the embedded one. */
-  async of(
-    document: vscode.Uri,
-    profile: ClusterName | undefined = this.#dependencies.clusters.current?.service.profile,
-  ): Promise<ClusterEnvironment> {
-    const cluster = profile ?? { id: 'embedded', name: 'embedded' };
+  /** As saved now, without the values of secrets. */
+  async of(document: vscode.Uri, cluster = this.#selected()): Promise<ClusterEnvironment> {
     const { folder, root, l10n } = fileAccessOf(document);
     const all = await readEnvironments(folder, l10n, root);
     return { ...all, ...environmentOf(all, cluster.name, cluster.id), cluster };
@@ -78,7 +78,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   ): Promise<Variables | undefined> {
     const file = parseDocument(document);
     const environment = await this.of(document.uri, profile);
-    if (environment.problems.length > 0 && file.text.includes('{{')) {
+    if (environment.problems.length > 0 && mayHaveVariables(file.text)) {
       void showMistake(environment);
       return undefined;
     }
@@ -103,6 +103,17 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     });
   }
 
+  /** For a block that is run by itself. undefined when it cannot run on this cluster; why has been shown. */
+  async scope(found: OpenBlock<KafkaFileBlock>, profile: ClusterProfile): Promise<Scope | undefined> {
+    const refusal = insistsOnAnother(clusterAt(found.file, found), profile, vscode.l10n);
+    if (refusal !== undefined) {
+      void vscode.window.showErrorMessage(refusal);
+      return undefined;
+    }
+    const variables = await this.variables(found.document, profile, found);
+    return variables && scopeAt(found.file, found, variables);
+  }
+
   /** Stores the answer; an empty one removes what was stored. */
   async askSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
     const value = await vscode.window.showInputBox({
@@ -119,6 +130,14 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   dispose(): void {
     this.#subscriptions.dispose();
     this.#changed.dispose();
+  }
+
+  #selected(): ClusterName {
+    const { current, choices } = this.#dependencies.clusters;
+    const { selected, all } = choices;
+    return (
+      current?.service.profile ?? all.find(({ id }) => id === selected) ?? { id: selected, name: selected }
+    );
   }
 
   #resultsOf(document: vscode.Uri): Map<string, BlockResult> {

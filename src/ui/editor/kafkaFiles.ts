@@ -17,7 +17,10 @@ import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
 import { Producers } from './producers.ts';
 import { produceSelection } from './produceSelection.ts';
+import { RowFiles } from './rowFiles.ts';
 import { SchemaChecks } from './schemaChecks.ts';
+import { registerVariableChecks } from './variableChecks.ts';
+import { variableCommands } from './variableCommands.ts';
 
 const mostRecordsAtOnce = 100_000;
 
@@ -30,13 +33,17 @@ export function registerKafkaFiles(
   const failures = new Failures(clusters, topics, conventions);
   const owner = new LensOwner(context.globalState);
   const environments = new WorkspaceEnvironments(context.secrets, dependencies);
-  const producers = new Producers(dependencies, templates, failures);
-  const consumers = new Consumers(dependencies, failures);
-  const lenses = new LensProvider(clusters, producers, consumers, owner);
+  const files = { environments, rowFiles: new RowFiles() };
+  const producers = new Producers(dependencies, environments, failures);
+  const consumers = new Consumers(dependencies, environments, failures);
+  const lenses = new LensProvider(clusters, producers, consumers, owner, files);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, owner);
   const registration = vscode.Disposable.from(
     owner,
     environments,
+    files.rowFiles,
+    registerVariableChecks(files, owner),
+    ...variableCommands(environments),
     producers,
     consumers,
     lenses,

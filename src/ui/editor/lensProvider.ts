@@ -1,14 +1,19 @@
 /** Hands the lenses of a `.kafka` file to the editor, and asks it to draw them anew when their state changes. */
 import * as vscode from 'vscode';
-import { placed } from '../../kafkaFile/syntax.ts';
+import { type KafkaFile, placed } from '../../kafkaFile/syntax.ts';
+import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
+import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
+import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../documents/blocks.ts';
 import { rangeOf } from '../documents/openBlock.ts';
 import type { Consumers } from './consumers.ts';
-import { lensesOf } from './lenses.ts';
+import { variablesLens } from './fileVariables.ts';
+import { type Lens, lensesOf } from './lenses.ts';
 import type { LensOwner } from './lensOwner.ts';
 import { blocksAround, mostBlocks } from './lensWindow.ts';
 import type { Producers } from './producers.ts';
+import type { OtherFiles } from './variableChecks.ts';
 
 /** A file that was open before activation draws no lenses until it is told to: a little after registration. */
 const settleMilliseconds = 500;
@@ -19,6 +24,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   readonly #producers: Producers;
   readonly #consumers: Consumers;
   readonly #owner: LensOwner;
+  readonly #files: OtherFiles;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #timer: NodeJS.Timeout;
   readonly #subscriptions: vscode.Disposable;
@@ -26,7 +32,14 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
 
   readonly onDidChangeCodeLenses = this.#changed.event;
 
-  constructor(clusters: ClusterAccess, producers: Producers, consumers: Consumers, owner: LensOwner) {
+  constructor(
+    clusters: ClusterAccess,
+    producers: Producers,
+    consumers: Consumers,
+    owner: LensOwner,
+    files: OtherFiles,
+  ) {
+    this.#files = files;
     this.#clusters = clusters;
     this.#producers = producers;
     this.#consumers = consumers;
@@ -38,6 +51,8 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
       producers.onDidChange(fire),
       consumers.onDidChange(fire),
       owner.onDidChange(fire),
+      files.environments.onDidChange(fire),
+      files.rowFiles.onDidChange(fire),
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) =>
         this.#scrolled(textEditor.document),
       ),
@@ -47,25 +62,33 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     );
   }
 
-  provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
+  async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
     if (!this.#owner.isOurs) {
       return [];
     }
-    const uri = document.uri.toString();
-    const cluster = this.#clusters.current?.service.profile.name;
-    return this.#inSight(document).flatMap(({ key, start, block }) => {
-      const reference = { uri, key };
-      const state = {
-        producer: this.#producers.state(reference),
-        consumer: this.#consumers.state(reference),
-        cluster,
-      };
-      const range = rangeOf(document, placed(block.keyword, start));
-      return lensesOf(block, reference, state, vscode.l10n).map(
-        ({ title, tooltip, command, arguments: values }) =>
-          new vscode.CodeLens(range, { title, tooltip, command, arguments: [...values] }),
-      );
-    });
+    const file = parseDocument(document);
+    const ofBlocks = this.#inSight(document).map((block) => this.#ofBlock(document, file, block));
+    const environment = await this.#files.environments.of(document.uri);
+    const above = variablesLens(file, document.uri.toString(), environment, vscode.l10n);
+    return [...codeLenses(new vscode.Range(0, 0, 0, 0), above), ...(await Promise.all(ofBlocks)).flat()];
+  }
+
+  async #ofBlock(document: vscode.TextDocument, file: KafkaFile, at: KeyedBlock): Promise<vscode.CodeLens[]> {
+    const { key, start, block } = at;
+    const range = rangeOf(document, placed(block.keyword, start));
+    const path = rowFileOf(block);
+    const rows = path && (await this.#files.rowFiles.summary(document.uri, path.text));
+    const reference = { uri: document.uri.toString(), key };
+    const profile = this.#clusters.current?.service.profile;
+    const wanted = clusterAt(file, at);
+    const state = {
+      producer: this.#producers.state(reference),
+      consumer: this.#consumers.state(reference),
+      cluster: profile?.name,
+      otherCluster: profile && insistsOnAnother(wanted, profile, vscode.l10n) && wanted,
+      rowsInFile: rows && 'count' in rows ? rows.count : undefined,
+    };
+    return codeLenses(range, lensesOf(block, reference, state, vscode.l10n));
   }
 
   /** Of a large file, the blocks about what its editors show. */
@@ -92,4 +115,8 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     this.#subscriptions.dispose();
     this.#changed.dispose();
   }
+}
+
+function codeLenses(range: vscode.Range, lenses: readonly Lens[]): vscode.CodeLens[] {
+  return lenses.map((lens) => new vscode.CodeLens(range, { ...lens, arguments: [...lens.arguments] }));
 }

@@ -5,9 +5,11 @@
 import type { Localizer } from '../../connection/localizer.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock } from '../../kafkaFile/syntax.ts';
-import { propertyOf } from '../../kafkaFile/syntax.ts';
+import { pragmaOf, propertyOf } from '../../kafkaFile/syntax.ts';
 import { readInterval } from '../../kafkaFile/values.ts';
+import { writtenRows } from '../../kafkaFile/variables/rows.ts';
 import type { BlockReference } from '../documents/blocks.ts';
+import type { MessagesStart } from '../panel/panelProtocol.ts';
 
 export type ConsumerState = 'stopped' | 'starting' | 'running' | 'stopping';
 
@@ -17,6 +19,7 @@ export interface ProducerState {
   readonly scheduled: number | undefined;
   /** Where the last records went. */
   readonly last: string | undefined;
+  readonly place?: (MessagesStart & { readonly topic: string }) | undefined;
 }
 
 export const idleProducer: ProducerState = { sending: false, scheduled: undefined, last: undefined };
@@ -26,6 +29,10 @@ export interface BlockState {
   readonly consumer: ConsumerState;
   /** The cluster's name; undefined while none is connected. */
   readonly cluster: string | undefined;
+  /** The cluster that the block insists on, if that is another one. */
+  readonly otherCluster?: string | undefined;
+  /** Of the file that `-- @messages:` names. */
+  readonly rowsInFile?: number | undefined;
 }
 
 export interface Lens {
@@ -46,13 +53,13 @@ export function lensesOf(
     block.kind === 'producer'
       ? producerLenses(block, reference, state, l10n)
       : consumerLenses(block, reference, state, l10n);
-  return [...own, clusterLens(state.cluster, l10n)];
+  return [...own, clusterLens(state, l10n)];
 }
 
 function producerLenses(
   block: KafkaFileBlock,
   reference: BlockReference,
-  { producer, cluster }: BlockState,
+  { producer, cluster, rowsInFile }: BlockState,
   l10n: Localizer,
 ): readonly Lens[] {
   if (producer.sending) {
@@ -62,8 +69,7 @@ function producerLenses(
   const target = cluster === undefined ? topic : l10n.t('{0} on {1}', topic, cluster);
   const produce = (icon: string, title: string, count: number) =>
     lens(`$(${icon}) ${title}`, l10n.t('Publish to {0}', target), 'eddy.kafkaFile.produce', reference, count);
-  return [
-    ...mistakeLens(block, reference, l10n),
+  const copies = [
     produce('run', l10n.t('Publish message'), 1),
     produce('run-all', l10n.t('Publish 10 messages'), 10),
     lens(
@@ -72,6 +78,12 @@ function producerLenses(
       'eddy.kafkaFile.produceMany',
       reference,
     ),
+  ];
+  return [
+    ...mistakeLens(block, reference, l10n),
+    ...(pragmaOf(block, 'messages') === undefined
+      ? copies
+      : [produce('run-all', rowsTitle(rowsInFile ?? writtenRows(block)?.length, l10n), 1)]),
     ...scheduleLens(block, reference, producer, l10n),
     ...resultLens(producer, l10n),
   ];
@@ -85,10 +97,25 @@ function mistakeLens(block: KafkaFileBlock, reference: BlockReference, l10n: Loc
   return [lens(title, l10n.t('Go to the line'), 'eddy.kafkaFile.showMistake', reference)];
 }
 
-function resultLens({ last }: ProducerState, l10n: Localizer): readonly Lens[] {
-  return last === undefined
-    ? []
-    : [lens(`$(check) ${last}`, l10n.t('Show published messages'), 'eddy.kafkaFile.showProducerLog')];
+/** Without a number when the rows cannot be read: a press says why. */
+function rowsTitle(count: number | undefined, l10n: Localizer): string {
+  if (!count) return l10n.t('Publish messages');
+  return count === 1 ? l10n.t('Publish message') : l10n.t('Publish {0} messages', count.toLocaleString('en'));
+}
+
+function resultLens({ last, place }: ProducerState, l10n: Localizer): readonly Lens[] {
+  if (last === undefined) return [];
+  const listed = lens(
+    `$(check) ${last}`,
+    l10n.t('Show published messages'),
+    'eddy.kafkaFile.showProducerLog',
+  );
+  return place === undefined
+    ? [listed]
+    : [
+        listed,
+        lens(l10n.t('Open in Messages'), place.topic, 'eddy.panel.open', { view: 'messages', ...place }),
+      ];
 }
 
 function scheduleLens(
@@ -145,7 +172,14 @@ function consumerLenses(
   }
 }
 
-function clusterLens(cluster: string | undefined, l10n: Localizer): Lens {
+function clusterLens({ cluster, otherCluster }: BlockState, l10n: Localizer): Lens {
+  if (otherCluster !== undefined) {
+    return lens(
+      `$(lock) ${l10n.t('Runs only on {0}', otherCluster)}`,
+      l10n.t('Open Cluster Menu'),
+      'eddy.cluster.menu',
+    );
+  }
   return cluster === undefined
     ? lens(
         `$(circle-slash) ${l10n.t('Cluster not running: start it')}`,

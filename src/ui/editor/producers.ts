@@ -3,34 +3,35 @@
  * schedule ends with its cluster.
  */
 import * as vscode from 'vscode';
-import { toKafkaError } from '../../client/errors.ts';
-import type { SentRecord } from '../../client/model.ts';
 import { unknownTopic } from '../../connection/failure.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/record.ts';
-import { renderRecord } from '../../kafkaFile/render.ts';
-import type { Problem, ProducerBlock } from '../../kafkaFile/syntax.ts';
-import type { TemplateFunctions } from '../../kafkaFile/template.ts';
-import type { RecordToSend } from '../../messages/message.ts';
-import { withEncoders } from '../../run/planEncoders.ts';
-import { insistsOnAnother, missingPartition } from '../../run/preconditions.ts';
-import type { Templates } from '../../run/templates.ts';
+import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
+import { missingPartition } from '../../run/preconditions.ts';
+import {
+  type Published,
+  type PublishFailure,
+  type PublishOptions,
+  prepareProducer,
+  publish,
+  type ReadyProducer,
+} from '../../run/producing.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, idOf } from '../documents/blocks.ts';
 import { type OpenBlock, openBlock, showPlace } from '../documents/openBlock.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { withLateProgress } from '../progress.ts';
-import { zoneOptions } from '../timeZone.ts';
+import { counting, withLateProgress } from '../progress.ts';
+import { showsUtc, zoneOptions } from '../timeZone.ts';
+import { wordsFor } from '../words.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
-import { workspaceEncoder } from './encoders.ts';
+import { producingContext } from './encoders.ts';
+import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
 import { idleProducer, type ProducerState } from './lenses.ts';
 import { problemText } from './recordText.ts';
+import { sentList, startOf } from './sentList.ts';
 import { sentSummary } from './sentSummary.ts';
-
-/** Records per request to the client: progress stays visible and no call grows without bound. */
-const batchSize = 500;
 
 interface Schedule {
   readonly reference: BlockReference;
@@ -42,11 +43,8 @@ interface Schedule {
 }
 
 /** A block that may run: checked, on a connected cluster. */
-interface Ready {
-  /** What the message includes by mistake. */
-  readonly mistakes: readonly Problem[];
-  readonly plan: ProducerPlan;
-  readonly functions: TemplateFunctions | undefined;
+interface Ready extends ReadyProducer {
+  readonly found: OpenBlock<ProducerBlock>;
   readonly connection: ClusterConnection;
 }
 
@@ -54,7 +52,7 @@ export class Producers implements vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
   readonly #autoCreatesTopics: () => boolean | undefined;
-  readonly #templates: Templates;
+  readonly #environments: WorkspaceEnvironments;
   readonly #activities: Activities;
   readonly #failures: Failures;
   readonly #changed = new vscode.EventEmitter<void>();
@@ -66,12 +64,12 @@ export class Producers implements vscode.Disposable {
   /** Fires when the state of some block has changed. */
   readonly onDidChange = this.#changed.event;
 
-  constructor(dependencies: KafkaFileDependencies, templates: Templates, failures: Failures) {
+  constructor(dependencies: KafkaFileDependencies, environments: WorkspaceEnvironments, failures: Failures) {
     const { clusters, topics } = dependencies;
     this.#clusters = clusters;
     this.#topics = topics;
     this.#autoCreatesTopics = () => dependencies.autoCreatesTopics();
-    this.#templates = templates;
+    this.#environments = environments;
     this.#activities = dependencies.activities;
     this.#failures = failures;
     this.#subscription = clusters.onDidChange((current) => this.#endSchedulesExceptOn(current));
@@ -81,26 +79,29 @@ export class Producers implements vscode.Disposable {
     return this.#states.get(idOf(reference)) ?? idleProducer;
   }
 
-  /** Sends `count` records made from the block. Never rejects: failures are shown. */
+  /** Publishes the block `count` times. Never rejects: failures are shown. */
   async produce(reference: BlockReference, count: number): Promise<void> {
     const ready = await this.#prepare(reference, () => void this.produce(reference, count));
     if (ready === undefined || this.state(reference).sending) {
       return;
     }
     const topic = ready.plan.topic.text;
-    this.#set(reference, { sending: true });
+    this.#set(reference, { sending: true, last: undefined, place: undefined });
     try {
-      const title = vscode.l10n.t('Publishing to {0}…', topic);
-      const sent = await withLateProgress(title, (signal) => this.#send(ready, count, signal));
-      if (sent !== undefined) {
-        this.#set(reference, { last: sentSummary(sent, vscode.l10n) });
-        this.#report(topic, sent, ready.connection);
-        for (const mistake of ready.mistakes) this.#line(`${topic}: ${problemText(mistake, vscode.l10n)}`);
+      const { failure } = await withLateProgress(
+        vscode.l10n.t('Publishing to {0}…', topic),
+        (signal, progress) => {
+          const all = count * (ready.rows?.length ?? 1);
+          const onProgress = counting(progress, all, wordsFor(vscode.l10n, vscode.env.language));
+          return this.#send(reference, ready, { count, signal, onProgress });
+        },
+      );
+      if (failure !== undefined) {
+        void this.#showFailure(failure, ready.found, topic, () => void this.produce(reference, count));
+        return;
       }
-    } catch (error) {
-      this.#line(vscode.l10n.t('{0} failed: {1}', topic, toKafkaError(error).message));
-      this.#set(reference, { last: undefined });
-      void this.#failures.showError(error, topic, () => void this.produce(reference, count));
+      for (const mistake of sentByMistake(ready.found.block))
+        this.#line(`${topic}: ${problemText(mistake, vscode.l10n)}`);
     } finally {
       this.#set(reference, { sending: false });
     }
@@ -127,7 +128,11 @@ export class Producers implements vscode.Disposable {
     const activity = { kind: 'schedule', topic, interval } as const;
     this.#activities.begin(activityOf(reference), activity, () => void this.stopSchedule(reference));
     this.#set(reference, { scheduled: 0 });
-    this.#line(vscode.l10n.t('{0}: started, one message every {1} s', topic, interval / 1000));
+    this.#line(
+      ready.rows === undefined
+        ? vscode.l10n.t('{0}: started, one message every {1} s', topic, interval / 1000)
+        : vscode.l10n.t('{0}: started, all rows every {1} s', topic, interval / 1000),
+    );
     await tick();
   }
 
@@ -163,64 +168,54 @@ export class Producers implements vscode.Disposable {
   }
 
   async #sendScheduled(reference: BlockReference, ready: Ready): Promise<void> {
-    const topic = ready.plan.topic.text;
-    try {
-      const sent = await this.#send(ready, 1);
-      const { scheduled } = this.state(reference);
-      if (sent === undefined) {
-        this.#endSchedule(this.#schedules.get(idOf(reference)));
-      } else if (scheduled !== undefined) {
-        this.#set(reference, { scheduled: scheduled + 1, last: sentSummary(sent, vscode.l10n) });
-        this.#report(topic, sent, ready.connection);
-      }
-    } catch (error) {
-      const failure = toKafkaError(error);
-      this.#line(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
-      // A broker that is down for a while is a lesson, not an end; the log shows the gap.
-      if (!failure.retriable && this.#schedules.has(idOf(reference))) {
-        this.#endSchedule(this.#schedules.get(idOf(reference)));
-        void this.#failures.showError(error, topic, () => void this.startSchedule(reference));
-      }
-    }
+    const { sent, failure } = await this.#send(reference, ready);
+    const { scheduled } = this.state(reference);
+    if (scheduled === undefined) return;
+    this.#set(reference, { scheduled: scheduled + sent.length });
+    // A broker that is down for a while is a lesson, not an end; the log shows the gap.
+    if (failure === undefined || failure.error?.retriable) return;
+    this.#endSchedule(this.#schedules.get(idOf(reference)));
+    void this.#showFailure(
+      failure,
+      ready.found,
+      ready.plan.topic.text,
+      () => void this.startSchedule(reference),
+    );
   }
 
   /** Everything that must hold before a record is made; what does not is shown and gives undefined. */
   async #prepare(reference: BlockReference, retry: () => void): Promise<Ready | undefined> {
     const found = await openBlock(reference, 'producer');
-    if (found === undefined) {
+    if (found === undefined) return undefined;
+    // A mistake in the text is said before a cluster is started for it.
+    const checked = planProducer(found.block);
+    if ('error' in checked) {
+      await this.#failures.showProblem(checked.error, found);
       return undefined;
-    }
-    const { block } = found;
-    const first = planProducer(block);
-    const functions = 'plan' in first && first.plan.callsFunctions ? await this.#templates.load() : undefined;
-    const planned = functions === undefined ? first : planProducer(block, functions);
-    if ('problems' in planned) {
-      return this.#refuse(planned.problems, found);
     }
     const connection = await this.#clusters.ensure();
-    if (connection === undefined) {
+    const scope = connection && (await this.#environments.scope(found, connection.service.profile));
+    if (connection === undefined || scope === undefined) return undefined;
+    const loading = prepareProducer(
+      found.block,
+      scope,
+      await producingContext(connection, found.document.uri),
+    );
+    vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
+    const ready = await loading;
+    if ('failure' in ready) {
+      void this.#showFailure(ready.failure, found, checked.plan.topic.text, retry);
       return undefined;
     }
-    if (!(await this.#isAllowed(planned.plan, connection, retry))) return undefined;
-    const { uri } = found.document;
-    const loaded = await withEncoders(planned.plan, (request) => {
-      const loading = workspaceEncoder(request, connection.registry, uri);
-      vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Loading the schema…')}`, loading);
-      return loading;
-    });
-    if ('plan' in loaded) return { plan: loaded.plan, functions, connection, mistakes: sentByMistake(block) };
-    void this.#failures.showSchemaFailure(loaded.failure);
-    return undefined;
+    return (await this.#isAllowed(ready.plan, retry)) ? { ...ready, found, connection } : undefined;
   }
 
   /** What the cluster would refuse is said at once: the client would try for seconds first. */
-  async #isAllowed(plan: ProducerPlan, connection: ClusterConnection, retry: () => void): Promise<boolean> {
+  async #isAllowed(plan: ProducerPlan, retry: () => void): Promise<boolean> {
     const name = plan.topic.text;
     await this.#topics.refresh(!this.#topics.current.includes(name));
     const topic = this.#topics.topic(name);
-    const refusal =
-      insistsOnAnother(plan.cluster, connection.service.profile, vscode.l10n) ??
-      missingPartition(plan.partition, topic, vscode.l10n);
+    const refusal = missingPartition(plan.partition, topic, vscode.l10n);
     if (refusal !== undefined) {
       await vscode.window.showErrorMessage(refusal);
       return false;
@@ -232,47 +227,41 @@ export class Producers implements vscode.Disposable {
     return true;
   }
 
-  async #refuse(problems: readonly Problem[], block: OpenBlock<ProducerBlock>): Promise<undefined> {
-    const first = problems.find(({ severity }) => severity === 'error');
-    if (first !== undefined) {
-      await this.#failures.showProblem(first, block);
-    }
-    return undefined;
+  async #showFailure(
+    failure: PublishFailure,
+    found: OpenBlock<ProducerBlock>,
+    topic: string,
+    retry: () => void,
+  ): Promise<void> {
+    const { message, problem, schema, error } = failure;
+    if (problem !== undefined)
+      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, found);
+    else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
+    else if (error !== undefined) await this.#failures.showError(error, topic, retry);
+    else if (failure.isCancelled) await vscode.window.showInformationMessage(message);
+    else await vscode.window.showErrorMessage(message);
   }
 
-  /** A text that does not fit its format is shown and ends it; undefined when nothing was sent before. */
-  async #send(
-    { plan, functions, connection }: Ready,
-    count: number,
-    signal?: AbortSignal,
-  ): Promise<readonly SentRecord[] | undefined> {
-    const sent: SentRecord[] = [];
-    for (let done = 0; done < count; done += batchSize) {
-      const records: RecordToSend[] = [];
-      while (records.length < Math.min(batchSize, count - done)) {
-        const seed = Math.floor(Math.random() * 2 ** 31);
-        const read = renderRecord(plan, seed, Date.now(), functions);
-        if ('problem' in read) {
-          void vscode.window.showErrorMessage(problemText(read.problem, vscode.l10n));
-          return sent.length === 0 ? undefined : sent;
-        }
-        records.push(read.value);
-      }
-      sent.push(...(await connection.service.produce(records, { acks: plan.acks, signal })));
+  /** Publishes, and tells the log and the lens what was sent, also before a failure. */
+  async #send(reference: BlockReference, ready: Ready, options?: PublishOptions): Promise<Published> {
+    const topic = ready.plan.topic.text;
+    const time = ready.plan.timestamp ?? Date.now();
+    const published = await publish(ready, options);
+    const { sent, failure } = published;
+    if (sent.length > 0) {
+      const last = sentSummary(sent, vscode.l10n);
+      if (ready.connection === this.#clusters.current)
+        this.#set(reference, { last, place: { topic, ...startOf(sent, time) } });
+      this.#line(vscode.l10n.t('{0} on {1}: {2}', topic, ready.connection.service.profile.name, last));
+      this.#channel().appendLine(sentList(published, showsUtc(), vscode.l10n));
+      vscode.window.setStatusBarMessage(
+        `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, last)}`,
+        5000,
+      );
+      if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
     }
-    return sent;
-  }
-
-  #report(topic: string, sent: readonly SentRecord[], connection: ClusterConnection): void {
-    const summary = sentSummary(sent, vscode.l10n);
-    this.#line(vscode.l10n.t('{0} on {1}: {2}', topic, connection.service.profile.name, summary));
-    vscode.window.setStatusBarMessage(
-      `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, summary)}`,
-      5000,
-    );
-    if (!this.#topics.current.includes(topic)) {
-      void this.#topics.refresh(true);
-    }
+    if (failure !== undefined) this.#line(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
+    return published;
   }
 
   #endSchedule(schedule: Schedule | undefined): void {

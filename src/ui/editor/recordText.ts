@@ -7,6 +7,8 @@ import { hexOf, isReadable } from '../../messages/bytes.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import type { Side } from '../../schema/wire.ts';
 
+type ShownRecord = Omit<ReceivedRecord, 'batch'>;
+
 export interface RecordFormats {
   readonly keyFormat: Format;
   readonly valueFormat: Format;
@@ -21,7 +23,7 @@ const longestText = 16_384;
 const longestHex = 256;
 
 /** Partition, offset and time on the first line; key, headers and value below, as far as there are any. */
-export function recordText(record: ReceivedRecord, formats: RecordFormats, l10n: Localizer): string {
+export function recordText(record: ShownRecord, formats: RecordFormats, l10n: Localizer): string {
   const place = l10n.t('partition {0}  offset {1}', record.partition, record.offset);
   const lines = [`${place}  ${timeText(record.timestamp, formats.utc, l10n)}`];
   const add = (label: string, text: string | undefined): void => {
@@ -42,7 +44,7 @@ export function recordText(record: ReceivedRecord, formats: RecordFormats, l10n:
   return lines.join('\n');
 }
 
-function sideText(record: ReceivedRecord, side: Side, format: Format, l10n: Localizer): string | undefined {
+function sideText(record: ShownRecord, side: Side, format: Format, l10n: Localizer): string | undefined {
   const bytes = record[side];
   const decoded = record.decoded?.[side];
   if (bytes === null) return undefined;
@@ -66,7 +68,7 @@ function bytesText(bytes: Uint8Array, format: Format, l10n: Localizer): string {
     : read.value;
 }
 
-function headersText({ headers }: ReceivedRecord): string | undefined {
+function headersText({ headers }: ShownRecord): string | undefined {
   return headers.length === 0
     ? undefined
     : headers

@@ -10,6 +10,7 @@ import { exampleText } from '../../kafkaFile/schemaExample.ts';
 import { namesSchemas, type SchemaUse, schemaUses, tryEncoding } from '../../kafkaFile/schemaUses.ts';
 import { isVerbatim, type PlacedBlock, placed, pragmaOf, type Span } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import { writtenRows } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, languageId, parseDocument } from '../documents/blocks.ts';
@@ -174,7 +175,9 @@ export class SchemaChecks
   #matters({ at, use, failure, encoder }: Found): boolean {
     const { origin } = use.format;
     const isOfMessages = origin.type === 'subject' && origin.subject === undefined;
-    if (at.block.kind === 'consumer' && (isOfMessages || encoder !== undefined)) return false;
+    // The subject of a topic with variables is known only when the block runs.
+    const needsNoSubject = at.block.kind === 'consumer' || use.topic.includes('{{');
+    if (needsNoSubject && (isOfMessages || encoder !== undefined)) return false;
     return failure?.cause !== 'noRegistry' || this.#connection(at) !== undefined;
   }
 
@@ -200,13 +203,13 @@ function diagnosticsOf(
   const ofSchema = failure ? [said(use.place, failure.message, 'schema', failure.cause !== 'registry')] : [];
   const { text } = use;
   if (text === undefined || encoder === undefined) return ofSchema;
-  const problems = tryEncoding(text.text, encoder, Date.now(), functions)?.problems ?? [];
-  return [
-    ...ofSchema,
-    ...problems.map((one) =>
-      said(isVerbatim(text) ? placed(one, text.start) : text, one.message, 'schema-value'),
+  const texts = (use.side === 'value' ? writtenRows(at.block) : undefined) ?? [text];
+  const ofTexts = texts.flatMap((each) =>
+    (tryEncoding(each.text, encoder, Date.now(), functions)?.problems ?? []).map((one) =>
+      said(isVerbatim(each) ? placed(one, each.start) : each, one.message, 'schema-value'),
     ),
-  ];
+  );
+  return [...ofSchema, ...ofTexts];
 }
 
 function registerActions({ failure }: Found): readonly vscode.CodeAction[] {

@@ -22,7 +22,7 @@ import type { ExampleAction } from './example/exampleProtocol.ts';
 import { mayPractise } from './groups/mayPractise.ts';
 import type { PracticePool } from './groups/practicePool.ts';
 import { pageOf } from './html.ts';
-import type { PanelNews, PanelView } from './panelProtocol.ts';
+import type { MessagesStart, PanelNews, PanelView } from './panelProtocol.ts';
 import type { NameRules } from './publish/draftFacts.ts';
 import { type LargeValues, largeValueFile } from './publish/largeValueFile.ts';
 import { pickSchema } from './publish/pickSchema.ts';
@@ -56,6 +56,7 @@ interface OpenPanelOptions {
   readonly view?: PanelView;
   readonly topic?: string;
   readonly group?: string;
+  readonly start?: MessagesStart;
 }
 
 const viewType = 'eddy.panel';
@@ -271,11 +272,13 @@ function readOptions(value: unknown): OpenPanelOptions {
   if (typeof value !== 'object' || value === null) {
     return {};
   }
-  const { view, topic, group } = value as Readonly<Record<string, unknown>>;
+  const { view, topic, group, partition, offset, time } = value as Readonly<Record<string, unknown>>;
   return {
     ...(isPanelView(view) ? { view } : {}),
     ...(typeof topic === 'string' ? { topic } : {}),
     ...(typeof group === 'string' ? { group } : {}),
+    ...(typeof time === 'number' ? { start: { time } } : {}),
+    ...(typeof partition === 'number' && typeof offset === 'number' ? { start: { partition, offset } } : {}),
   };
 }
 

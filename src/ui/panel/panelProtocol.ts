@@ -61,10 +61,21 @@ export type FrameNews =
   /** Times are shown in UTC, or in local time. */
   | { readonly type: 'timeZone'; readonly utc: boolean }
   /** Go to a view, e.g. because a command said so; the fields that are absent stay as they are. */
-  | { readonly type: 'show'; readonly view: PanelView; readonly topic?: string; readonly group?: string }
+  | {
+      readonly type: 'show';
+      readonly view: PanelView;
+      readonly topic?: string;
+      readonly group?: string;
+      readonly start?: MessagesStart;
+    }
   | { readonly type: 'cluster'; readonly cluster: ClusterSummary }
   | { readonly type: 'clusters'; readonly clusters: ClusterChoices }
   | { readonly type: 'trouble'; readonly trouble: Trouble | null };
+
+/** Where Messages begins to read a topic. */
+export type MessagesStart =
+  | { readonly partition: number; readonly offset: number }
+  | { readonly time: number };
 
 /** The clusters there are to work with. */
 export interface ClusterChoices {

@@ -108,8 +108,8 @@ describe('diagnostics of producers', () => {
 
   it('templates in key, headers and value, each at its place', () => {
     assert.deepEqual(
-      summary(...producer, 'key: {{a}}', 'headers: x=1, y={{nope.x}}', 'v', '{{string.nope}}'),
-      ['error template "{{a}}"', 'error template "nope"', 'error template "nope"'],
+      summary(...producer, 'key: {{a b}}', 'headers: x=1, y={{nope.x}}', 'v', '{{string.nope}}'),
+      ['error template "{{a b}}"', 'error template "nope"', 'error template "nope"'],
     );
     const text = [...producer, 'headers: x=1, y={{nope.x}}', 'v'].join('\n');
     assert.equal(found(text)[0]?.start, text.indexOf('nope'));

@@ -138,7 +138,7 @@ describe('plans', () => {
   });
 
   it('of a producer that cannot run: every reason, the interval among them', () => {
-    const [block] = parseKafkaFile('PRODUCER\nevery: 10x\nkey: {{a}}').blocks.map(({ block }) => block);
+    const [block] = parseKafkaFile('PRODUCER\nevery: 10x\nkey: {{a b}}').blocks.map(({ block }) => block);
     assert.ok(block?.kind === 'producer');
     const planned = planProducer(block);
     assert.ok('problems' in planned);

@@ -103,7 +103,7 @@ describe('a value that does not match its schema', () => {
   });
 
   it('is not judged while a template is wrong', () => {
-    for (const text of ['{{no.such}}', '{{date.fail}}', '{{string.uuid'])
+    for (const text of ['{{no.such}}', '{{date.fail}}', '{{a b}}', '{{region}}'])
       assert.equal(marked(text), undefined);
   });
 });

@@ -82,10 +82,7 @@ describe('mistakes in templates', () => {
     ['"string.uuid}}"', 'error "string.uuid}}": Template "string.uuid" must start with {{.'],
     ['{number.int(5)}}', 'error "number.int(5)}}": Template "number.int(5)" must start with {{.'],
     ['$timestamp}}', 'error "$timestamp}}": Template "$timestamp" must start with {{.'],
-    [
-      'a {{string.uuid b\nc',
-      'warning "{{string.uuid b": Template "string.uuid b" does not end with }}, so it is published as plain text.',
-    ],
+    ['a {{string.uuid b\nc', 'error "{{string.uuid b": Template "string.uuid b" must end with }}.'],
     ['{{string.{{uuid}}', 'error "{{": Unexpected {{ inside a template.'],
     [
       '{{uuid}}',

@@ -52,6 +52,25 @@ describe('lenses of a producer', () => {
     );
   });
 
+  it('say how many rows there are', () => {
+    assert.deepEqual(titles('PRODUCER\n-- @messages: lines\na\nb'), [
+      'Publish 2 messages',
+      'Embedded cluster',
+    ]);
+    assert.equal(titles('PRODUCER\n-- @messages: a.csv', { rowsInFile: 1200 })[0], 'Publish 1,200 messages');
+    assert.equal(titles('PRODUCER\n-- @messages: a.csv')[0], 'Publish messages');
+  });
+
+  it('open what was sent in Messages', () => {
+    const place = { topic: 'orders', partition: 1, offset: 7 };
+    const open = lenses(producer, { producer: { ...idleProducer, last: 'sent', place } }).at(-2);
+    assert.deepEqual([open?.command, open?.arguments], ['eddy.panel.open', [{ view: 'messages', ...place }]]);
+  });
+
+  it('name another cluster that the block insists on', () => {
+    assert.equal(titles(producer, { otherCluster: 'prod' }).at(-1), 'Runs only on prod');
+  });
+
   it('start and stop a schedule', () => {
     assert.ok(titles(scheduled).includes('Start scheduled producer (every 3s)'));
     const running = { producer: { ...idleProducer, scheduled: 12 } };

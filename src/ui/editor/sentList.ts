@@ -1,0 +1,28 @@
+/** What a block has published, listed as received messages are, and where the Messages view finds it. Pure. */
+import type { SentRecord } from '../../client/model.ts';
+import type { Localizer } from '../../connection/localizer.ts';
+import { plainText } from '../../kafkaFile/formats.ts';
+import type { Published } from '../../run/producing.ts';
+import type { MessagesStart } from '../panel/panelProtocol.ts';
+import { recordText } from './recordText.ts';
+
+export function sentList({ sent, messages }: Published, utc: boolean, l10n: Localizer): string {
+  const bytes = (text: string | null) => (text === null ? null : Buffer.from(text));
+  const entries = messages.map((message) => {
+    const headers = message.headers.map(({ key, value }) => ({ key, value: bytes(value) }));
+    const record = { ...message, key: bytes(message.key), value: bytes(message.value), headers };
+    return recordText(record, { keyFormat: plainText, valueFormat: plainText, utc }, l10n);
+  });
+  const note = `— ${l10n.t('Only the last {0} messages are listed.', messages.length)}`;
+  return [...(sent.length > messages.length ? [note] : []), ...entries].join('\n');
+}
+
+/** The first offset where all are in one partition; else the time when publishing began. */
+export function startOf(sent: readonly SentRecord[], time: number): MessagesStart {
+  const [first] = sent;
+  return first !== undefined &&
+    first.offset >= 0 &&
+    sent.every(({ partition }) => partition === first.partition)
+    ? { partition: first.partition, offset: first.offset }
+    : { time };
+}

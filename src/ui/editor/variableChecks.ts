@@ -1,0 +1,95 @@
+/** The problems of a `.kafka` file that depend on other files: variables that its environment lacks, and rows that cannot be read. */
+import * as vscode from 'vscode';
+import { type KafkaFile, type Problem, placed, problem } from '../../kafkaFile/syntax.ts';
+import { undefinedVariables, unknownColumns } from '../../kafkaFile/variables/problems.ts';
+import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
+import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
+import { isKafkaFile, languageId, parseDocument } from '../documents/blocks.ts';
+import { DocumentWatch } from '../documents/documentWatch.ts';
+import { rangeOf } from '../documents/openBlock.ts';
+import type { WorkspaceEnvironments } from './environments.ts';
+import type { LensOwner } from './lensOwner.ts';
+import { problemText } from './recordText.ts';
+import type { RowFiles } from './rowFiles.ts';
+
+export interface OtherFiles {
+  readonly environments: WorkspaceEnvironments;
+  readonly rowFiles: RowFiles;
+}
+
+/** The editor shows no more of one file. */
+const mostShown = 1000;
+
+export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vscode.Disposable {
+  const collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.variables');
+  const problemsOf = async (document: vscode.TextDocument): Promise<readonly Problem[]> =>
+    owner.isOurs ? await problemsWithOtherFiles(parseDocument(document), document.uri, files) : [];
+  const look = async (document: vscode.TextDocument): Promise<void> => {
+    const { version, uri } = document;
+    const problems = await problemsOf(document);
+    if (!document.isClosed && document.version === version)
+      collection.set(
+        uri,
+        problems.map((one) => diagnosticOf(document, one)),
+      );
+  };
+  const watch = new DocumentWatch({
+    concerns: isKafkaFile,
+    look: (document) => void look(document),
+    forget: ({ uri }) => collection.delete(uri),
+  });
+  const fixes: vscode.CodeActionProvider = {
+    provideCodeActions: async (document, range, { diagnostics }) =>
+      diagnostics.some(({ code }) => code === 'variable')
+        ? (await problemsOf(document)).flatMap((one) => fixesAt(document, range, one))
+        : [],
+  };
+  return vscode.Disposable.from(
+    watch,
+    collection,
+    ...[owner, files.environments, files.rowFiles].map((source) =>
+      source.onDidChange(() => watch.lookAtAll()),
+    ),
+    vscode.languages.registerCodeActionsProvider({ language: languageId }, fixes),
+  );
+}
+
+function diagnosticOf(document: vscode.TextDocument, found: Problem): vscode.Diagnostic {
+  const severity = vscode.DiagnosticSeverity[found.severity === 'error' ? 'Error' : 'Warning'];
+  const diagnostic = new vscode.Diagnostic(
+    rangeOf(document, found),
+    problemText(found, vscode.l10n),
+    severity,
+  );
+  return Object.assign(diagnostic, { source: 'Eddy', code: found.code });
+}
+
+function fixesAt(document: vscode.TextDocument, range: vscode.Range, { fix }: Problem): vscode.CodeAction[] {
+  if (fix === undefined || rangeOf(document, fix).intersection(range) === undefined) return [];
+  const edit = new vscode.WorkspaceEdit();
+  edit.replace(document.uri, rangeOf(document, fix), fix.newText);
+  return [{ title: vscode.l10n.t(fix.title, ...fix.values), kind: vscode.CodeActionKind.QuickFix, edit }];
+}
+
+async function problemsWithOtherFiles(
+  file: KafkaFile,
+  uri: vscode.Uri,
+  { environments, rowFiles }: OtherFiles,
+): Promise<readonly Problem[]> {
+  const found: (readonly Problem[])[] = [];
+  if (mayHaveVariables(file.text)) {
+    const { values, secrets } = await environments.of(uri);
+    found.push(undefinedVariables(file, [...values.keys(), ...secrets]));
+  }
+  for (const at of file.text.includes('@messages') ? file.blocks : []) {
+    const path = rowFileOf(at.block);
+    if (path === undefined) continue;
+    const rows = await rowFiles.summary(uri, path.text);
+    found.push(
+      'failure' in rows
+        ? [problem('messages', 'error', placed(path, at.start), '{0}', rows.failure)]
+        : unknownColumns(at, rows.columns),
+    );
+  }
+  return found.flat().slice(0, mostShown);
+}

@@ -1,0 +1,86 @@
+/** What is said of variables before a file runs, and how consumers and expectations are filled in. */
+import assert from 'node:assert/strict';
+import { faker } from '@faker-js/faker/locale/en';
+import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { planConsumer } from '../../../src/kafkaFile/record.ts';
+import { fillText } from '../../../src/kafkaFile/variables/fill.ts';
+import { undefinedVariables, unknownColumns } from '../../../src/kafkaFile/variables/problems.ts';
+import { referenceAt } from '../../../src/kafkaFile/variables/reference.ts';
+import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
+import { templateFunctions } from '../../../src/run/templateFunctions.ts';
+import { newVariables } from '../../../src/run/variables.ts';
+import { countingFunctions } from './functions.ts';
+
+const head = 'PRODUCER created\ntopic: t\n';
+
+function problems(text: string): string {
+  const file = parseKafkaFile(text);
+  return [
+    ...diagnose(file, countingFunctions()),
+    ...undefinedVariables(file, ['region']),
+    ...file.blocks.flatMap((at) => unknownColumns(at, ['name'])),
+  ]
+    .map(
+      ({ severity, start, end, fix }) =>
+        `${severity} ${text.slice(start, end)}${fix ? ` → ${fix.newText}` : ''}`,
+    )
+    .join('; ');
+}
+
+describe('variables', () => {
+  const table: readonly (readonly [string, string])[] = [
+    [`-- @var a = 1\n${head}{{a}} {{region}} {{env.X}} {{created.value.id}} {{'{{b}}'}}`, ''],
+    [`${head}key: {{row.name}}\n-- @messages: lines\n{"name":1}\n-- {"name":2}`, ''],
+    [`${head}{{regoin}}`, 'warning {{regoin}} → {{region}}'],
+    [`${head}{{craeted.key}}`, 'error {{craeted.key}} → {{created.key}}'],
+    [`${head}-- @messages: a.csv\n{{row.nmae}}`, 'error {{row.nmae}} → {{row.name}}'],
+    [`${head}{{row.name}}`, 'error {{row.name}}'],
+    [`${head}-- @var a = 1\nv\n###\nCONSUMER\ntopic: {{a}}`, 'warning {{a}}'],
+    [`${head}{"a":"{{string.uuid","b":{"c":1}}`, 'warning {{string.uuid'],
+    ['-- @var a = {{b}}\n-- @var b = 1', 'warning {{b}}'],
+    ['-- @var a b = 1\n-- @var c', 'error a b; error -- @var c'],
+    ['-- @var a = {{string.nope}}', 'error nope'],
+  ];
+  for (const [text, expected] of table) {
+    it(`${JSON.stringify(text)}: ${expected || 'no problem'}`, () => assert.equal(problems(text), expected));
+  }
+
+  const file = parseKafkaFile(
+    `-- @var n = 2\n-- @var q = it's "x"\nCONSUMER g{{n}}\ntopic: t{{n}}\npartitions: {{n}}`,
+  );
+  const [at] = file.blocks;
+  assert.ok(at);
+  const scope = scopeAt(file, at, newVariables());
+
+  it('are filled into a consumer', () => {
+    assert.ok(at.block.kind === 'consumer');
+    const planned = planConsumer(at.block, scope);
+    assert.ok('plan' in planned);
+    assert.deepEqual(
+      [planned.plan.group, planned.plan.topic.text, planned.plan.partitions],
+      ['g2', 't2', [2]],
+    );
+  });
+
+  it('stay inside the strings of an expression', () => {
+    assert.deepEqual(fillText(`"{{q}}" + '{{q}}' + {{n}}`, scope, 'expression'), {
+      value: String.raw`"it's \"x\"" + 'it\'s \"x\"' + 2`,
+    });
+  });
+
+  it('are never left in an expression as text', () => {
+    for (const text of ['"{{Nope}}"', '"{{ n }}"', '"{{n}"'])
+      assert.ok('problem' in fillText(text, scope, 'expression'), text);
+  });
+
+  it('hide no template function', () => {
+    const calls = [...templateFunctions(faker).modules].flatMap(([module, methods]) =>
+      [...methods].map((method) => `{{${module}.${method}}}`),
+    );
+    assert.deepEqual(
+      calls.filter((call) => referenceAt(call, 0) !== undefined),
+      [],
+    );
+  });
+});

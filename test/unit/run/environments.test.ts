@@ -1,0 +1,36 @@
+/** `.eddy/environments.json`: which set a cluster gets, what is refused, and what the lens says of it. */
+import assert from 'node:assert/strict';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { environmentOf, parseEnvironments } from '../../../src/run/environments.ts';
+import { variablesLens } from '../../../src/ui/editor/fileVariables.ts';
+import { english } from '../ui/editor/localizer.ts';
+
+const parse = (text: string) => parseEnvironments(text, 'e.json', english);
+const all = parse('{"$schema":"x","$shared":{"n":1.50,"token":"test"},"Prod":{"token":{"secret":true}}}');
+
+describe('environments', () => {
+  it('lay the set of a cluster over the shared one', () => {
+    assert.deepEqual(environmentOf(all, 'other', 'prod'), {
+      name: 'Prod',
+      values: new Map([['n', '1.50']]),
+      secrets: ['token'],
+    });
+    const { name, values } = environmentOf(all, 'other');
+    assert.deepEqual([name, values.get('token'), all.problems], [undefined, 'test', []]);
+  });
+
+  for (const mistake of ['"region":"eu"', '"a":{"row":1}', '"a":{"b":{"secret":false}}', '"a":']) {
+    it(`name the line of ${mistake}`, () =>
+      assert.match(parse(`{\n${mistake}}`).problems.join(), /^e.json:2: /));
+  }
+
+  it('stand above a file that has variables', () => {
+    const environment = { ...all, ...environmentOf(all, 'prod'), cluster: { id: '1', name: 'prod' } };
+    const title = (text: string) => variablesLens(parseKafkaFile(text), '', environment, english)[0]?.title;
+    assert.equal(
+      title('-- @var n = 2\n-- @var b = {{token}}\n-- @var c = 3'),
+      '$(symbol-variable) prod: n = 2, token = ••••, b = {{token}}, +1',
+    );
+    assert.equal(title('PRODUCER\n{{string.uuid}}'), undefined);
+  });
+});

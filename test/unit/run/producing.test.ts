@@ -1,0 +1,200 @@
+/** What PRODUCER blocks send with variables and rows, and what keeps them from sending. */
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import fastCheck from 'fast-check';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
+import type { RecordToSend } from '../../../src/messages/message.ts';
+import {
+  type ProducingContext,
+  type Published,
+  type PublishOptions,
+  publishBlock,
+} from '../../../src/run/producing.ts';
+import { newVariables, type VariableSources } from '../../../src/run/variables.ts';
+import { sentList, startOf } from '../../../src/ui/editor/sentList.ts';
+import { countingFunctions } from '../kafkaFile/functions.ts';
+import { english } from '../ui/editor/localizer.ts';
+
+const head = 'PRODUCER\ntopic: t\n';
+const environment = { name: 'dev', values: new Map([['a', 'environment']]), secrets: ['token'] };
+let folder: string;
+
+/** Publishes every block of a text to a cluster "dev" with one partition. */
+async function run(text: string, options: VariableSources & PublishOptions & { root?: string } = {}) {
+  const records: RecordToSend[] = [];
+  const service: ProducingContext['service'] = {
+    profile: { id: '1', name: 'dev', bootstrapServers: [] },
+    produce: async (batch) =>
+      batch.map((one) => ({
+        topic: one.topic,
+        partition: 0,
+        offset: records.push(one) - 1,
+        inSync: 1,
+        replicas: 1,
+      })),
+  };
+  const choices = { choices: [], protoPaths: [], problems: [] };
+  const context = { service, choices, folder, root: options.root, registry: undefined, l10n: english };
+  const file = parseKafkaFile(text);
+  const variables = newVariables({ functions: countingFunctions(), environment, ...options });
+  const published: Published[] = [];
+  for (const at of file.blocks) {
+    assert.ok(at.block.kind === 'producer');
+    published.push(await publishBlock(at.block, scopeAt(file, at, variables), context, options));
+  }
+  const texts = (side: 'key' | 'value') =>
+    records.map((one) => one[side] && Buffer.from(one[side]).toString());
+  const failure = published.flatMap((one) => one.failure?.message ?? []).join('\n');
+  return { records, keys: texts('key'), values: texts('value'), published, failure };
+}
+
+/** The head of a block that reads such a file. */
+function fromFile(name: string, content: string | Buffer): string {
+  writeFileSync(join(folder, name), content);
+  return `${head}-- @messages: ${name}\n`;
+}
+
+describe('publishing a block', () => {
+  before(() => {
+    folder = mkdtempSync(join(tmpdir(), 'eddy-rows-'));
+  });
+  after(() => rmSync(folder, { recursive: true }));
+
+  it('takes a variable from --var, the block, the file and the environment, in this order', async () => {
+    const text = `-- @var a = file/{{a}}\n${head}-- @var a = inside\n{{a}}\n###\n-- @var a = above\n${head}{{a}}\n###\n${head}{{a}}`;
+    assert.deepEqual((await run(text)).values, ['inside', 'above', 'file/environment']);
+    assert.deepEqual((await run(text, { overrides: new Map([['a', 'x']]) })).values, ['x', 'x', 'x']);
+  });
+
+  it('gives a variable one value in a run, and a function one in each message', async () => {
+    const block = `${head}key: {{id}}\n{{string.uuid}}\n###\n`;
+    const { keys, values } = await run(`-- @var id = {{string.uuid}}\n${block}${block}`, { count: 2 });
+    assert.deepEqual([new Set(keys).size, new Set(values).size], [1, 4]);
+  });
+
+  it('fills in the last message of an earlier block, with all digits', async () => {
+    const first = 'PRODUCER made\ntopic: t\nkey: k\nheaders: trace-id=7\n{"items":[{"id":9007199254740993}]}';
+    const second =
+      'PRODUCER\ntopic: {{made.topic}}.next\n{{made.key}} {{made.value.items[0].id}} {{made.offset}} {{made.headers.trace-id}}';
+    const { values, records } = await run(`${first}\n###\n${second}`, { count: 2 });
+    assert.deepEqual([records[2]?.topic, values[2]], ['t.next', 'k 9007199254740993 1 7']);
+  });
+
+  it('keeps JSON valid whatever a value holds, and reads no template in it', async () => {
+    const unit = fastCheck.constantFrom('"', '\\', '\n', "'", '{{a}}', '$&', '가');
+    const holds = fastCheck.asyncProperty(fastCheck.string({ unit, minLength: 1 }), async (X) => {
+      const { keys, values } = await run(`${head}key: {{env.X}}\n{"a":"\\"{{env.X}}"}`, {
+        processEnvironment: { X },
+      });
+      assert.deepEqual([keys[0], JSON.parse(values[0] ?? '').a], [X, `"${X}`]);
+    });
+    await fastCheck.assert(holds, { seed: 19, numRuns: 50 });
+  });
+
+  for (const text of ['{{Name}} {{이름}}', 'a {{string.uuid', '{"a":"{{string.uuid","b":{"c":1}}']) {
+    it(`sends ${text} as text`, async () => assert.deepEqual((await run(head + text)).values, [text]));
+  }
+
+  const refused: readonly (readonly [string, RegExp])[] = [
+    [`${head}{{nope}}`, /Variable "nope" is not defined/],
+    [`-- @var b = {{b}}\n${head}{{b}}`, /Variable "b" is not defined/],
+    [`${head}{{env.HOME}}`, /Restricted Mode/],
+    [`${head}{{token}}`, /Secret "token" has no value/],
+    ['-- @var b = {{token}}\nPRODUCER\ntopic: {{b}}\nv', /Secret "token" would be visible/],
+    ['PRODUCER me\ntopic: t\n{{me.key}}', /Run that block first/],
+    [`-- @cluster: prod\n${head}v\n###\n${head}-- @cluster:\nv`, /for cluster "prod"/],
+    [`${head}-- @messages: array\n{}`, /must be a JSON array/],
+    [`${head}-- @messages: none.csv`, /none.csv does not exist/],
+    [`${head}key: {{row.id}}\n-- @messages: lines\n{"id":1}\n{"ib":2}`, /^Message 2 of 2: .*Fields: ib/],
+  ];
+  for (const [text, reason] of refused) {
+    it(`sends nothing for ${JSON.stringify(text)}`, async () => {
+      const { failure, records } = await run(text);
+      assert.match(failure, reason);
+      assert.deepEqual(records, []);
+    });
+  }
+
+  it('sends a secret, and neither lists nor reports it', async () => {
+    const token = `hunter"${'2'.repeat(200)}`;
+    const text = `${head}headers: a={{token}}\n-- @timestamp: 0\n["{{token}}"]\n###\n${head}value-format: long\n{{token}}`;
+    const {
+      values,
+      published: [first],
+      failure,
+    } = await run(text, { processEnvironment: { token } });
+    assert.deepEqual(values, [JSON.stringify([token])]);
+    assert.equal(
+      first && sentList(first, true, english),
+      'partition 0  offset 0  1970-01-01 00:00:00.000 UTC\n    headers: a=••••\n    value: ["••••"]',
+    );
+    assert.match(failure, /••••/);
+    assert.doesNotMatch(failure, /hunter/);
+  });
+
+  for (const rows of [
+    'lines\n{"id":1}\r\n\r\n-- {"id":3}\n {"id":{{n}}}',
+    'array\n[{"id":1},\n{"id":{{n}}}]',
+  ]) {
+    it(`makes a message of each of ${JSON.stringify(rows)}`, async () => {
+      const { keys, values } = await run(`-- @var n = 2\n${head}key: {{row.id}}\n-- @messages: ${rows}`);
+      assert.deepEqual([...keys, ...values], ['1', '2', '{"id":1}', '{"id":2}']);
+    });
+  }
+
+  const row = '{"id":"007","full name":"김, \\"K\\""}';
+  const files = {
+    'plain.csv': 'id,full name\n007,"김, ""K"""',
+    'excel.CSV': '\uFEFFsep=;\r\nid; full name;\r\n007;"김, ""K""";\r\n;;\r\n',
+    'unicode.tsv': Buffer.from('\uFEFFid\tfull name\r\n007\t김, "K"\r\n', 'utf16le'),
+    'lines.jsonl': `\n${row}\r\n`,
+    'array.json': `[\n${row}]`,
+  };
+  for (const [name, content] of Object.entries(files)) {
+    it(`reads ${name}, and sends the row where the block has no value`, async () => {
+      const { keys, values } = await run(`${fromFile(name, content)}key: {{row["full name"]}}`);
+      assert.deepEqual([...keys, ...values], ['김, "K"', row]);
+    });
+  }
+
+  const broken: readonly (readonly [string, string, RegExp])[] = [
+    ['cells.csv', '\na,b\n1,2\n1,2,3', /^cells.csv:4: Cells in this row: 3/],
+    ['quote.csv', 'a\n"1', /^quote.csv:2: A quoted cell/],
+    ['twice.csv', 'a,a\n1,2', /Two columns/],
+    ['empty.csv', 'a,b\n', /has no rows/],
+    ['cut.jsonl', '{}\n{"a":', /^cut.jsonl:2: /],
+  ];
+  for (const [name, content, reason] of broken) {
+    it(`refuses ${name}`, async () => assert.match((await run(fromFile(name, content))).failure, reason));
+  }
+
+  it('reads no file outside the root', async () => {
+    const root = join(folder, 'inner');
+    mkdirSync(root);
+    assert.match((await run(fromFile('outer.csv', 'a\n1'), { root })).failure, /outside the workspace/);
+  });
+
+  it('encodes rows with a schema, and sends none when a late one does not match', async () => {
+    writeFileSync(join(folder, 'n.avsc'), '"int"');
+    const rest = 'value-format: avro\nvalue-schema: ./n.avsc\n{{row.n}}';
+    assert.deepEqual((await run(fromFile('n.csv', 'n\n1\n2') + rest)).values, ['\x02', '\x04']);
+    const { failure, records } = await run(fromFile('n.csv', `n\n${'1\n'.repeat(600)}1.5`) + rest);
+    assert.match(failure, /^n.csv:602: /);
+    assert.deepEqual(records, []);
+  });
+
+  it('stops when it is cancelled, and says what was sent', async () => {
+    const stop = new AbortController();
+    const options = { count: 2000, signal: stop.signal, onProgress: () => stop.abort() };
+    const {
+      published: [first],
+      records,
+    } = await run(`${head}v`, options);
+    assert.ok(first?.failure?.isCancelled);
+    assert.deepEqual([records.length, first.sent.length, first.messages.length], [500, 500, 200]);
+    assert.deepEqual(startOf(first.sent, 5), { partition: 0, offset: 0 });
+  });
+});
