@@ -179,7 +179,7 @@ describe('publishing a block', () => {
 
   it('encodes rows with a schema, and sends none when a late one does not match', async () => {
     writeFileSync(join(folder, 'n.avsc'), '"int"');
-    const rest = 'value-format: avro\nvalue-schema: ./n.avsc\n{{row.n}}';
+    const rest = 'value-format: avro(n.avsc)\n{{row.n}}';
     assert.deepEqual((await run(fromFile('n.csv', 'n\n1\n2') + rest)).values, ['\x02', '\x04']);
     const { failure, records } = await run(fromFile('n.csv', `n\n${'1\n'.repeat(600)}1.5`) + rest);
     assert.match(failure, /^n.csv:602: /);
