@@ -1,6 +1,6 @@
 /** Puts the values of a scope into templates. A value is data: braces in it are never read as a template. */
 import { type JsonNode, memberOf, nodeOf, parseJson, printJson, stringNode } from '../../schema/exactJson.ts';
-import { type Problem, problem, type Read } from '../syntax.ts';
+import { type Problem, problem, type Read, shortened } from '../syntax.ts';
 import {
   parseTemplate,
   renderTemplate,
@@ -11,7 +11,7 @@ import {
 } from '../template.ts';
 import type { Definition } from './definitions.ts';
 import { mayBeText, type Reference } from './reference.ts';
-import { type BlockResult, escaped, type Scope } from './scope.ts';
+import { type BlockResult, escaped, type Scope, withoutSecrets } from './scope.ts';
 
 /** In `json` and `expression`, a value that stands inside a quoted string is escaped. */
 export type Quoting = 'none' | 'json' | 'expression';
@@ -50,6 +50,24 @@ export function bind(template: Template, scope: Scope, quoting = quotingOf(templ
     } else if ('problem' in found) {
       const { code, severity, template, values } = found.problem;
       return { problem: { code, severity, template, values, start, end } };
+    } else if (
+      quoting === 'json' &&
+      quote === '' &&
+      isMemberValue(template, call) &&
+      parseJson(found.value).problem
+    ) {
+      const text =
+        '"{0}" is "{1}", which is not valid JSON. Correct the value, or put the template in quotes.';
+      return {
+        problem: problem(
+          'variable',
+          'error',
+          call,
+          text,
+          call.written,
+          shortened(withoutSecrets(found.value, scope.variables)),
+        ),
+      };
     } else {
       calls.push({
         kind: 'literal',
@@ -83,6 +101,11 @@ function bindText(text: string, scope: Scope, quoting: Quoting): Read<Template> 
     ({ severity }) => severity === 'error' || quoting === 'expression',
   );
   return error === undefined ? bind(template, scope, quoting) : { problem: { ...error, severity: 'error' } };
+}
+
+/** As in `"total": {{row.total}},`, where an empty cell or `12,5` would break the JSON. */
+function isMemberValue({ text }: Template, { start, end }: Reference): boolean {
+  return text.slice(0, start).trimEnd().endsWith(':') && /^\s*[,}]/.test(text.slice(end));
 }
 
 const quotes: Readonly<Record<Quoting, string>> = { none: '', json: '"', expression: `"'` };

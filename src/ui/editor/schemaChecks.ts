@@ -8,8 +8,9 @@ import type { EncoderFailure, TopicEncoder } from '../../client/schemas/encoder.
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
 import { exampleText } from '../../kafkaFile/schemaExample.ts';
 import { namesSchemas, type SchemaUse, schemaUses, tryEncoding } from '../../kafkaFile/schemaUses.ts';
-import { isVerbatim, type PlacedBlock, placed, pragmaOf, type Span } from '../../kafkaFile/syntax.ts';
+import { isVerbatim, type PlacedBlock, placed, type Span } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { writtenRows } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
@@ -124,7 +125,7 @@ export class SchemaChecks
     if (origin.type !== 'subject')
       return await openSchema({ file: resolve(folderOf(document.uri), origin.path), registered: undefined });
     if ((await this.#dependencies.clusters.ensure()) === undefined) return;
-    const { encoder, failure } = await this.#load(document.uri, at, use, Date.now());
+    const { encoder, failure } = await this.#load(document, at, use, Date.now());
     if (encoder !== undefined) await openSchema(encoder);
     else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
   }
@@ -156,15 +157,16 @@ export class SchemaChecks
     for (const at of blocks) {
       for (const use of schemaUses(at.block)) {
         if (document.isClosed || document.version !== version) return [];
-        const one = await this.#load(document.uri, at, use, now);
-        found.push(this.#matters(one) ? one : { ...one, failure: undefined });
+        const one = await this.#load(document, at, use, now);
+        found.push(this.#matters(document, one) ? one : { ...one, failure: undefined });
       }
     }
     return found;
   }
 
-  async #load(uri: vscode.Uri, at: PlacedBlock, use: SchemaUse, now: number): Promise<Found> {
-    const registry = this.#connection(at)?.registry;
+  async #load(document: vscode.TextDocument, at: PlacedBlock, use: SchemaUse, now: number): Promise<Found> {
+    const { uri } = document;
+    const registry = this.#connection(document, at)?.registry;
     const request = { ...use.format, topic: use.topic, side: use.side };
     const key = [request, registry?.url, uri.toString()];
     const loaded = await this.#recent.get(key, now, () => workspaceEncoder(request, registry, uri));
@@ -172,18 +174,18 @@ export class SchemaChecks
   }
 
   /** A consumer does with a file, or with the schema that each message names. A cluster that is not connected may have a registry. */
-  #matters({ at, use, failure, encoder }: Found): boolean {
+  #matters(document: vscode.TextDocument, { at, use, failure, encoder }: Found): boolean {
     const { origin } = use.format;
     const isOfMessages = origin.type === 'subject' && origin.subject === undefined;
     // The subject of a topic with variables is known only when the block runs.
     const needsNoSubject = at.block.kind === 'consumer' || use.topic.includes('{{');
     if (needsNoSubject && (isOfMessages || encoder !== undefined)) return false;
-    return failure?.cause !== 'noRegistry' || this.#connection(at) !== undefined;
+    return failure?.cause !== 'noRegistry' || this.#connection(document, at) !== undefined;
   }
 
-  #connection({ block }: PlacedBlock): ClusterConnection | undefined {
+  #connection(document: vscode.TextDocument, at: PlacedBlock): ClusterConnection | undefined {
     const { current } = this.#dependencies.clusters;
-    const wanted = pragmaOf(block, 'cluster')?.value.text;
+    const wanted = clusterAt(parseDocument(document), at);
     return current && insistsOnAnother(wanted, current.service.profile, vscode.l10n) === undefined
       ? current
       : undefined;

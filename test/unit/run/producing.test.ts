@@ -101,6 +101,7 @@ describe('publishing a block', () => {
   const refused: readonly (readonly [string, RegExp])[] = [
     [`${head}{{nope}}`, /Variable "nope" is not defined/],
     [`-- @var b = {{b}}\n${head}{{b}}`, /Variable "b" is not defined/],
+    [`-- @var b = 12,5\n${head}{"total": {{b}}}`, /"b" is "12,5", which is not valid JSON/],
     [`${head}{{env.HOME}}`, /Restricted Mode/],
     [`${head}{{token}}`, /Secret "token" has no value/],
     ['-- @var b = {{token}}\nPRODUCER\ntopic: {{b}}\nv', /Secret "token" would be visible/],
