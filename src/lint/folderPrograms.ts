@@ -8,7 +8,14 @@ import { setImmediate } from 'node:timers/promises';
 import type { Language } from '../naming/source/code/codeRecogniser.ts';
 import { type FoundInProgram, findNames, type Question } from '../naming/source/code/findNames.ts';
 import { type Meant, meantBy, type Viewpoint } from '../naming/source/code/imports.ts';
-import { type Family, familyOf, type Outline, outlineOf, typesAbove } from '../naming/source/code/outline.ts';
+import {
+  type Family,
+  familyOf,
+  mayExport,
+  type Outline,
+  outlineOf,
+  typesAbove,
+} from '../naming/source/code/outline.ts';
 import { type Folder, Outside, type ReadFile } from '../naming/source/code/outside.ts';
 import type { Program } from '../naming/source/code/program.ts';
 import { readProgram } from '../naming/source/code/readProgram.ts';
@@ -122,9 +129,11 @@ export class FolderPrograms implements Folder {
     const whole = { ...program, imports: [...program.imports, ...modules.map((module) => ({ module }))] };
     const view = viewOf(path, whole);
     const found = await this.#answer(() => findNames(whole, language, { view, folder: this, questions }));
-    const wrappers = found.wrappers.map((wrapper) =>
-      wrapper.owner === undefined ? wrapper : { ...wrapper, above: typesAbove(wrapper.owner, tree.text) },
-    );
+    const wrappers = found.wrappers
+      .filter(({ owner, name }) => owner !== undefined || mayExport(name, path, tree.text))
+      .map((wrapper) =>
+        wrapper.owner === undefined ? wrapper : { ...wrapper, above: typesAbove(wrapper.owner, tree.text) },
+      );
     return { ...found, wrappers };
   }
 

@@ -3,6 +3,7 @@
  * tell the broker of a whole project. A file about which others say something else than before is to be looked at again.
  */
 import type { FoundInProgram, Question } from '../naming/source/code/findNames.ts';
+import { familyOf } from '../naming/source/code/outline.ts';
 import { said } from '../naming/source/code/program.ts';
 import type { Dialect } from '../naming/source/code/rules.ts';
 import type { Wrapper } from '../naming/source/code/wrappers.ts';
@@ -19,9 +20,8 @@ export class Hearsay {
   #questions: ReadonlyMap<string, readonly Question[]> = new Map();
   /** Modules that hold below a folder, by that folder. */
   #shared: ReadonlyMap<string, ReadonlySet<string>> = new Map();
-  /** Who says one of these may call a function that takes a topic. */
-  #wrappers: RegExp | undefined;
-  #known: ReadonlySet<string> = new Set();
+  #callerWords = callerWordsOf([]);
+  #known: ReadonlyMap<string, Wrapper> = new Map();
 
   constructor(programs: FolderPrograms) {
     this.#programs = programs;
@@ -31,7 +31,7 @@ export class Hearsay {
   of(path: string, text: string): SaidByOthers | undefined {
     const questions = this.#questions.get(path) ?? nothing;
     const modules = this.#modulesFor(path, text);
-    const isTold = questions.length > 0 || modules.length > 0 || this.#wrappers?.test(text) === true;
+    const isTold = questions.length > 0 || modules.length > 0 || this.#callerWords(path)?.test(text) === true;
     return isTold ? { questions, modules } : undefined;
   }
 
@@ -66,17 +66,15 @@ export class Hearsay {
     const keyOf = ({ path, owner, above = [], name, parameter }: Wrapper) =>
       `${[owner ?? name, ...above].join('|')} ${owner}.${name} ${parameter.parameter?.index} ${path}`;
     const before = this.#known;
-    const known = new Set(wrappers.map(keyOf));
-    const changed = [...known].filter((key) => !before.has(key));
-    changed.push(...[...before].filter((key) => !known.has(key)));
+    const known = new Map(wrappers.map((wrapper) => [keyOf(wrapper), wrapper]));
+    const changed = [...known, ...before].filter(([key]) => known.has(key) !== before.has(key));
     if (changed.length === 0) return [];
     const byName = new Map<string, Wrapper[]>();
     for (const wrapper of wrappers) byName.set(wrapper.name, [...(byName.get(wrapper.name) ?? []), wrapper]);
     this.#programs.wrappers = byName;
     this.#known = known;
-    this.#wrappers = saysOneOf([...known].flatMap(wordsOf));
-    const says = saysOneOf(changed.flatMap(wordsOf));
-    return this.#programs.mentioning(() => says);
+    this.#callerWords = callerWordsOf(wrappers);
+    return this.#programs.mentioning(callerWordsOf(changed.map(([, wrapper]) => wrapper)));
   }
 
   async #hearShared(files: ReadonlyMap<string, Sayings>): Promise<readonly string[]> {
@@ -122,9 +120,16 @@ function projectOf(path: string): string {
   return /^.*\bsrc\//.exec(path)?.[0] ?? path.slice(0, path.lastIndexOf('/') + 1);
 }
 
-/** What a file says that may call the wrapper of a key. */
-function wordsOf(key: string): readonly string[] {
-  return key.slice(0, key.indexOf(' ')).split('|');
+/** What a file says that may call one of the wrappers in its own language. */
+function callerWordsOf(wrappers: readonly Wrapper[]): (path: string) => RegExp | undefined {
+  const families = new Set(wrappers.map(({ path }) => familyOf(path)));
+  const patterns = new Map(
+    Array.from(families, (family) => {
+      const own = wrappers.filter(({ path }) => familyOf(path) === family);
+      return [family, saysOneOf(own.flatMap(({ owner, name, above = [] }) => [owner ?? name, ...above]))];
+    }),
+  );
+  return (path) => patterns.get(familyOf(path));
 }
 
 function saysOneOf(words: readonly string[]): RegExp | undefined {

@@ -174,6 +174,30 @@ describe('the scan of a folder', () => {
     );
   });
 
+  it('parses no file for the name of a function that it cannot call', async () => {
+    folder.write({
+      'own.ts': "import { producer } from './kafka';\nconst publish = (topic) => producer.send({ topic });\n",
+      'bus.ts':
+        "import { producer } from './kafka';\nexport const announce = (topic) => producer.send({ topic });\n",
+      'blog.ts': "publish('draft');\n",
+      'Blog.java': 'class Blog { void run() { announce("draft"); } }\n',
+    });
+    await scan.scan();
+    assert.deepEqual(
+      grammars.texts.filter((text) => text.includes('draft')),
+      [],
+    );
+  });
+
+  it('takes no translated label for a topic', async () => {
+    const text = '{ "kafka": { "topic": "Thema" } }';
+    folder.write({ 'locales/de/views.json': text, 'l10n/de.json': text, 'settings.json': text });
+    assert.deepEqual(
+      (await scan.scan()).files.map(({ path }) => path),
+      ['settings.json'],
+    );
+  });
+
   it('tells how far it is, ends when it is told to, and then goes on where it was', async () => {
     const many = Array.from({ length: 50 }, (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const);
     folder.write(Object.fromEntries(many));

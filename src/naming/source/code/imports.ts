@@ -93,22 +93,20 @@ function declaredIn(
   outlines: Outlines,
 ): readonly Meant[] {
   if (home.length === 0) return [];
-  const isAtHome = (file: Outline): boolean => isFileOf(home, file);
-  return outlines
-    .declaring(name, from.family)
-    .filter((file) => isAtHome(file) || isPassedOn(file, isAtHome, outlines))
+  const declaring = outlines.declaring(name, from.family);
+  if (declaring.length === 0) return [];
+  const barrels = outlines.passing(from.family).filter((barrel) => isFileOf(home, barrel));
+  const homes = [home, ...barrels.flatMap(passedOnBy)];
+  return declaring
+    .filter((file) => homes.some((one) => isFileOf(one, file)))
     .map(({ path }) => ({ path, names }));
 }
 
-/** `index.ts` has what it exports from `topics.ts`. */
-function isPassedOn(file: Outline, isAtHome: (one: Outline) => boolean, outlines: Outlines): boolean {
-  return outlines.passing(file.family).some((barrel) => {
-    if (!isAtHome(barrel)) return false;
-    const from = { ...barrel, imports: [] };
-    return barrel.passesOn.some((module) => {
-      const parts = partsOf(module, from);
-      return isFileOf(parts, file) || isFileOf(parts.slice(0, -1), file);
-    });
+/** `index.ts` has what it exports from `topics.ts`: a module, or a name in one. */
+function passedOnBy(barrel: Outline): readonly (readonly string[])[] {
+  return barrel.passesOn.flatMap((module) => {
+    const parts = partsOf(module, barrel);
+    return [parts, parts.slice(0, -1)];
   });
 }
 
@@ -145,10 +143,8 @@ function absolute(folder: string, parts: readonly string[]): readonly string[] {
 }
 
 /** Whether the parts name the file, the folder whose main file it is, or its package. */
-function isFileOf(parts: readonly string[], { path, family, package: package_ }: Outline): boolean {
-  const stem = path.replace(/\.\w+$/, '').replace(/(?:^|\/)(?:index|__init__|mod)$/, '');
-  const file = stem.split('/');
-  if (parts[0] === '') return parts.slice(1).join('/') === stem;
+function isFileOf(parts: readonly string[], { module: file, family, package: package_ }: Outline): boolean {
+  if (parts[0] === '') return parts.length === file.length + 1 && isEndOf(file, parts);
   if (family === 'go')
     return isEndOf(file.slice(0, -1), parts) && (file.length > 1 || package_ === parts.at(-1));
   if (package_ !== undefined) return package_.split(/[.\\]/).join('.') === parts.join('.');

@@ -6,6 +6,8 @@
 export interface Outline {
   /** Relative to the folder, with `/`. */
   readonly path: string;
+  /** The parts of that path as an import has them: without the ending, or the name of a folder's main file. */
+  readonly module: readonly string[];
   readonly family: Family;
   /** As the file writes it: `demo.shop`, `Demo\Shop`. */
   readonly package: string | undefined;
@@ -58,6 +60,7 @@ export function outlineOf(path: string, text: string): Outline | undefined {
   const passesOn = path.endsWith('__init__.py') ? packageImports : passedOn;
   return {
     path,
+    module: path.replace(/(?:(?:^|\/)(?:index|__init__|mod))?\.\w+$/, '').match(/[^/]+/g) ?? [],
     family,
     package: packages
       .exec(text)
@@ -67,6 +70,12 @@ export function outlineOf(path: string, text: string): Outline | undefined {
     names: [...names],
     passesOn: [...text.matchAll(passesOn)].map(([, module, used]) => module ?? used ?? ''),
   };
+}
+
+/** False where no other file can call the function: a module of JavaScript does not export it. */
+export function mayExport(name: string, path: string, text: string): boolean {
+  if (familyOf(path) !== 'javascript' || /\bexports\b|\bexport\s*(?:[{=]|default\b)/.test(text)) return true;
+  return Array.from(text.matchAll(/\bexport\s[^=({<:]*/g)).some(([head]) => head.includes(name));
 }
 
 /** The types that a class says it is made of or implements. It may name too many: what they are made of themselves. */

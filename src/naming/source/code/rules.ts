@@ -2,6 +2,7 @@
  * The tables of libraries, as data, and how they are held against a program: which calls, constructions, annotations
  * and structs take a topic name, and where in them. What a name stands for is `values.ts`'s matter.
  */
+import { illegality } from '../../legality.ts';
 import type { Found, Occurrence } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
 import {
@@ -129,12 +130,19 @@ export function topicPlaces(
   return open.flatMap((rule) => {
     const places: readonly (Call | Mapping)[] = rule.form === 'struct' ? structs : calls;
     return places.flatMap((place) => {
-      const found = matcher.expressionsAt(place, rule);
+      const found = matcher
+        .expressionsAt(place, rule)
+        .filter((value) => rule !== comparison || !isRefused(value));
       const isUse = found.length > 0 && rule !== comparison;
       const use = isUse ? { at: place.at, role: rule.role ?? roleOf(place) } : undefined;
       return found.map((value) => ({ value, separator: rule.separator, use }));
     });
   });
+}
+
+/** `topic == "."` checks a name, and names no topic. */
+function isRefused(value: Expression): boolean {
+  return value.kind === 'text' && illegality(value.value) !== undefined;
 }
 
 class Matcher {

@@ -21,6 +21,10 @@ const topic = /topic|kafka|destination|kcat|\brpk\b/i;
 /** What stands in every configuration with a name; also in the scripts within it. */
 const configured = /topic|kafka|destination|kcat|\brpk\b|\bkaf\b/i;
 
+/** Texts of a user interface, where `"topic": "Thema"` is a label. */
+const translations =
+  /(?:^|\/)(?:i18n|l10n|locales|translations)\/(?:[^/]*[._])?[a-z]{2}(?:[-_][A-Z]{2})?(?:\/[^/]+)?\.(?:json|ya?ml|properties)$/;
+
 /** Configuration that is longer has been written by a program. */
 const largest = 512 * 1024;
 
@@ -31,6 +35,7 @@ function called(ending: string): RegExp {
 
 export const textRecognisers: readonly Recogniser[] = [
   { paths: /\.kafka$/, gate: /topic/, find: findInKafkaFile },
+  { paths: translations, gate: /(?!)/, find: findInJson },
   { paths: called('ya?ml'), gate: configured, largest, readsProperties: true, find: findInYaml },
   { paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock)\.json$/, gate: /(?!)/, find: findInJson },
   { paths: /(?:^|\/)\.eddy\/schemas\.json$/, gate: /topic/, largest, find: findInSchemaChoices },

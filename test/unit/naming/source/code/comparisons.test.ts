@@ -9,6 +9,7 @@ const programs: Readonly<Record<string, readonly [text: string, names: readonly 
 export const on = ({ topic }) => {
   if (topic === 'letters') go();
   switch (topic) { case 'parcels': stop(); }
+  if (topic === '..') refuse();
   if (title === 'stamps') go();
 };
 `,
