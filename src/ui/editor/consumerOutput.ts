@@ -77,7 +77,7 @@ export class ConsumerOutput {
   }
 }
 
-/** The documents of all consumers of this session. */
+/** The documents of all consumers of this session, and the list of published messages. */
 export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #outputs = new Map<string, ConsumerOutput>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();

@@ -10,7 +10,7 @@ import type { TopicInfo } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
-import type { Scope } from '../../kafkaFile/variables/scope.ts';
+import type { Scope, Variables } from '../../kafkaFile/variables/scope.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, idOf } from '../documents/blocks.ts';
@@ -19,7 +19,7 @@ import type { KnownTopics } from '../naming/knownTopics.ts';
 import { workspaceChoices } from '../schemaChoices.ts';
 import { showsUtc } from '../timeZone.ts';
 import { consumerDecoder } from './consumerDecoder.ts';
-import { type ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
+import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
@@ -43,7 +43,7 @@ export class Consumers implements vscode.Disposable {
   readonly #activities: Activities;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #running = new Map<string, Running>();
-  readonly #outputs = new ConsumerOutputs();
+  readonly #outputs: ConsumerOutputs;
   readonly #last = new Map<string, ConsumerOutput>();
   readonly #subscription: vscode.Disposable;
 
@@ -54,7 +54,9 @@ export class Consumers implements vscode.Disposable {
     { clusters, topics, activities }: KafkaFileDependencies,
     environments: WorkspaceEnvironments,
     failures: Failures,
+    outputs: ConsumerOutputs,
   ) {
+    this.#outputs = outputs;
     this.#environments = environments;
     this.#clusters = clusters;
     this.#topics = topics;
@@ -84,7 +86,7 @@ export class Consumers implements vscode.Disposable {
       await vscode.window.showErrorMessage(missing);
       return;
     }
-    await this.#run(reference, plan, connection, topic !== undefined);
+    await this.#run(reference, plan, connection, topic !== undefined, scope?.variables);
   }
 
   /** Stops the block's consumer; a group member leaves its group. */
@@ -111,7 +113,6 @@ export class Consumers implements vscode.Disposable {
     void this.stopAll();
     this.#subscription.dispose();
     this.#changed.dispose();
-    this.#outputs.dispose();
   }
 
   async #plan(found: OpenBlock<ConsumerBlock>, scope?: Scope): Promise<ConsumerPlan | undefined> {
@@ -126,6 +127,7 @@ export class Consumers implements vscode.Disposable {
     plan: ConsumerPlan,
     connection: ClusterConnection,
     isThere: boolean,
+    variables: Variables | undefined,
   ): Promise<void> {
     const { service } = connection;
     const topic = plan.topic.text;
@@ -143,7 +145,7 @@ export class Consumers implements vscode.Disposable {
     const team = await workspaceChoices();
     const decoder = consumerDecoder(plan, vscode.Uri.parse(reference.uri), team, connection.registry);
     output.begin(
-      { ...plan, decoder, utc: showsUtc() },
+      { ...plan, decoder, variables, utc: showsUtc() },
       readingHeader(plan, service.profile.name, vscode.l10n),
     );
     for (const problem of team.problems) output.line(problem);

@@ -7,6 +7,7 @@ import * as vscode from 'vscode';
 import { asReference, type BlockReference, languageId } from '../documents/blocks.ts';
 import { blockAtCursor } from '../documents/openBlock.ts';
 import { registerTesting } from '../testing/register.ts';
+import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
@@ -34,8 +35,9 @@ export function registerKafkaFiles(
   const owner = new LensOwner(context.globalState);
   const environments = new WorkspaceEnvironments(context.secrets, dependencies);
   const files = { environments, rowFiles: new RowFiles() };
-  const producers = new Producers(dependencies, environments, failures);
-  const consumers = new Consumers(dependencies, environments, failures);
+  const outputs = new ConsumerOutputs();
+  const producers = new Producers(dependencies, environments, failures, outputs);
+  const consumers = new Consumers(dependencies, environments, failures, outputs);
   const lenses = new LensProvider(clusters, producers, consumers, owner, files);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, owner);
   const registration = vscode.Disposable.from(
@@ -46,6 +48,7 @@ export function registerKafkaFiles(
     ...variableCommands(environments),
     producers,
     consumers,
+    outputs,
     lenses,
     diagnostics,
     registerTesting(clusters, environments),

@@ -5,6 +5,7 @@
 import * as vscode from 'vscode';
 import { unknownTopic } from '../../connection/failure.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
+import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/record.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
 import { missingPartition } from '../../run/preconditions.ts';
@@ -24,6 +25,7 @@ import type { KnownTopics } from '../naming/knownTopics.ts';
 import { counting, withLateProgress } from '../progress.ts';
 import { showsUtc, zoneOptions } from '../timeZone.ts';
 import { wordsFor } from '../words.ts';
+import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { producingContext } from './encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
@@ -59,12 +61,18 @@ export class Producers implements vscode.Disposable {
   readonly #states = new Map<string, ProducerState>();
   readonly #schedules = new Map<string, Schedule>();
   readonly #subscription: vscode.Disposable;
-  #log: vscode.OutputChannel | undefined;
+  /** In memory: an output channel would write the messages to a file. */
+  readonly #log: ConsumerOutput;
 
   /** Fires when the state of some block has changed. */
   readonly onDidChange = this.#changed.event;
 
-  constructor(dependencies: KafkaFileDependencies, environments: WorkspaceEnvironments, failures: Failures) {
+  constructor(
+    dependencies: KafkaFileDependencies,
+    environments: WorkspaceEnvironments,
+    failures: Failures,
+    outputs: ConsumerOutputs,
+  ) {
     const { clusters, topics } = dependencies;
     this.#clusters = clusters;
     this.#topics = topics;
@@ -72,6 +80,11 @@ export class Producers implements vscode.Disposable {
     this.#environments = environments;
     this.#activities = dependencies.activities;
     this.#failures = failures;
+    this.#log = outputs.output(vscode.l10n.t('Published messages'), {
+      keyFormat: plainText,
+      valueFormat: plainText,
+    });
+    this.#log.line(vscode.l10n.t('Messages published from .kafka files in this window are listed here.'));
     this.#subscription = clusters.onDidChange((current) => this.#endSchedulesExceptOn(current));
   }
 
@@ -89,7 +102,7 @@ export class Producers implements vscode.Disposable {
     this.#set(reference, { sending: true, last: undefined, place: undefined });
     try {
       const { failure } = await withLateProgress(
-        vscode.l10n.t('Publishing to {0}…', topic),
+        vscode.l10n.t('Publishing to {0}', topic),
         (signal, progress) => {
           const all = count * (ready.rows?.length ?? 1);
           const onProgress = counting(progress, all, wordsFor(vscode.l10n, vscode.env.language));
@@ -155,16 +168,15 @@ export class Producers implements vscode.Disposable {
     if (found !== undefined && mistake !== undefined) await showPlace(mistake, found);
   }
 
-  /** The log of everything sent in this session. */
-  showLog(): void {
-    this.#channel().show(true);
+  /** The log of what was sent in this session. */
+  async showLog(): Promise<void> {
+    await this.#log.show();
   }
 
   dispose(): void {
     for (const schedule of [...this.#schedules.values()]) this.#endSchedule(schedule);
     this.#subscription.dispose();
     this.#changed.dispose();
-    this.#log?.dispose();
   }
 
   async #sendScheduled(reference: BlockReference, ready: Ready): Promise<void> {
@@ -252,8 +264,8 @@ export class Producers implements vscode.Disposable {
       const last = sentSummary(sent, vscode.l10n);
       if (ready.connection === this.#clusters.current)
         this.#set(reference, { last, place: { topic, ...startOf(sent, time) } });
-      this.#line(vscode.l10n.t('{0} on {1}: {2}', topic, ready.connection.service.profile.name, last));
-      this.#channel().appendLine(sentList(published, showsUtc(), vscode.l10n));
+      const heading = vscode.l10n.t('{0} on {1}: {2}', topic, ready.connection.service.profile.name, last);
+      this.#line(`${heading}\n${sentList(published, showsUtc(), vscode.l10n)}`);
       vscode.window.setStatusBarMessage(
         `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, last)}`,
         5000,
@@ -288,12 +300,7 @@ export class Producers implements vscode.Disposable {
   }
 
   #line(text: string): void {
-    this.#channel().appendLine(`${new Date().toLocaleTimeString(undefined, zoneOptions())}  ${text}`);
-  }
-
-  #channel(): vscode.OutputChannel {
-    this.#log ??= vscode.window.createOutputChannel(vscode.l10n.t('Eddy: Published Messages'));
-    return this.#log;
+    this.#log.line(`${new Date().toLocaleTimeString(undefined, zoneOptions())}  ${text}`);
   }
 }
 

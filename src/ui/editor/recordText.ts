@@ -3,6 +3,7 @@ import type { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { Localizer } from '../../connection/localizer.ts';
 import { decode, type Format, plainText } from '../../kafkaFile/formats.ts';
 import type { Problem } from '../../kafkaFile/syntax.ts';
+import { type Variables, withoutSecrets } from '../../kafkaFile/variables/scope.ts';
 import { hexOf, isReadable } from '../../messages/bytes.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import type { Side } from '../../schema/wire.ts';
@@ -16,6 +17,8 @@ export interface RecordFormats {
   readonly decoder?: Pick<RecordDecoder, 'decode'>;
   /** Times are in UTC, else local. */
   readonly utc?: boolean;
+  /** Their secrets are hidden. */
+  readonly variables?: Pick<Variables, 'secrets'> | undefined;
 }
 
 /** More of one value than this is a matter for the Messages view. */
@@ -28,7 +31,8 @@ export function recordText(record: ShownRecord, formats: RecordFormats, l10n: Lo
   const lines = [`${place}  ${timeText(record.timestamp, formats.utc, l10n)}`];
   const add = (label: string, text: string | undefined): void => {
     if (text !== undefined) {
-      lines.push(`    ${label}: ${text.replaceAll(/\r\n|\n|\r/g, '\n      ')}`);
+      const shown = formats.variables === undefined ? text : withoutSecrets(text, formats.variables);
+      lines.push(`    ${label}: ${shown.replaceAll(/\r\n|\n|\r/g, '\n      ')}`);
     }
   };
   add(
