@@ -107,7 +107,8 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     const known = new Set(topics.current);
     const unknown = file.blocks.flatMap(({ start, block }) => {
       const topic = propertyOf(block, 'topic')?.value;
-      return topic === undefined || topic.text === '' || known.has(topic.text) ? [] : [placed(topic, start)];
+      if (topic === undefined || topic.text.includes('{{')) return [];
+      return topic.text === '' || known.has(topic.text) ? [] : [placed(topic, start)];
     });
     return unknown.slice(0, mostShown).map((topic) => {
       const { message, severity } = this.#unknownTopic(topic.text);

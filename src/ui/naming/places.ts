@@ -37,7 +37,7 @@ export function placesInKafkaFile(
 ): readonly NamedPlace[] {
   return parseDocument(document).blocks.flatMap(({ start, block }) =>
     block.properties
-      .filter((property) => property.name.text === 'topic' && property.value.text !== '')
+      .filter(({ name, value }) => name.text === 'topic' && value.text !== '' && !value.text.includes('{{'))
       .map(({ value }) => ({
         uri: document.uri,
         name: value.text,
