@@ -52,7 +52,7 @@ export class ConsumerOutput {
     this.#drawSoon();
   }
 
-  /** Shows the document beside the file, which keeps the focus. */
+  /** Shows the end of the document beside the file, which keeps the focus. */
   async show(): Promise<void> {
     const shown = vscode.window.visibleTextEditors.some(({ document }) => isSame(document.uri, this.#uri));
     if (!shown) {
@@ -61,6 +61,7 @@ export class ConsumerOutput {
         viewColumn: vscode.ViewColumn.Beside,
         preserveFocus: true,
         preview: false,
+        selection: document.lineAt(document.lineCount - 1).range,
       });
     }
   }

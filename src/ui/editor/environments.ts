@@ -24,7 +24,7 @@ import type { OpenBlock } from '../documents/openBlock.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { fileAccessOf } from './encoders.ts';
 
-type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
+export type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
 
 export interface ClusterEnvironment extends Environment, Environments {
   readonly cluster: ClusterName;
