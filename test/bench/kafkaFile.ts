@@ -4,7 +4,10 @@
  */
 import { diagnose } from '../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
-import { heading, median, sayGrowth } from './say.ts';
+import { complete } from '../../src/kafkaFile/service/complete.ts';
+import { contextAt } from '../../src/kafkaFile/service/context.ts';
+import { shop } from '../unit/kafkaFile/service/support.ts';
+import { heading, median, milliseconds, say, sayGrowth } from './say.ts';
 
 const megabyte = 1_000_000;
 const smallBytes = megabyte / 2;
@@ -29,6 +32,15 @@ const kinds: Readonly<Record<string, readonly [start: string, repeated: string]>
   'mistyped properties': [head, 'Key: a\n'],
   'blocks that lack ###': [head, `{}\n${head}`],
 };
+
+heading('Parsing 5,000 lines and completing at their end', 'first', 'median');
+const above = `${head}headers: source=web\n${json}\n###\n`.repeat(1000) + head;
+for (const typed of ['ke', 'topic: ', 'headers: ', '{ "customer": { "', 'key: {{']) {
+  const text = above + typed;
+  const run = () => complete(contextAt(parseKafkaFile(text), text.length), shop);
+  const times = Array.from({ length: rounds }, () => timeOf(run).milliseconds);
+  say(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
+}
 
 heading('Processor time of .kafka files of', '0.5 MB', '5 MB', 'growth');
 for (const [name, [start, repeated]] of Object.entries(kinds)) {

@@ -55,6 +55,58 @@ describe('the editor around Eddy', function () {
     }
   });
 
+  it('completes a .kafka file from the cluster, and corrects a misspelt guard', async () => {
+    const topic = 'shop.parcel.event.sent.v1';
+    const line = (text: string) => page.locator('.view-line', { hasText: text });
+    const accept = async (typed: string, label: string): Promise<void> => {
+      await page.keyboard.type(typed);
+      await page.locator('.suggest-widget.visible .monaco-list-row.focused', { hasText: label }).waitFor();
+      await page.keyboard.press('Tab');
+    };
+    const write = async (text: string): Promise<void> => {
+      writeFileSync(join(bench?.workspace ?? '', 'orders.kafka'), text);
+      await line(text.split('\n')[0] ?? '').click();
+    };
+    await page.locator('.tab', { hasText: 'orders.kafka' }).click();
+    await write(`PRODUCER first\ntopic: ${topic}\n{"carrier":"post"}\n`);
+    await command(page, 'Eddy: Run Block at Cursor');
+    await repeatUntil(
+      async () => {
+        await page.mouse.move(0, 0);
+        await page.locator('.editor-instance .view-line').getByText(topic).hover();
+      },
+      () =>
+        page
+          .locator('.monaco-hover', { hasText: /replication factor: 3.*1 message/s })
+          .waitFor({ timeout: 3_000 }),
+    );
+
+    await page.mouse.move(0, 0);
+    await write('PRODUCER second\n-- @clustr: embedded\n');
+    await page.keyboard.press('Control+End');
+    await accept('topi', 'topic');
+    await accept('parcel', topic);
+    await accept('\n{"', 'carrier');
+    await page.keyboard.type('"{{');
+    await page.locator('.suggest-widget.visible', { hasText: '$timestamp' }).waitFor();
+    await accept('string.uui', 'string.uuid');
+    await line('{"carrier": "{{string.uuid}}').waitFor();
+
+    const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Change to cluster' });
+    await repeatUntil(
+      async () => {
+        await page.keyboard.press('Escape');
+        await line('@clustr').getByText('@clustr').click();
+        await page.keyboard.press('Control+.');
+      },
+      () => fix.waitFor({ timeout: 3_000 }),
+    );
+    await page.keyboard.press('Enter');
+    await line('-- @cluster: embedded').waitFor();
+    await page.keyboard.press('Control+S');
+    await page.locator('.tab.dirty').waitFor({ state: 'detached' });
+  });
+
   it('ignores a name in the folder whose own setting holds', async () => {
     const { root = '', host } = bench ?? {};
     const folder = join(root, 'shop');

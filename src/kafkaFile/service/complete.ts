@@ -21,7 +21,9 @@ export const triggerCharacters = ['@', '{', '.', '"', '(', '=', ' '] as const;
 export function opensList({ kind, owner, part }: Context, character: string): boolean {
   if (kind === 'template' || kind === 'pragma') return true;
   if (kind === 'value' || owner === 'key') return character === '"';
-  return kind === 'setting' && character !== '{' && (character !== ' ' || part.text === '');
+  return (
+    kind === 'setting' && character !== '{' && (character !== ' ' || /^$|(?:,|&&|\|\|) $/.test(part.text))
+  );
 }
 
 function suggestionsAt(context: Context, facts: Facts): readonly Suggestion[] {
@@ -141,8 +143,10 @@ function formatArguments({ part, offset }: Context, facts: Facts): readonly Sugg
   if (/[,)]/.test(argument)) return [];
   const span = around(part, offset, /[^(),]/);
   const ending = schemaEndings.get(format);
-  if (ending !== undefined) return files(facts, ending, span);
-  return format === 'string' ? named(encodings, 'value', span) : [];
+  const found = ending
+    ? files(facts, ending, span)
+    : named(format === 'string' ? encodings : [], 'value', span);
+  return span.end < part.end ? found : found.map((one) => ({ ...one, insert: `${one.label})` }));
 }
 
 /** Those of the cluster, then those that only the file has. */

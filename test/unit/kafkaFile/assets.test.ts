@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { clocks, keywords, pragmas, properties } from '../../../src/kafkaFile/vocabulary.ts';
 import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 
 interface Snippet {
@@ -49,6 +50,43 @@ describe('snippets', () => {
     const [block] = parseKafkaFile(inserted(json)).blocks.map(({ block }) => block);
     const value = block?.kind === 'producer' ? (block.value?.text ?? '') : '';
     JSON.parse(value.replace('{{string.uuid}}', 'x').replace('{{$timestamp}}', '1'));
+  });
+});
+
+describe('the table of words', () => {
+  const words = [...properties, ...pragmas];
+
+  it('is in the manual, row by row', () => {
+    const manual = readFileSync(join(media, '..', 'docs', 'kafka-files.md'), 'utf8');
+    const rows = words.map(
+      ({ example, places, meaning }) => `| \`${example}\` | ${places.join(', ')} | ${meaning} |`,
+    );
+    assert.deepEqual(
+      rows.filter((row) => !manual.includes(row)),
+      [],
+    );
+  });
+
+  it('is in Korean', () => {
+    const korean = Object(read('../l10n/bundle.l10n.ko.json'));
+    const all = [...keywords, ...clocks, ...words, ...words.flatMap(({ choices = [] }) => choices)];
+    assert.deepEqual(
+      all.filter(({ meaning }) => meaning !== undefined && !(meaning in korean)),
+      [],
+    );
+  });
+
+  it('has a colour for each property', () => {
+    const { repository } = Object(read('kafka.tmLanguage.json'));
+    for (const { example, places } of properties) {
+      for (const place of places) {
+        const patterns: readonly { readonly begin: string }[] = repository[`${place}-property`].patterns;
+        assert.ok(
+          patterns.some(({ begin }) => new RegExp(begin).test(example)),
+          example,
+        );
+      }
+    }
   });
 });
 

@@ -28,6 +28,7 @@ describe('completion', () => {
     [producer, 'k|ey: long', 'key-format', 'key-format: long'],
     [producer, 'tomb|', '-- @tombstone', '-- @tombstone'],
     [producer, 'key-format: string(|)', 'hex', 'key-format: string(hex)'],
+    [producer, 'key-format: avro(|', 'order.avsc', 'key-format: avro(order.avsc)'],
     [producer, 'headers: a=1, t|', 'trace-id', 'headers: a=1, trace-id='],
     [producer, 'key: {"|"}', '"shop"', 'key: {"shop": }'],
     [producer, 'key: a-{{str|}}', 'string.uuid', 'key: a-{{string.uuid}}'],
