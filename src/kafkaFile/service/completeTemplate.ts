@@ -6,7 +6,7 @@ import { isVariableName, resultParts } from '../variables/reference.ts';
 import { hiddenSecret } from '../variables/scope.ts';
 import { clocks } from '../vocabulary.ts';
 import { type Context, sliceOf, textBefore } from './context.ts';
-import { exampleOf, sampleArguments } from './examples.ts';
+import { exampleOf, examplesOf, sampleArguments } from './examples.ts';
 import type { Facts } from './facts.ts';
 import { jsonWords } from './looseJson.ts';
 import type { Suggestion } from './suggestion.ts';
@@ -73,27 +73,18 @@ function stepTo(name: string): string {
 }
 
 function calls(facts: Facts, hasArguments: boolean): readonly Entry[] {
-  const entry = (label: string): Entry => {
-    const call = label + (sampleArguments[label] ?? '');
-    const example = exampleOf(`{{${call}}}`, facts);
-    return {
-      label,
-      kind: 'function',
-      insert: hasArguments ? label : call,
-      detail: example && shortened(example),
-    };
-  };
-  const names = [...(facts.functions?.modules ?? [])].flatMap(([module, methods]) =>
-    [...methods].map((method) => `${module}.${method}`),
-  );
+  const entry = (label: string, example: string | undefined): Entry => ({
+    label,
+    kind: 'function',
+    insert: hasArguments ? label : label + (sampleArguments[label] ?? ''),
+    detail: example && shortened(example),
+  });
   return [
-    ...clocks.map(({ text, meaning }): Entry => ({ ...entry(text), meaning: [meaning] })),
-    ...names
-      .filter((name) => name !== deprecated)
-      .sort()
-      .map(entry),
+    ...clocks.map(
+      ({ text, meaning }): Entry => ({ ...entry(text, exampleOf(`{{${text}}}`, facts)), meaning: [meaning] }),
+    ),
+    ...Array.from(facts.functions ? examplesOf(facts.functions) : [], ([name, example]) =>
+      entry(name, example),
+    ),
   ];
 }
-
-/** It writes a warning to the log at each call. */
-const deprecated = 'image.urlLoremFlickr';

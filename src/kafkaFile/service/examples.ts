@@ -1,5 +1,11 @@
-/** What a template gives, as completion and hover show it: always the same sample, so that a list does not flicker. */
-import { parseTemplate, renderTemplate, tryRendering, unknownCalls } from '../template.ts';
+/** What a template gives, as completion and hover show it. */
+import {
+  parseTemplate,
+  renderTemplate,
+  type TemplateFunctions,
+  tryRendering,
+  unknownCalls,
+} from '../template.ts';
 import type { Facts } from './facts.ts';
 
 /** undefined when it is no call, or fails. @param call with its braces */
@@ -7,9 +13,27 @@ export function exampleOf(call: string, { now = 0, functions }: Facts): string |
   const template = parseTemplate(call);
   const problems = unknownCalls(template, functions ?? { modules: new Map() });
   if (problems.some(({ severity }) => severity === 'error')) return undefined;
-  functions?.seed(1);
   const result = tryRendering(() => renderTemplate(template, now, functions));
   return 'value' in result && result.value !== call ? result.value.replace(/\s+/g, ' ') : undefined;
+}
+
+const known = new WeakMap<TemplateFunctions, ReadonlyMap<string, string | undefined>>();
+/** It writes a warning to the log at each call. */
+const deprecated = 'image.urlLoremFlickr';
+
+/** Every function by name, with an example. Made once, since there are hundreds. */
+export function examplesOf(functions: TemplateFunctions): ReadonlyMap<string, string | undefined> {
+  const examples =
+    known.get(functions) ??
+    new Map(
+      [...functions.modules]
+        .flatMap(([module, methods]) => [...methods].map((method) => `${module}.${method}`))
+        .filter((name) => name !== deprecated)
+        .sort()
+        .map((name) => [name, exampleOf(`{{${name}${sampleArguments[name] ?? ''}}}`, { functions })]),
+    );
+  known.set(functions, examples);
+  return examples;
 }
 
 /** For functions that are of no use without arguments. */

@@ -15,7 +15,9 @@ import {
   propertyOf,
 } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { expressionProblems } from '../../run/expecting/expressions.ts';
+import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { Templates } from '../../run/templates.ts';
 import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
@@ -104,11 +106,13 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     if (!topics.known) {
       return [];
     }
+    const profile = this.#dependencies.clusters.current?.service.profile;
     const known = new Set(topics.current);
-    const unknown = file.blocks.flatMap(({ start, block }) => {
-      const topic = propertyOf(block, 'topic')?.value;
-      if (topic === undefined || topic.text.includes('{{')) return [];
-      return topic.text === '' || known.has(topic.text) ? [] : [placed(topic, start)];
+    const unknown = file.blocks.flatMap((at) => {
+      const topic = propertyOf(at.block, 'topic')?.value;
+      if (!topic?.text || topic.text.includes('{{') || known.has(topic.text)) return [];
+      const isElsewhere = profile && insistsOnAnother(clusterAt(file, at), profile, vscode.l10n);
+      return isElsewhere ? [] : [placed(topic, at.start)];
     });
     return unknown.slice(0, mostShown).map((topic) => {
       const { message, severity } = this.#unknownTopic(topic.text);

@@ -11,10 +11,10 @@ import { choiceFor } from '../../../client/schemas/topicChoices.ts';
 import { schemaUses } from '../../../kafkaFile/schemaUses.ts';
 import type { Context } from '../../../kafkaFile/service/context.ts';
 import type { AllFacts, Facts } from '../../../kafkaFile/service/facts.ts';
-import { pragmaOf, propertyOf } from '../../../kafkaFile/syntax.ts';
+import { propertyOf } from '../../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../../kafkaFile/variables/definitions.ts';
 import { fillText } from '../../../kafkaFile/variables/fill.ts';
-import { readRowSource } from '../../../kafkaFile/variables/rows.ts';
+import { rowFileOf } from '../../../kafkaFile/variables/rows.ts';
 import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
 import { newVariables } from '../../../run/variables.ts';
@@ -165,9 +165,8 @@ export class FactFinder implements vscode.Disposable {
   }
 
   async #columns({ uri, context: { block } }: Question): Promise<Facts['columns']> {
-    const source = readRowSource((block && pragmaOf(block, 'messages')?.value.text) ?? '');
-    if ('problem' in source || source.value.kind !== 'file') return undefined;
-    const { path } = source.value;
+    const path = block && rowFileOf(block)?.text;
+    if (path === undefined) return undefined;
     const read = await this.#once(['rows', uri.path, path], () => readRowFile(path, fileAccessOf(uri)));
     return 'columns' in read ? read.columns : undefined;
   }
