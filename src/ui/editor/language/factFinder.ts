@@ -88,7 +88,7 @@ export class FactFinder implements vscode.Disposable {
     uri: vscode.Uri,
     context: Context,
     needed: readonly (keyof Facts)[],
-    patience = 1000,
+    patience = 2000,
   ): Promise<{ readonly facts: Facts; readonly isLate: boolean }> {
     const question = this.#question(uri, context);
     const facts: Facts = {};
