@@ -52,7 +52,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
     'src/kafkaFile',
     'src/text',
   ],
-  'src/extension.ts': ['src/ui', 'src/client', 'src/naming', 'src/kafkaFile'],
+  'src/extension.ts': ['src/ui', 'src/run', 'src/client', 'src/naming', 'src/kafkaFile'],
   webview: [],
 };
 

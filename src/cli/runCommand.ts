@@ -9,7 +9,7 @@ import { UsageError } from '../server/usageError.ts';
 import { printable } from '../text/textWidth.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { inEnglish } from './english.ts';
-import { outliveReader, screen, write } from './output.ts';
+import { complain, outliveReader, screen, write } from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';
 import { type RunInput, readInputs } from './runInputs.ts';
 
@@ -25,6 +25,15 @@ const interrupted = 130;
 
 export async function runCommand(args: readonly string[]): Promise<number> {
   outliveReader();
+  return await run(args).catch((error: unknown) => {
+    if (error instanceof UsageError) throw error;
+    // Exit code 1 is for expectations alone.
+    complain(error instanceof Error ? error.message : String(error));
+    return 3;
+  });
+}
+
+async function run(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
   const isOwn = (values['bootstrap-servers'] ?? values.config) === undefined;
   const misplaced = isOwn ? undefined : Object.keys(startOptions).find((name) => name in values);
@@ -44,7 +53,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
       ...values,
       naming: {
         id: isOwn ? 'embedded' : 'terminal',
-        name: name ?? values['bootstrap-servers'] ?? values.config ?? '',
+        name: isOwn ? 'embedded' : (name ?? values['bootstrap-servers'] ?? values.config ?? ''),
       },
     };
     const { code, files } = await runAll(inputs, cluster, own);

@@ -5,7 +5,7 @@ import { parseExactly } from './json.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
 /** Longer values are text to an expression, as is what is no JSON. */
-const longestJson = 256 * 1024;
+export const longestJson = 256 * 1024;
 
 /** Names that no expression can contain: `expressionTree.ts` puts them there. */
 export const keyAsJson = 'key as JSON';

@@ -1,9 +1,13 @@
 /** Why a file is not run at all, found before anything is sent. A warning is among them where a part of the file would be left out. */
 import { diagnose } from '../kafkaFile/diagnose.ts';
+import { isExpectation } from '../kafkaFile/expectation.ts';
 import { readStep } from '../kafkaFile/steps.ts';
-import type { KafkaFile, ProblemCode } from '../kafkaFile/syntax.ts';
+import type { KafkaFile, Problem, ProblemCode } from '../kafkaFile/syntax.ts';
 import { plain } from '../kafkaFile/typed.ts';
 import { clusterAt } from '../kafkaFile/variables/definitions.ts';
+import { undefinedVariables } from '../kafkaFile/variables/problems.ts';
+import { mayBeText } from '../kafkaFile/variables/reference.ts';
+import type { Variables } from '../kafkaFile/variables/scope.ts';
 import { type Action, lineCounter } from './actions.ts';
 import { expressionProblems } from './expecting/expressions.ts';
 import { insistsOnAnother } from './preconditions.ts';
@@ -24,7 +28,11 @@ export function refusalsOf(
 ): readonly Refusal[] {
   const { l10n, variables } = context;
   const lineAt = lineCounter(file.text);
-  const problems = [...diagnose(file, variables.functions), ...expressionProblems(file)]
+  const problems = [
+    ...diagnose(file, variables.functions),
+    ...expressionProblems(file),
+    ...missingVariables(file, variables),
+  ]
     .filter(({ severity, code }) => severity === 'error' || leavesOut.includes(code))
     .sort((one, other) => one.start - other.start)
     .map(({ start, template, values }) => ({ line: lineAt(start), text: l10n.t(template, ...values) }));
@@ -44,6 +52,16 @@ export function refusalsOf(
   return [];
 }
 
+/** The editor only warns of them, since it does not know what a run will be given. */
+function missingVariables(
+  file: KafkaFile,
+  { overrides, environment, secrets }: Variables,
+): readonly Problem[] {
+  return undefinedVariables(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()])
+    .filter(({ values: [name = ''] }) => !mayBeText({ name }))
+    .map((found) => ({ ...found, severity: 'error' }));
+}
+
 /** Lines that look like an expectation or a step, and are none where they stand. */
 function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly number[] {
   const used = new Set(
@@ -52,7 +70,7 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
       const { start, block } = action.placed;
       return block.kind === 'producer'
         ? []
-        : block.pragmas.filter(({ name }) => name.text !== 'do').map((pragma) => start + pragma.start);
+        : block.pragmas.filter(isExpectation).map((pragma) => start + pragma.start);
     }),
   );
   const lineAt = lineCounter(text);

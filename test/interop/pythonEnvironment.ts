@@ -16,6 +16,11 @@ export function pythonForSchemas(): Promise<string> {
   return pythonWith('requirements-schemas.txt', 'confluent_kafka, fastavro, grpc_tools, google.protobuf');
 }
 
+/** Path of an interpreter with a reader of JUnit XML. */
+export function pythonForJunit(): Promise<string> {
+  return pythonWith('requirements-junit.txt', 'junitparser');
+}
+
 /** Made once per content of the file. @param modules that are there once it is complete */
 async function pythonWith(file: string, modules: string): Promise<string> {
   const requirements = join(pythonFolder, file);

@@ -16,6 +16,7 @@ const clients = 'test/interop/clients/*.test.ts';
 const snapshots = 'test/interop/snapshots/*.test.ts';
 const examples = 'test/interop/examples/*.test.ts';
 const linter = 'test/interop/lint/*.test.ts';
+const runner = 'test/interop/runner/*.test.ts';
 const schemas = 'test/interop/schemas/*.test.ts';
 const explorer = 'test/interop/explorer/*.test.ts';
 const logins = 'test/interop/logins/*.test.ts';
@@ -37,7 +38,9 @@ interface Outcome {
 await requireCommands();
 const outcomes = [
   await step('Our messages against the definitions of Kafka 4.4', protocol),
-  await step('What the linter writes, before the tools of others', () => tests(ourCluster(), linter)),
+  await step('What the linter and the runner write, before the tools of others', () =>
+    tests(ourCluster(), linter, runner),
+  ),
   await step('Schemas, before what others have written for them', () => tests(ourCluster(), schemas)),
   await step('Examples of tests that start a cluster', () => tests(ourCluster(), examples)),
   await step('Our metadata snapshots in Kafka 4.4', () => tests(ourCluster(), snapshots)),

@@ -113,6 +113,12 @@ describe('the npm package', function () {
     assert.deepEqual(await ended, [0, null]);
   });
 
+  it('runs a .kafka file with the template functions that it brings', () => {
+    const text = 'PRODUCER\ntopic: a\n{{string.uuid}}\n###\nCONSUMER\ntopic: a\n-- @expect: size == 36\n';
+    writeFileSync(join(folder, 'a.kafka'), text);
+    assert.match(run('npx', ['eddy', 'run', 'a.kafka']), /^1 passed$/m);
+  });
+
   it('lints with the grammars that it brings', () => {
     const listener = 'import org.springframework.kafka.annotation.KafkaListener;\n';
     const text = `${listener}class Orders { @KafkaListener(topics = "orders.v1") void on(String order) {} }\n`;

@@ -53,6 +53,6 @@ export function referencesIn(text: string): readonly Reference[] {
 }
 
 /** `{{Name}}` is plain text in "Tools for Apache Kafka". It is here, too, unless something has that name. */
-export function mayBeText({ name }: Reference): boolean {
+export function mayBeText({ name }: Pick<Reference, 'name'>): boolean {
   return !/^[a-z]/.test(name);
 }

@@ -3,6 +3,7 @@ import type { Localizer } from '../../connection/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type Condition, fieldText } from '../../messages/conditions.ts';
 import type { StoredRecord } from '../../messages/message.ts';
+import { longestJson } from '../../messages/recordFields.ts';
 import { keptMessages, recordLines, seconds } from '../outcome.ts';
 
 type Wanted = Pick<Expectation, 'count' | 'withinMs'>;
@@ -108,6 +109,9 @@ function judge({ test, fields }: Condition, record: StoredRecord): boolean | str
     const reason = record.decoded?.[side]?.reason;
     if (reason !== undefined && fields.some((field) => field.startsWith(side))) return reason;
   }
+  const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > longestJson;
+  if (isUnparsed && fields.some((field) => field.startsWith('value.')))
+    return `value > ${longestJson / 1024} KB`;
   const result = test(record);
   return typeof result === 'boolean' ? result : result.reason;
 }

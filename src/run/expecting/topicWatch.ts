@@ -66,7 +66,18 @@ export class TopicWatch {
   async #catchUp(isolation: Isolation): Promise<boolean> {
     this.#topic ??= await this.#describe();
     if (this.#topic === undefined) return false;
-    const ends = await offsetsOf(this.#options.service, [this.#topic], 'latest', isolation);
+    const { service, l10n } = this.#options;
+    const ends = await offsetsOf(service, [this.#topic], 'latest', isolation);
+    const cut = ends.find(({ partition, offset }) => offset < (this.#next.get(partition) ?? 0));
+    if (cut !== undefined && isolation === 'read_uncommitted') {
+      throw new RunError(
+        l10n.t(
+          'Partition {0} of "{1}" ends before the offset to read from. Check "from:", and whether the topic was recreated.',
+          cut.partition,
+          cut.topic,
+        ),
+      );
+    }
     const ahead = ends.filter(({ partition, offset }) => offset > (this.#next.get(partition) ?? 0));
     if (ahead.length > 0) await this.#readTo(ahead);
     return true;

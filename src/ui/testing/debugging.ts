@@ -59,6 +59,8 @@ export class Debugging implements vscode.Disposable {
       this.#adapter = undefined;
     }
     await stepper.configured;
+    // By itself, VS Code shows the variables only at a breakpoint.
+    void vscode.commands.executeCommand('workbench.debug.action.focusVariablesView');
     return stepper;
   }
 

@@ -55,7 +55,6 @@ export class TestRuns {
       asked.filter((item) => !request.exclude?.includes(item)).map((item) => item.parent ?? item),
     );
     for (const item of files) {
-      run.enqueued(item);
       this.#queue = this.#queue
         .then(() => this.#runFile(item, { request, run, connection, brokers, stop }))
         .catch((error: unknown) =>
@@ -82,10 +81,13 @@ export class TestRuns {
       : undefined;
     if (isDebugged && stepper === undefined) return run.skipped(item);
     stop.signal.addEventListener('abort', () => stepper?.end());
-    run.started(item);
+    const lastLine = lastLineOf(item, request);
+    // VS Code counts every item that has a state, so a file gets its own only when it has no expectation.
+    const tests = item.children.size === 0 ? [item] : [...item.children].map(([, child]) => child);
+    for (const test of tests.filter(({ range }) => (range?.start.line ?? 0) <= lastLine)) run.enqueued(test);
     run.appendOutput(`${item.label} (${context.service.profile.name})\r\n`);
     const results = await runFile(file, context, {
-      lastLine: lastLineOf(item, request),
+      lastLine,
       before: async (action) => {
         await stepper?.before(
           action,
@@ -99,10 +101,7 @@ export class TestRuns {
         await stepper?.after(result);
       },
     }).finally(() => stepper?.end());
-    if (countOf(results, 'errored') > 0) run.errored(item, []);
-    else if (countOf(results, 'failed') > 0) run.failed(item, []);
-    else if (stop.signal.aborted) run.skipped(item);
-    else run.passed(item);
+    if (tests.includes(item) && countOf(results, 'errored') === 0 && !stop.signal.aborted) run.passed(item);
   }
 
   /** undefined when the user has been asked for something, and has not given it. */
@@ -129,10 +128,10 @@ export class TestRuns {
 }
 
 /** An expectation depends on all that stands above it, so the file runs down to the last one that was asked for. */
-function lastLineOf(file: vscode.TestItem, { include }: vscode.TestRunRequest): number | undefined {
-  if (include === undefined || include.includes(file)) return undefined;
+function lastLineOf(file: vscode.TestItem, { include }: vscode.TestRunRequest): number {
+  if (include === undefined || include.includes(file)) return Number.POSITIVE_INFINITY;
   const lines = include.flatMap(({ parent, range }) => (parent === file && range ? [range.start.line] : []));
-  return lines.length === 0 ? undefined : Math.max(...lines);
+  return lines.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...lines);
 }
 
 function report(run: vscode.TestRun, file: vscode.TestItem, result: Result): void {

@@ -43,7 +43,7 @@ export function linesOf({ out }: Outcome): readonly string[] {
   return out.split('\n').filter((line) => line !== '');
 }
 
-async function outcomeOf(child: ChildProcess): Promise<Outcome> {
+export async function outcomeOf(child: ChildProcess): Promise<Outcome> {
   const { stdout, stderr } = child;
   assert.ok(stdout !== null && stderr !== null);
   const [out, said] = await Promise.all([text(stdout), text(stderr), once(child, 'close')]);

@@ -1,0 +1,107 @@
+/** `run` as CI calls it: beside a service on the cluster of this run, and on a cluster of its own. */
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { cleanUp, unique } from '../support.ts';
+import { bytes, newTopic, openClient } from './clients.ts';
+import { cli, outcomeOf, run, start } from './terminal.ts';
+
+describe('run', function () {
+  this.timeout(60_000);
+  const clean = cleanUp();
+  let folder: string;
+
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'eddy-run-'));
+    mkdirSync(join(folder, '.eddy'));
+    clean.defer(async () => rmSync(folder, { recursive: true }));
+  });
+
+  function write(name: string, ...blocks: readonly string[]): string {
+    writeFileSync(join(folder, name), blocks.join('\n###\n'));
+    return join(folder, name);
+  }
+
+  const alone = (...args: readonly string[]) =>
+    outcomeOf(spawn(process.execPath, [cli, 'run', ...args], { cwd: folder }));
+
+  it('sees what a service answers, and nothing from before the run', async () => {
+    const client = openClient(clean);
+    const [orders, payments] = [await newTopic(clean, client, 1), await newTopic(clean, client, 3)];
+    await client.produce([{ topic: payments, value: bytes('{"id": "old"}') }]);
+    await client.consume(
+      { topics: [orders], from: 'earliest' },
+      { onRecord: ({ value }) => void client.produce([{ topic: payments, value }]), onError: () => {} },
+    );
+    const consumer = `CONSUMER\ntopic: ${payments}\n-- @within: 0s\n`;
+    const group = `-- @group: ${unique('run')}\n`;
+    const file = write(
+      'a.kafka',
+      `PRODUCER order\ntopic: ${orders}\n{"id": "{{string.uuid}}"}`,
+      `CONSUMER\ntopic: ${payments}\n-- @within: 30s\n-- @expect: value.id == "{{order.value.id}}"`,
+      `${consumer}from: earliest\n-- @expect-count: 2`,
+      `${consumer}${group}-- @expect-count: 1`,
+      `${consumer}${group}-- @expect-none`,
+    );
+    const { code, out, said } = await run(['run', file]);
+    assert.equal(code, 0, out + said);
+    assert.match(out, /^4 passed$/m);
+  });
+
+  it('does not take a missing topic for one without messages', async () => {
+    const block = `CONSUMER\ntopic: ${unique('missing')}\n-- @within: 0s\n-- @expect-none`;
+    const { code, out } = await run(['run', write('a.kafka', block, block)]);
+    assert.equal(code, 3);
+    assert.match(out, /does not exist.*1 errored, 1 skipped/s);
+  });
+
+  it('does not pass when it is interrupted', async () => {
+    const topic = await newTopic(clean, openClient(clean), 1);
+    const child = start(
+      'run',
+      write('a.kafka', `CONSUMER\ntopic: ${topic}\n-- @within: 50s\n-- @expect-none`),
+    );
+    const outcome = outcomeOf(child);
+    child.stdout?.once('data', () => child.kill('SIGINT'));
+    const { code, out } = await outcome;
+    assert.equal(code, 130);
+    assert.match(out, /^1 skipped$/m);
+  });
+
+  it('decodes by its own registry, and reports no secret', async () => {
+    write('.eddy/environments.json', '{"ci": {"token": {"secret": true}, "id": 7}}');
+    write('a.avsc', '{"type": "record", "name": "A", "fields": [{"name": "token", "type": "string"}]}');
+    const formats = 'topic: a\nkey-format: long\nvalue-format: avro\n';
+    write(
+      'a.kafka',
+      `PRODUCER\n${formats}key: {{id}}\n{"token": "{{token}}"}`,
+      `CONSUMER\n${formats}-- @expect: key == 7 && value.token == "{{token}}"\n-- @expect-none`,
+    );
+    const { code, out, said } = await alone(
+      ...'a.kafka --env ci --var token=se"same --schema a-value=a.avsc --junit a.xml'.split(' '),
+    );
+    assert.equal(code, 1, out + said);
+    assert.match(out, /none was expected.*key: 7.*"token":"••••".*at a.kafka:8/s);
+    assert.doesNotMatch(out + readFileSync(join(folder, 'a.xml'), 'utf8'), /same/);
+  });
+
+  it('publishes through faults, and gives the next file all brokers', async () => {
+    const three = 'PRODUCER\ntopic: a\n-- @messages: lines\n1\n2\n3';
+    const count = (expected: number) => `CONSUMER\ntopic: a\n-- @within: 0s\n-- @expect-count: ${expected}`;
+    write(
+      'a.kafka',
+      '-- @do: isolate 1',
+      three,
+      '-- @do: heal\n-- @do: slow 3 20ms\n-- @do: stop 2',
+      three,
+      count(6),
+      '-- @do: kill 1',
+    );
+    write('b.kafka', three, count(3));
+    const { code, out, said } = await alone('.', '--topic', 'a:3');
+    assert.equal(code, 0, out + said);
+    assert.match(out, /^2 passed$/m);
+  });
+});

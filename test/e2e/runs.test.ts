@@ -1,0 +1,86 @@
+/** The sample file as a test: in the Test Explorer, in the debugger, and through the packaged command line. */
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { freePortRange } from './codeServer.ts';
+import { command, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
+
+const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
+const falsePart = 'false: value.status == "SHIPPED" (value.status is "PAID")';
+
+describe('a run of a .kafka file', function () {
+  this.timeout(120_000);
+  let bench: Workbench | undefined;
+  let page: Page;
+  let workspace: string;
+  const row = (name: RegExp) => page.locator('.sidebar').getByRole('treeitem', { name }).first();
+
+  before('open the sample, with one expectation changed to fail', async function () {
+    this.timeout(600_000);
+    const settings = { 'eddy.cluster.port': await freePortRange(3), 'eddy.cluster.startOnOpen': true };
+    bench = await openWorkbench(settings, 'checkout.kafka');
+    ({ page, workspace } = bench);
+    await page.locator('.testing-run-glyph').first().waitFor();
+    const path = join(workspace, 'checkout.kafka');
+    const failing = '-- @within: 500ms\n-- @expect: value.status == "SHIPPED"';
+    writeFileSync(path, readFileSync(path, 'utf8').replace('-- @expect: value.status == "PAID"', failing));
+    await command(page, 'File: Revert File');
+    await page.locator('.view-line', { hasText: 'SHIPPED' }).waitFor();
+    await row(/Brokers/).waitFor();
+  });
+
+  after('close everything', async () => {
+    await bench?.close();
+  });
+
+  afterEach(async function takePicture() {
+    await recordEnd(bench, this.currentTest);
+  });
+
+  it('passes and fails in the Test Explorer, and shows the part that was false', async () => {
+    await command(page, 'Testing: Focus on Test Explorer View');
+    await row(/checkout.kafka/).waitFor();
+    await page.locator('.testing-run-glyph').first().click();
+    await row(/checkout.kafka \(Failed\)/).waitFor();
+    if ((await row(/checkout.kafka/).getAttribute('aria-expanded')) !== 'true') {
+      await row(/checkout.kafka/)
+        .locator('.monaco-tl-twistie')
+        .click();
+    }
+    await row(/the payment arrives \(Failed\)/).waitFor();
+    await row(/each row arrives once \(Passed\)/).waitFor();
+    await row(/no payment is negative \(Passed\)/).waitFor();
+    await page.locator('.test-error-content-widget', { hasText: 'No message matched' }).click();
+    await page.locator('.view-line', { hasText: 'false: value.status' }).first().waitFor();
+  });
+
+  it('steps through the blocks in the debugger, with variables and what was published', async () => {
+    await command(page, 'Eddy: Debug File');
+    await row(/Stack Frame PRODUCER paid/).waitFor();
+    await row(/region, value eu/).waitFor();
+    await command(page, 'Debug: Step Over');
+    await row(/PRODUCER paid, value Messages published/).waitFor();
+    await command(page, 'Debug: Continue');
+    await row(/the payment arrives, value No message matched/).waitFor();
+    await command(page, 'Debug: Continue');
+    await page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
+  });
+
+  it('has the same results on the command line, and in its JUnit file', () => {
+    const args = [cli, 'run', 'checkout.kafka', '--var', 'region=kr', '--junit', 'out.xml'];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+      cwd: workspace,
+      encoding: 'utf8',
+      timeout: 60_000,
+    });
+    assert.equal(status, 1, stderr);
+    for (const text of [falsePart, 'region=kr', '2 passed, 1 failed'])
+      assert.ok(stdout.includes(text), stdout);
+    assert.match(
+      readFileSync(join(workspace, 'out.xml'), 'utf8'),
+      /<testsuite name="checkout.kafka" tests="3" failures="1" errors="0"/,
+    );
+  });
+});

@@ -1,0 +1,159 @@
+/** Expectations without a cluster: what is counted, what a failure says, and that a reading with a gap never passes. */
+import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/cli/english.ts';
+import type { ClusterService, ReadHandlers } from '../../../src/client/clusterService.ts';
+import { brokerError } from '../../../src/client/errors.ts';
+import { compileConditions } from '../../../src/messages/conditions.ts';
+import type { StoredRecord } from '../../../src/messages/message.ts';
+import { errorCodes } from '../../../src/protocol/errors.ts';
+import { Tally } from '../../../src/run/expecting/tally.ts';
+import { TopicWatch } from '../../../src/run/expecting/topicWatch.ts';
+
+function conditionsOf(expression: string) {
+  const compiled = compileConditions(expression);
+  assert.ok('conditions' in compiled, expression);
+  return compiled.conditions;
+}
+
+function message(value: unknown, more: Partial<StoredRecord> = {}): StoredRecord {
+  return {
+    partition: 0,
+    offset: 0,
+    key: null,
+    headers: [],
+    value: Buffer.from(JSON.stringify(value)),
+    ...more,
+  } as StoredRecord;
+}
+
+function tallyOf(expression: string, count: number | undefined, ...records: readonly StoredRecord[]): Tally {
+  const tally = new Tally(conditionsOf(expression), { count, withinMs: 500 });
+  for (const record of records) tally.add(record);
+  return tally;
+}
+
+describe('the conditions of an expression', () => {
+  for (const parts of [
+    ['value.a == 1', 'key == "a && b"', '!tombstone'],
+    ['(value.a || value.b)', '!(value.c && value.d)'],
+    ['value.a && value.b || value.c'],
+    ['value.a && value.b ? true : false'],
+    ['value.items.all(i, i.a && i.b)', 'size > 0'],
+    ['value.a', 'value.b // not && this'],
+  ]) {
+    it(`are ${parts.length} in ${parts.join(' && ')}`, () => {
+      assert.deepEqual(
+        conditionsOf(parts.join(' && ')).map(({ text }) => text),
+        parts,
+      );
+    });
+  }
+});
+
+describe('a tally', () => {
+  it('shows the nearest message and only the part that is false', () => {
+    const records = [message({ id: 7, status: 'NEW' }), message({ id: 8, status: 'PAID' }), message({})];
+    const tally = tallyOf('value.id == 7 && value.status == "PAID"', undefined, ...records);
+    assert.deepEqual(tally.report('orders', inEnglish).split('\n'), [
+      'No message matched within 0.5s.',
+      'Messages read from orders: 3, matching: 0.',
+      'Nearest message:',
+      '  false: value.status == "PAID" (value.status is "NEW")',
+      '  partition 0  offset 0',
+      '  value: {"id":7,"status":"NEW"}',
+    ]);
+  });
+
+  it('is met by exactly its count, and decided only by one more', () => {
+    const tallies = [1, 2, 3].map((length) =>
+      tallyOf('value == 1', 2, ...Array.from({ length }, () => message(1))),
+    );
+    assert.deepEqual(
+      tallies.map(({ isMet }) => isMet),
+      [false, true, false],
+    );
+    assert.deepEqual(
+      tallies.map(({ isDecided }) => isDecided),
+      [false, false, true],
+    );
+  });
+
+  for (const [what, expression, record] of [
+    ['has another type', 'value.amount < 0', message({ amount: '-1' })],
+    ['was not decoded', 'has(value.error)', message('', { decoded: { value: { reason: 'No registry.' } } })],
+    ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(300_000) })],
+  ] as const) {
+    it(`does not say "none" of a message that ${what}, unless another condition rules it out`, () => {
+      assert.match(tallyOf(expression, 0, record).report('orders', inEnglish), /^The count is unknown/);
+      assert.ok(tallyOf(`${expression} && key == "other"`, 0, record).isMet);
+    });
+  }
+});
+
+describe('a watch of a topic', () => {
+  const place = { topic: 'orders', partition: 0 };
+  const endingAt = (offset: number) => ({ items: [{ ...place, offset }], failures: [] });
+
+  async function watch(
+    read: (handlers: ReadHandlers) => unknown,
+    ends: object = endingAt(5),
+  ): Promise<Tally> {
+    const service = {
+      metadata: async () => ({ topics: [{ name: 'orders', partitions: [place] }] }),
+      admin: { offsetsForTimes: async () => ends },
+      read: async (_: unknown, handlers: ReadHandlers) => ({
+        done: new Promise(setImmediate).then(() => read(handlers)),
+        close: async () => {},
+      }),
+    } as unknown as ClusterService;
+    const tally = tallyOf('true', 0);
+    const { signal } = new AbortController();
+    const starts = [{ ...place, offset: 4 }];
+    await new TopicWatch({
+      service,
+      topic: 'orders',
+      partitions: undefined,
+      starts,
+      tally,
+      decode: async (records) => records,
+      signal,
+      l10n: inEnglish,
+      patienceMs: 0,
+    }).watch(0);
+    return tally;
+  }
+
+  it('reads what is there when its time is over', async () => {
+    assert.equal((await watch(({ onRecords }) => onRecords([message(1)]))).isMet, false);
+    assert.equal((await watch(({ onEnd }) => onEnd?.(place))).isMet, true);
+  });
+
+  it('fails when the reading ends early', async () => {
+    await assert.rejects(
+      watch(() => {}),
+      /could not be read to its end/,
+    );
+  });
+
+  for (const name of ['TOPIC_AUTHORIZATION_FAILED', 'OFFSET_OUT_OF_RANGE', 'CORRUPT_MESSAGE'] as const) {
+    it(`fails after ${name}`, async () => {
+      const read = ({ onError, onEnd }: ReadHandlers) => [
+        onError(brokerError(errorCodes[name])),
+        onEnd?.(place),
+      ];
+      await assert.rejects(watch(read), { name });
+    });
+  }
+
+  it('fails when a partition has no leader, or has become shorter', async () => {
+    const failures = [{ ...place, error: brokerError(errorCodes.LEADER_NOT_AVAILABLE) }];
+    await assert.rejects(
+      watch(() => {}, { items: [], failures }),
+      { name: 'LEADER_NOT_AVAILABLE' },
+    );
+    await assert.rejects(
+      watch(() => {}, endingAt(1)),
+      /ends before/,
+    );
+  });
+});

@@ -1,0 +1,45 @@
+/** A file with a mistake is not run: the service here has no method to call. */
+import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/cli/english.ts';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import type { RunContext } from '../../../src/run/runContext.ts';
+import { runFile } from '../../../src/run/runFile.ts';
+import { newVariables } from '../../../src/run/variables.ts';
+
+const consumer = 'CONSUMER\ntopic: a\n';
+const producer = 'PRODUCER\ntopic: a\n';
+
+describe('a file is not run', () => {
+  for (const [text, line, reason = /./] of [
+    [`${consumer}-- @expect: value.a = 1`, 3, /condition is not valid/],
+    [`${consumer}-- @expect: offset + 1`, 3, /true or false/],
+    [`${consumer}-- @expect:`, 3, /Write a condition/],
+    [`${consumer}-- @expect: key == "{{missing}}"`, 3, /not defined/],
+    [`${consumer}-- @expect-count: many`, 3, /valid count/],
+    [`${consumer}-- @expect-none: true`, 3, /takes no value/],
+    [`${consumer}-- @expect-none\n-- @expect-count: 1`, 4, /second count/],
+    [`${consumer}-- @expect-none\n-- @within: 5`, 4, /valid duration/],
+    [`${consumer}-- @expct: true`, 3],
+    [`${consumer}-- @expects-nothing`, 3],
+    [`${consumer}-- @Expect: true`, 3],
+    [`${consumer}  -- @expect: true`, 3],
+    [`${consumer}expect: true`, 3],
+    [`-- @expect: true\n${consumer}`, 1],
+    [`${producer}-- @expect: true\n{}`, 3],
+    [`${producer}{}\n-- @do: wait 1s`, 4],
+    [`${producer}{}\n${consumer}-- @expect: true`, 4],
+    ['-- @do: kill two', 1, /valid step/],
+    ['-- @do: wait 1s\n-- @do: kill 2', 2, /requires the embedded cluster/],
+    [`${producer}{}\n###\n${consumer}-- @cluster: prod`, 5, /cluster "prod"/],
+    ['-- nothing', 1, /no PRODUCER or CONSUMER/],
+  ] as const) {
+    it(`with ${JSON.stringify(text)}`, async () => {
+      const service = { profile: { id: 'a', name: 'staging' } };
+      const { signal } = new AbortController();
+      const context = { service, signal, l10n: inEnglish, variables: newVariables() } as RunContext;
+      const [first] = await runFile(parseKafkaFile(text), context);
+      assert.deepEqual([first?.kind, first?.title], ['problem', `Line ${line}`]);
+      assert.match(first?.text ?? '', reason);
+    });
+  }
+});
