@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { freePortRange } from './codeServer.ts';
-import { command, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
+import { command, openEddy, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const falsePart = 'false: value.status == "SHIPPED" (value.status is "PAID")';
@@ -28,6 +28,7 @@ describe('a run of a .kafka file', function () {
     writeFileSync(path, readFileSync(path, 'utf8').replace('-- @expect: value.status == "PAID"', failing));
     await command(page, 'File: Revert File');
     await page.locator('.view-line', { hasText: 'SHIPPED' }).waitFor();
+    await openEddy(page);
     await row(/Brokers/).waitFor();
   });
 
