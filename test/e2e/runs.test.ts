@@ -15,7 +15,7 @@ describe('a run of a .kafka file', function () {
   let bench: Workbench | undefined;
   let page: Page;
   let workspace: string;
-  const row = (name: RegExp) => page.locator('.sidebar').getByRole('treeitem', { name }).first();
+  const row = (name: RegExp) => page.locator('.sidebar .monaco-list-row').and(page.getByLabel(name)).first();
 
   before('open the sample, with one expectation changed to fail', async function () {
     this.timeout(600_000);

@@ -14,6 +14,7 @@ export interface DebugRequest {
     readonly breakpoints?: readonly { readonly line: number }[];
     readonly variablesReference?: number;
     readonly expression?: string;
+    readonly context?: string;
   };
 }
 
@@ -141,7 +142,10 @@ export class Stepper {
         return { variables: this.#lists[given.variablesReference ?? 0] ?? [] };
       case 'evaluate': {
         const name = given.expression ?? '';
-        return { result: this.#variables.get(name) ?? name, variablesReference: 0 };
+        // Copy Value asks for the value itself.
+        const isCopy = given.context === 'variables' || given.context === 'clipboard';
+        const result = isCopy ? name : (this.#variables.get(name) ?? l10n.t('not a variable of this block'));
+        return { result, variablesReference: 0 };
       }
       default:
         return {};

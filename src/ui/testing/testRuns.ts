@@ -32,6 +32,7 @@ interface Session {
 
 export class TestRuns {
   readonly #dependencies: Dependencies;
+  readonly #allowed = new WeakSet<ClusterConnection>();
   #queue: Promise<void> = Promise.resolve();
 
   constructor(dependencies: Dependencies) {
@@ -41,7 +42,7 @@ export class TestRuns {
   async start(request: vscode.TestRunRequest): Promise<void> {
     const { controller, clusters } = this.#dependencies;
     const connection = await clusters.ensure();
-    if (connection === undefined) return;
+    if (connection === undefined || !(await this.#mayRunOn(connection))) return;
     const { own } = clusters;
     const brokers = own && { nodes: () => clusters.own?.nodes ?? [], changeNode: own.changeNode };
     const run = controller.createTestRun(request);
@@ -64,6 +65,20 @@ export class TestRuns {
     await this.#queue;
     subscriptions.dispose();
     run.end();
+  }
+
+  /** Run All Tests may be meant for the project's unit tests, while a production cluster happens to be selected. */
+  async #mayRunOn(connection: ClusterConnection): Promise<boolean> {
+    const { clusters } = this.#dependencies;
+    if (clusters.choices.selected === 'embedded' || this.#allowed.has(connection)) return true;
+    const { l10n, window } = vscode;
+    const question = l10n.t(
+      'Run .kafka files on "{0}"? Their messages are published to this cluster.',
+      connection.service.profile.name,
+    );
+    if (!(await window.showWarningMessage(question, { modal: true }, l10n.t('Run file')))) return false;
+    this.#allowed.add(connection);
+    return clusters.current === connection;
   }
 
   async #runFile(item: vscode.TestItem, session: Session): Promise<void> {
