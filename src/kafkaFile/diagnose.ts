@@ -121,7 +121,11 @@ function problemsOfPlan(planned: Plan<unknown>): readonly Problem[] {
 
 function consumerProperty(property: Property): readonly Problem[] {
   const { name, colon } = property;
-  const lost = lostPragma({ ...property, text: ' '.repeat(name.start - property.start) + name.text });
+  const lost = lostPragma({
+    start: property.start,
+    end: name.end,
+    text: ' '.repeat(name.start - property.start) + name.text,
+  });
   if (lost !== undefined) return [lost];
   if (colon === undefined) {
     const header = meantHeader(name);

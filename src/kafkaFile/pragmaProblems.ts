@@ -27,6 +27,7 @@ export function pragmaProblems(written: readonly Pragma[], place: Place): readon
 
 /** `# @cluster: prod`, `@expect-none`, or blanks before `--`. */
 export function lostPragma({ text, start }: Text): Problem | undefined {
+  if (!text.includes('@')) return undefined;
   const [, lead, name = ''] = /^([\s#/-]*@\s*)([\w-]+)/.exec(plain(text.slice(0, 100))) ?? [];
   const meant = meantPragma(name);
   if (lead === undefined || meant === undefined || /^--\s*@[a-z]/i.test(text)) return undefined;
