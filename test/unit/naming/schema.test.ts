@@ -131,6 +131,7 @@ describe('the schema of .eddy/naming.json', () => {
     };
     assert.deepEqual(contributes.jsonValidation, [
       { fileMatch: '.eddy/naming.json', url: './media/naming.schema.json' },
+      { fileMatch: '.eddy/environments.json', url: './media/environments.schema.json' },
       { fileMatch: '.eddy/schemas.json', url: './media/schemas.schema.json' },
     ]);
   });
