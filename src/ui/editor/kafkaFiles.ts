@@ -51,7 +51,7 @@ export function registerKafkaFiles(
     outputs,
     lenses,
     diagnostics,
-    registerTesting(clusters, environments),
+    registerTesting(dependencies, environments),
     new SchemaChecks(dependencies, owner),
     registerLanguage(dependencies, environments, owner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),

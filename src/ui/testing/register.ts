@@ -1,14 +1,14 @@
 /** `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the same for any file. */
 import * as vscode from 'vscode';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
+import type { KafkaFileDependencies } from '../editor/dependencies.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
 import { Debugging } from './debugging.ts';
 import { TestRuns } from './testRuns.ts';
 import { TestTree } from './testTree.ts';
 
 export function registerTesting(
-  clusters: ClusterAccess,
+  { clusters, topics }: KafkaFileDependencies,
   environments: WorkspaceEnvironments,
 ): vscode.Disposable {
   const { l10n, commands, TestRunProfileKind } = vscode;
@@ -16,7 +16,11 @@ export function registerTesting(
   const tree = new TestTree(controller);
   const debugging = new Debugging(() => void runOpenFile(debug));
   const runs = new TestRuns({ controller, tree, debugging, clusters, environments });
-  const start = (request: vscode.TestRunRequest) => runs.start(request);
+  const start = async (request: vscode.TestRunRequest): Promise<void> => {
+    await runs.start(request);
+    // Publishing may have created topics.
+    void topics.refresh(true);
+  };
   const run = controller.createRunProfile(l10n.t('Run file'), TestRunProfileKind.Run, start, true);
   const debug = controller.createRunProfile(l10n.t('Debug file'), TestRunProfileKind.Debug, start, true);
 

@@ -1,8 +1,8 @@
 /** faker behind templates: what it offers is found, the seed rules, and nothing else can be called. */
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
-import { parseTemplate, renderTemplate, unknownCalls } from '../../../../src/kafkaFile/template.ts';
-import { templateFunctions } from '../../../../src/run/templateFunctions.ts';
+import { parseTemplate, renderTemplate, unknownCalls } from '../../../src/kafkaFile/template.ts';
+import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 
 const functions = templateFunctions(faker);
 
