@@ -67,7 +67,7 @@ async function openRegistry(options: ServerOptions, host: Host): Promise<Registr
 async function start(options: ServerOptions, host: Host): Promise<KafkaServer> {
   const brokers = options.ports.length;
   const registryUrl = host.registry?.status?.url;
-  const server = await KafkaServer.start(options.ports, {
+  const serverHost: ServerHost = {
     memoryLimitBytes: options.memoryLimitMebibytes * mebibyte,
     configs: {
       ...developmentConfigs,
@@ -86,14 +86,8 @@ async function start(options: ServerOptions, host: Host): Promise<KafkaServer> {
     ...(options.security === undefined ? {} : { security: options.security }),
     ...(options.advertisedHost === undefined ? {} : { advertisedHost: options.advertisedHost }),
     ...host,
-  });
-  try {
-    await server.createTopics(options.topics);
-  } catch (error) {
-    await server.close();
-    throw error;
-  }
-  return server;
+  };
+  return await KafkaServer.start(options.ports, serverHost, options.topics);
 }
 
 /** Memory is the disk and is freed by segments: 16 MiB, and less where a few of them would be all there is. */

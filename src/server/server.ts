@@ -48,6 +48,8 @@ export class KafkaServer {
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
   #onReady: (() => void) | undefined;
+  /** Requests wait meanwhile: a client that connects early must find the first topics. */
+  #isStarting = true;
   #closed = false;
 
   private constructor(
@@ -89,9 +91,14 @@ export class KafkaServer {
   /**
    * Opens a port for each node and starts them all; resolves when every broker is registered and serves.
    * @param ports 0 lets the system choose
-   * @throws PortInUseError when a port is taken, StorageError when the directory cannot be used; nothing stays open then
+   * @throws PortInUseError when a port is taken, StorageError when the directory cannot be used, RangeError when a topic is
+   * refused; nothing stays open then
    */
-  static async start(ports: readonly number[], serverHost: ServerHost): Promise<KafkaServer> {
+  static async start(
+    ports: readonly number[],
+    serverHost: ServerHost,
+    topics: ServerOptions['topics'] = [],
+  ): Promise<KafkaServer> {
     const listeners: Listener[] = [];
     const { storage } = serverHost;
     const nodeIds = ports.map((_, index) => index + 1);
@@ -124,6 +131,14 @@ export class KafkaServer {
       run: (act) => server.#run(act),
       written: () => persistence?.written(),
     });
+    try {
+      await server.createTopics(topics);
+    } catch (error) {
+      await server.close();
+      throw error;
+    }
+    server.#isStarting = false;
+    server.#resumeAll();
     return server;
   }
 
@@ -305,6 +320,7 @@ export class KafkaServer {
       this.#run(() => this.#cluster.receive(connection, chunk));
       if (!this.#isCalm(socket, connection)) socket.pause();
     });
+    if (this.#isStarting) socket.pause();
     socket.on('drain', () => this.#resume(socket, connection));
     socket.on('error', () => socket.destroy());
     socket.on('close', () => {
@@ -357,7 +373,7 @@ export class KafkaServer {
   }
 
   #isCalm(socket: Socket, connection: Connection): boolean {
-    const mustWait = this.#persistence?.mustWait() === true;
+    const mustWait = this.#isStarting || this.#persistence?.mustWait() === true;
     return !mustWait && connection.backlogBytes <= maxBacklogBytes && socket.writableLength <= maxUnsentBytes;
   }
 
