@@ -1,4 +1,5 @@
 /** Encoders with the workspace's files and choices, and the presses that open and register their schemas. */
+
 import { homedir } from 'node:os';
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
@@ -14,6 +15,7 @@ import type { ProducingContext } from '../../run/producing.ts';
 import type { FileAccess } from '../../run/rowFile.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { workspaceChoices } from '../schemaChoices.ts';
+import { openSchema } from '../schemas/openSchema.ts';
 
 /** `register`, after which `.kafka` files are checked anew. */
 export const registerCommand = 'eddy.kafkaFile.registerSchema';
@@ -52,15 +54,8 @@ export function folderOf(document?: vscode.Uri): string {
   return vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir();
 }
 
-export async function openSchema({
-  file,
-  registered,
-}: Pick<TopicEncoder, 'file' | 'registered'>): Promise<void> {
-  if (file !== undefined) return await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file));
-  await vscode.commands.executeCommand('eddy.schemas.open', {
-    subject: registered?.subject,
-    version: registered?.version,
-  });
+export function openSchemaOf({ file, registered }: TopicEncoder): Promise<void> {
+  return openSchema({ ...registered, file });
 }
 
 export function registerTitle({ file, subject }: ToRegister): string {

@@ -2,6 +2,7 @@
  * Checks keys and values of `.kafka` files against their schemas while one types, with quick fixes and links to the schemas.
  * Its diagnostics are apart from the others, which never wait for a registry.
  */
+
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { EncoderFailure, TopicEncoder } from '../../client/schemas/encoder.ts';
@@ -17,10 +18,11 @@ import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, languageId, parseDocument } from '../documents/blocks.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
 import { rangeOf } from '../documents/openBlock.ts';
+import { openSchema } from '../schemas/openSchema.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import {
   folderOf,
-  openSchema,
+  openSchemaOf,
   register,
   registerCommand,
   registerTitle,
@@ -123,10 +125,10 @@ export class SchemaChecks
     const { origin } = use.format;
     // Also a file with mistakes.
     if (origin.type !== 'subject')
-      return await openSchema({ file: resolve(folderOf(document.uri), origin.path), registered: undefined });
+      return await openSchema({ file: resolve(folderOf(document.uri), origin.path) });
     if ((await this.#dependencies.clusters.ensure()) === undefined) return;
     const { encoder, failure } = await this.#load(document, at, use, Date.now());
-    if (encoder !== undefined) await openSchema(encoder);
+    if (encoder !== undefined) await openSchemaOf(encoder);
     else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
   }
 

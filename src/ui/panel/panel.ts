@@ -12,7 +12,7 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { faultWords } from '../clusters/faultChoices.ts';
 import type { LiveCluster } from '../clusters/liveCluster.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
-import { openSchema, register, workspaceEncoder } from '../editor/encoders.ts';
+import { openSchemaOf, register, workspaceEncoder } from '../editor/encoders.ts';
 import { problemText } from '../editor/recordText.ts';
 import { every } from '../every.ts';
 import { showsUtc } from '../timeZone.ts';
@@ -216,7 +216,13 @@ function sessionFor(
     explainNaming: dependencies.explainNaming,
     loadTemplates: () => dependencies.templates.load(),
     problemText: (problem) => problemText(problem, vscode.l10n),
-    formSchemas: { l10n: vscode.l10n, load: workspaceEncoder, pick: pickSchema, open: openSchema, register },
+    formSchemas: {
+      l10n: vscode.l10n,
+      load: workspaceEncoder,
+      pick: pickSchema,
+      open: openSchemaOf,
+      register,
+    },
     noProducerText: vscode.l10n.t('The clipboard does not contain a PRODUCER block.'),
     readClipboard: async () => await vscode.env.clipboard.readText(),
     openKafkaText: async (text) => await openDocument('kafka', text),

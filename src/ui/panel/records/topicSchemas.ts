@@ -1,4 +1,5 @@
 /** Where the Messages view gets its schemas in VS Code. A person's choice is remembered for the workspace, and wins over the team's. */
+
 import * as vscode from 'vscode';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
@@ -10,6 +11,7 @@ import {
 } from '../../../client/schemas/topicChoices.ts';
 import type { Side } from '../../../schema/wire.ts';
 import { shareChoice, workspaceChoices } from '../../schemaChoices.ts';
+import { openSchema } from '../../schemas/openSchema.ts';
 import { isObject } from '../arrival.ts';
 import { pickDecoding } from './pickDecoding.ts';
 import type { TopicSchemas } from './recordsDecoding.ts';
@@ -57,14 +59,7 @@ export function topicSchemas(memory: Memory, registry: () => RegistryService | u
       await memory.update(keyOf(topic, side), typeof picked === 'string' ? undefined : picked);
       return true;
     },
-    async open({ file, id, subject, version }) {
-      if (file !== undefined) await vscode.window.showTextDocument(vscode.Uri.file(file));
-      else
-        await vscode.commands.executeCommand(
-          'eddy.schemas.open',
-          subject && version ? { subject, version } : { id },
-        );
-    },
+    open: openSchema,
     onDidSave: (listener) =>
       vscode.workspace.onDidSaveTextDocument(({ uri: { path } }) => {
         if (path.endsWith(choicesPath) || (usesFiles && /\.(?:avsc|proto|json)$/i.test(path))) listener();
