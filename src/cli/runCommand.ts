@@ -1,9 +1,11 @@
 /** `run`: runs `.kafka` files on a cluster of its own or on any other, and says whether their expectations are met. */
+
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Brokers } from '../run/faults.ts';
 import { type FileResults, junitXml } from '../run/junit.ts';
 import { countOf, type Result, resultLines } from '../run/outcome.ts';
+import { insistsOnAnother } from '../run/preconditions.ts';
 import { notRun, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
 import { printable } from '../text/textWidth.ts';
@@ -94,6 +96,15 @@ async function runAll(
     }
     const all = files.flatMap(({ results }) => results);
     await write(`${summary(all)}\n`);
+    if (
+      inputs
+        .flatMap(({ clusters }) => clusters)
+        .some((name) => insistsOnAnother(name, service.profile, inEnglish))
+    ) {
+      complain(
+        'for "@cluster: NAME", select the cluster with --config or --bootstrap-servers, and add --env NAME',
+      );
+    }
     return stop.signal.aborted ? interrupted : exitCode(all);
   });
   const unreached = inputs.slice(files.length).map(({ path }) => ({

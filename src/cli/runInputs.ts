@@ -18,6 +18,9 @@ import { nearestChoices } from './schemaOptions.ts';
 export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'folder'> {
   readonly path: string;
   readonly file: KafkaFile;
+  /** The names after its `-- @cluster:` lines. */
+  readonly clusters: readonly string[];
+  readonly hasEnvironment: boolean;
 }
 
 const templates = new Templates();
@@ -37,7 +40,14 @@ export async function readInputs(
     if (paths.length === 0) throw new UsageError(`${one} has no .kafka file`);
     for (const path of paths) inputs.push(await readInput(path, name, overrides));
   }
+  if (name !== undefined && !inputs.some((input) => hasName(input, name))) {
+    throw new UsageError(`--env ${name}: neither ${environmentsPath} nor a "@cluster:" line has this name`);
+  }
   return inputs;
+}
+
+function hasName({ hasEnvironment, clusters }: RunInput, name: string): boolean {
+  return hasEnvironment || ['embedded', ...clusters].some((one) => one.toLowerCase() === name.toLowerCase());
 }
 
 async function readInput(
@@ -56,16 +66,12 @@ async function readInput(
   const [problem] = [...environments.problems, ...choices.problems];
   if (problem !== undefined) throw new UsageError(problem);
   const environment = environmentOf(environments, ...(name === undefined ? [] : [name]));
-  const known = ['embedded', environment.name, ...file.blocks.map((block) => clusterAt(file, block))];
-  if (name !== undefined && !known.some((one) => one?.toLowerCase() === name.toLowerCase())) {
-    throw new UsageError(
-      `--env ${name}: neither ${environmentsPath} nor "@cluster:" in ${path} has this name`,
-    );
-  }
   const functions = callsFunctions(file) ? await templates.load() : undefined;
   return {
     path,
     file,
+    clusters: [undefined, ...file.blocks].flatMap((block) => clusterAt(file, block) ?? []),
+    hasEnvironment: environment.name !== undefined,
     folder,
     choices,
     variables: newVariables({ environment, overrides, functions, processEnvironment: process.env }),

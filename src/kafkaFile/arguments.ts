@@ -104,7 +104,7 @@ function readString({ text, at }: Cursor): Value | undefined {
 
 const escapes: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' };
 
-function unescaped(text: string): string {
+export function unescaped(text: string): string {
   return text.replace(
     /\\(?:u([0-9a-fA-F]{4})|([\s\S]))/g,
     (_, code: string | undefined, character: string) =>

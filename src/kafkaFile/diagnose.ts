@@ -3,7 +3,7 @@
  * something else than it looks like. Topic names are the linter's business.
  */
 import { expectationProblems } from './expectation.ts';
-import { takenGuards } from './guards.ts';
+import { takenGuards, trailingGuards } from './guards.ts';
 import { looseLines, meantHeader } from './looseLines.ts';
 import { lostPragma } from './pragmaProblems.ts';
 import { type Plan, planConsumer, planProducer } from './record.ts';
@@ -40,6 +40,7 @@ export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readon
   const loose = [
     ...looseLines(file),
     ...takenGuards(file),
+    ...trailingGuards(file),
     ...stepProblems(file),
     ...variableProblems(file, functions),
   ];
@@ -78,6 +79,7 @@ export function sentByMistake(block: KafkaFileBlock): readonly Problem[] {
 const mistakes: ReadonlySet<ProblemCode> = new Set([
   'block-not-separated',
   'comment-misplaced',
+  'pragma-in-value',
   'property-misplaced',
   'value-quotes',
 ]);

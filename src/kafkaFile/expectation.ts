@@ -83,7 +83,10 @@ function problemOf(pragma: Pragma, block: KafkaFileBlock): Problem | undefined {
       );
     case 'within': {
       const read = readDuration(value.text);
-      return 'problem' in read ? shifted(read.problem, value.start) : undefined;
+      if ('problem' in read) return shifted(read.problem, value.start);
+      const template =
+        '"@{0}" has no effect because the block has no expectation. Add "-- @expect:", or remove the line.';
+      return expects(block) ? undefined : problem('pragma-unused', 'warning', name, template, name.text);
     }
     default:
       return undefined;

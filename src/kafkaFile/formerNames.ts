@@ -81,6 +81,15 @@ const replaced: Names = {
   'random.locale': 'location.language',
 };
 
+const writeJson = '"{0}" no longer exists. Write the JSON itself, with a template for each value.';
+
+/** What to do instead. */
+export const withoutSuccessor: ReadonlyMap<string, string> = new Map([
+  ['datatype.array', writeJson],
+  ['datatype.json', writeJson],
+  ['helpers.unique', '"{0}" no longer exists. Use string.uuid for unique values.'],
+]);
+
 export const formerNames: readonly string[] = Object.keys({ ...renamed, ...changed, ...replaced });
 
 /** undefined for a function that exists, and for one that never did. */

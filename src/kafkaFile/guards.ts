@@ -1,4 +1,5 @@
-/** `-- @cluster:` where it does not guard what it seems to: misspelt, or taken by the consumer above. */
+/** `-- @cluster:` where it does not guard what it seems to: misspelt, taken by the consumer above, or below all blocks. */
+import { pragmasAbove } from './outerPragmas.ts';
 import { readPragma } from './parse.ts';
 import { lostPragma, meantPragma, pragmaProblems } from './pragmaProblems.ts';
 import { type KafkaFile, type PlacedBlock, type Problem, problem, shifted } from './syntax.ts';
@@ -47,4 +48,12 @@ export function takenGuards({ text, blocks }: KafkaFile): readonly Problem[] {
     const fix = { start: at, end: at, newText: '###\n', title: 'Insert ### above', values: [] };
     return { ...problem('pragma', 'warning', span, template, 'cluster'), fix };
   });
+}
+
+export function trailingGuards(file: KafkaFile): readonly Problem[] {
+  if (file.blocks.length === 0) return [];
+  const template = '"@{0}" has no block below it. Move it to the top of the file, or into a block.';
+  return pragmasAbove(file, file.blocks.length)
+    .filter(({ name }) => name.text === 'cluster')
+    .map(({ name }) => problem('pragma-unused', 'warning', name, template, name.text));
 }

@@ -25,12 +25,12 @@ export function pragmaProblems(written: readonly Pragma[], place: Place): readon
   });
 }
 
-/** `# @cluster: prod`, `@expect-none`, or blanks before `--`. */
+/** `# @cluster: prod`, `@expect-none`, or blanks before `--`. With a second `--`, it is commented out. */
 export function lostPragma({ text, start }: Text): Problem | undefined {
   if (!text.includes('@')) return undefined;
   const [, lead, name = ''] = /^([\s#/-]*@\s*)([\w-]+)/.exec(plain(text.slice(0, 100))) ?? [];
   const meant = meantPragma(name);
-  if (lead === undefined || meant === undefined || /^--\s*@[a-z]/i.test(text)) return undefined;
+  if (lead === undefined || meant === undefined || /^--\s*(?:@[a-z]|--\s*@)/i.test(text)) return undefined;
   const span = { start, end: start + lead.length + name.length };
   const template = '"@{0}" has no effect here. Write "-- @{0}" at the start of the line.';
   const severity = essential.test(meant) ? 'error' : 'warning';

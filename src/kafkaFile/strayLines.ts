@@ -4,6 +4,7 @@
  */
 import { isProducerProperty } from './parse.ts';
 import {
+  changeTo,
   type Fix,
   type Problem,
   type ProducerBlock,
@@ -109,7 +110,7 @@ function strayProperty(line: Text, start: number, named: NamedLine | undefined):
   if (meant === undefined) return undefined;
   const template =
     'The message includes "{0}": to set it, write "{1}" at the start of the line. If it belongs to the message, leave an empty line above it.';
-  const fix = { start, end: written.end, newText: meant, title: 'Change to {0}', values: [meant] };
+  const fix = changeTo({ start, end: written.end }, meant);
   return {
     problem: { ...problem('property-misplaced', 'warning', written, template, text, meant), fix },
     isCertain: property?.isCertain === true,
@@ -135,13 +136,7 @@ function strayComment(line: Text, start: number, below: readonly Text[]): Stray 
   const span = { start: line.start, end: line.end };
   const template =
     'The message includes "{0}": a comment starts with "--". If it belongs to the message, leave an empty line above it.';
-  const fix = {
-    start,
-    end: line.start + marker.length,
-    newText: '--',
-    title: 'Change to {0}',
-    values: ['--'],
-  };
+  const fix = changeTo({ start, end: line.start + marker.length }, '--');
   return {
     problem: { ...problem('comment-misplaced', 'warning', span, template, shortened(line.text.trim())), fix },
     isCertain: isBeforeCode,

@@ -101,6 +101,8 @@ export type ProblemCode =
   | 'messages'
   | 'partitions'
   | 'pragma'
+  | 'pragma-in-value'
+  | 'pragma-unused'
   | 'property-colon'
   | 'property-duplicate'
   | 'property-misplaced'

@@ -4,7 +4,7 @@
  */
 
 import { readArguments } from './arguments.ts';
-import { formerCall, successorOf } from './formerNames.ts';
+import { formerCall, successorOf, withoutSuccessor } from './formerNames.ts';
 import { literalAt, lostCall } from './literal.ts';
 import { type Problem, problem, type Read, type Span } from './syntax.ts';
 import { type Reference, referenceAt } from './variables/reference.ts';
@@ -55,6 +55,7 @@ export class TemplateFailure extends Error {
 
 /** More than anybody reads. With an error nothing is sent, so what follows need not be looked at. */
 const mostErrors = 100;
+const mostWarnings = 100;
 
 /** @param isInFile the Publish form has no variables, and no warnings: an unfinished template is an error there */
 export function parseTemplate(text: string, isInFile = false): Template {
@@ -62,7 +63,10 @@ export function parseTemplate(text: string, isInFile = false): Template {
   const problems: Problem[] = [];
   let errors = 0;
   let at = 0;
-  while (at < text.length && errors < mostErrors) {
+  const wantsWarnings = (): boolean => problems.length - errors < mostWarnings;
+  // In a file, only warnings can follow the last "}}".
+  const lastClose = isInFile ? text.lastIndexOf('}}') : text.length;
+  while (at < (wantsWarnings() ? text.length : lastClose) && errors < mostErrors) {
     const open = opening(text, at);
     const stray = strayEnds(text, at, open);
     problems.push(...stray);
@@ -76,8 +80,9 @@ export function parseTemplate(text: string, isInFile = false): Template {
       calls.push(found.call);
       at = found.call.end;
     } else {
-      problems.push(...found.problems);
-      errors += found.problems.filter(({ severity }) => severity === 'error').length;
+      const grave = found.problems.filter(({ severity }) => severity === 'error');
+      problems.push(...(wantsWarnings() ? found.problems : grave));
+      errors += grave.length;
       at = found.end;
     }
   }
@@ -102,6 +107,9 @@ export function unknownCalls(
     const span = { start, end: start + name.length };
     const successor = successorOf(call, functions);
     if (successor !== undefined) return [formerCall(call, successor, template.text)];
+    const former = `${call.module}.${call.method}`;
+    const advice = withoutSuccessor.get(former);
+    if (advice !== undefined) return [problem('template', 'error', span, advice, former)];
     return [
       methods === undefined
         ? problem('template', 'error', span, 'Unknown template module "{0}".', name)

@@ -2,7 +2,15 @@
 
 import { isProducerProperty } from './parse.ts';
 import { meantPragma } from './pragmaProblems.ts';
-import { type Problem, type ProducerBlock, pragmaOf, problem, shortened, type Text } from './syntax.ts';
+import {
+  changeTo,
+  type Problem,
+  type ProducerBlock,
+  pragmaOf,
+  problem,
+  shortened,
+  type Text,
+} from './syntax.ts';
 
 export function valueProblems(block: ProducerBlock): readonly Problem[] {
   const { value, valueLine } = block;
@@ -45,7 +53,7 @@ function lostSeparators({ text, start }: Text): readonly Problem[] {
   return Array.from(lines, ({ index, 1: line = '' }) => {
     const span = { start: start + index + 1, end: start + index + 1 + line.length };
     const template = 'The message includes "{0}". To end the message, write ### at the start of the line.';
-    const fix = { ...span, newText: '###', title: 'Change to {0}', values: ['###'] };
+    const fix = changeTo(span, '###');
     return { ...problem('block-not-separated', 'warning', span, template, line.trim()), fix };
   });
 }
@@ -72,7 +80,8 @@ function swallowedPragmas({ text, start }: Text): readonly Problem[] {
     .filter(({ 1: name = '' }) => meantPragma(name) !== undefined)
     .map(({ index, 0: written }) =>
       problem(
-        'comment-misplaced',
+        // A message may well begin with "@group", and must still run.
+        /^(?:--|@cluster$)/.test(written) ? 'pragma-in-value' : 'comment-misplaced',
         'warning',
         { start: start + index, end: start + index + written.length },
         template,

@@ -2,7 +2,7 @@
  * Reads the values of properties and pragmas: `from`, `partitions`, `every`, `headers`, `@partition`,
  * `@timestamp`, `@acks`. Lenient exactly where "Tools for Apache Kafka" is.
  */
-import { type Problem, problem, type Read, type Text } from './syntax.ts';
+import { changeTo, type Problem, problem, type Read, type Text } from './syntax.ts';
 import { meantName, plain } from './typed.ts';
 
 export type From = 'earliest' | 'latest' | number;
@@ -21,7 +21,7 @@ export function readFrom(text: string): Read<From> {
   const found = problem('from', 'error', whole(text), template, text);
   const typed = plain(text);
   const meant = meantName(typed, ['earliest', 'latest'])?.name ?? (/^\d+$/.test(typed) ? typed : undefined);
-  return { problem: { ...found, ...changeTo(text, meant) } };
+  return { problem: { ...found, ...respelt(text, meant) } };
 }
 
 /** Kafka itself has not seen topics of more; a range beyond it is a slip of the keyboard. */
@@ -35,7 +35,7 @@ export function readPartitions(text: string): Read<readonly number[]> {
     const template = 'Unexpected character "{0}" in partitions.';
     const found = problem('partitions', 'error', span, template, wrong[0]);
     const typed = plain(text).replace(/[["'\]]/g, '');
-    return { problem: { ...found, ...changeTo(text, /^[0-9,\-\s]+$/.test(typed) ? typed : undefined) } };
+    return { problem: { ...found, ...respelt(text, /^[0-9,\-\s]+$/.test(typed) ? typed : undefined) } };
   }
   const partitions = new Set<number>();
   for (const item of text.replace(/\s/g, '').split(',')) {
@@ -156,10 +156,8 @@ export function readAcks(text: string): Read<Acks> {
 }
 
 /** The fix for a value that is only spelt otherwise. */
-function changeTo(text: string, meant: string | undefined): Pick<Problem, 'fix'> {
-  return meant === undefined
-    ? {}
-    : { fix: { ...whole(text), newText: meant, title: 'Change to {0}', values: [meant] } };
+function respelt(text: string, meant: string | undefined): Pick<Problem, 'fix'> {
+  return meant === undefined ? {} : { fix: changeTo(whole(text), meant) };
 }
 
 function whole(text: string): { readonly start: number; readonly end: number } {

@@ -40,8 +40,7 @@ export class Faults {
     for (const { nodeId, state, drill } of this.#brokers.nodes()) {
       const before = this.#before.find((node) => node.nodeId === nodeId);
       if (!this.#touched.has(nodeId)) continue;
-      if (drill !== undefined && before?.drill === undefined)
-        await this.#brokers.changeNode({ type: 'healNode', nodeId });
+      if (drill !== undefined) await this.#brokers.changeNode(backTo(before?.drill, nodeId));
       if (state !== 'running' && before?.state === 'running')
         await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
@@ -72,6 +71,11 @@ export class Faults {
       await sleep(lookEveryMs);
     }
   }
+}
+
+function backTo(drill: NodeStatus['drill'], nodeId: number): FaultRequest {
+  if (drill?.kind === 'slow') return { type: 'slowNode', nodeId, delayMs: drill.delayMs };
+  return { type: drill === undefined ? 'healNode' : 'isolateNode', nodeId };
 }
 
 function requestOf(fault: Fault): FaultRequest {

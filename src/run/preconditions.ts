@@ -23,19 +23,19 @@ export function insistsOnAnother(
       );
 }
 
-/** A partition the topic does not have; a topic nobody has seen yet may have it. */
-export function missingPartition(
-  partition: number | undefined,
+/** Names those that the topic does not have; a topic nobody has seen yet may have them. */
+export function missingPartitions(
+  wanted: number | readonly number[] | undefined,
   topic: TopicInfo | undefined,
   l10n: Localizer,
 ): string | undefined {
-  if (partition === undefined || topic === undefined || partition < topic.partitions.length) {
-    return undefined;
-  }
+  if (wanted === undefined || topic === undefined) return undefined;
+  const missing = [wanted].flat().filter((partition) => partition >= topic.partitions.length);
+  if (missing.length === 0) return undefined;
   return l10n.t(
     'Topic "{0}" has no partition {1}. It has {2} partitions, numbered from 0.',
     topic.name,
-    partition,
+    missing.join(', '),
     topic.partitions.length,
   );
 }

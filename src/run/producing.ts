@@ -12,12 +12,12 @@ import type { Problem, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';
 import { type BlockResult, type Scope, withoutSecrets } from '../kafkaFile/variables/scope.ts';
 import { withEncoders } from './planEncoders.ts';
-import { insistsOnAnother } from './preconditions.ts';
+import { insistsOnAnother, missingPartitions } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
 import { newSeed } from './variables.ts';
 
 export interface ProducingContext extends EncoderContext {
-  readonly service: Pick<ClusterService, 'produce' | 'profile'>;
+  readonly service: Pick<ClusterService, 'metadata' | 'produce' | 'profile'>;
   readonly l10n: Localizer;
 }
 
@@ -150,9 +150,20 @@ export async function publish(ready: ReadyProducer, options: PublishOptions = {}
     return end();
   } catch (thrown) {
     const error = toKafkaError(thrown);
-    const { message } = failureOf(error, plan.topic.text, context.l10n);
+    const message = await reasonOf(error, ready);
     return end({ message: withoutSecrets(message, scope.variables), error });
   }
+}
+
+/** Kafka has one error for a missing topic and a missing partition. */
+async function reasonOf(
+  error: KafkaError,
+  { plan, context: { service, l10n } }: ReadyProducer,
+): Promise<string> {
+  const cluster =
+    error.name === 'UNKNOWN_TOPIC_OR_PARTITION' ? await service.metadata().catch(() => undefined) : undefined;
+  const topic = cluster?.topics.find(({ name }) => name === plan.topic.text);
+  return missingPartitions(plan.partition, topic, l10n) ?? failureOf(error, plan.topic.text, l10n).message;
 }
 
 async function makeMessages(

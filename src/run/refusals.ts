@@ -19,7 +19,13 @@ export interface Refusal {
   readonly text: string;
 }
 
-const leavesOut: readonly ProblemCode[] = ['block-keyword', 'block-not-separated', 'property-unknown'];
+const leavesOut: readonly ProblemCode[] = [
+  'block-keyword',
+  'block-not-separated',
+  'pragma-in-value',
+  'pragma-unused',
+  'property-unknown',
+];
 
 export function refusalsOf(
   file: KafkaFile,
@@ -62,6 +68,9 @@ function missingVariables(
     .map((found) => ({ ...found, severity: 'error' }));
 }
 
+/** Without its `@`, only what cannot be prose. */
+const checkOrStep = /^([ \t]*)(?:-*[ \t]*@[ \t]*(?:expect|do\b)|--[ \t]*expect(?:-none|-count|:.*[=!]=))/gim;
+
 /** Lines that look like an expectation or a step, and are none where they stand. */
 function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly number[] {
   const used = new Set(
@@ -74,7 +83,7 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
     }),
   );
   const lineAt = lineCounter(text);
-  return [...plain(text).matchAll(/^([ \t]*)-*[ \t]*@[ \t]*(?:expect|do\b)/gim)]
+  return [...plain(text).matchAll(checkOrStep)]
     .filter(({ index, 1: indent = '' }) => !used.has(index + indent.length))
     .map(({ index }) => lineAt(index));
 }

@@ -2,8 +2,10 @@
  * Runs the blocks and steps of a file in their order, for the command line and the Test Explorer. It goes on after an expectation
  * that is not met, and skips the rest after an error.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { PartitionOffset } from '../client/model.ts';
+import { examine } from '../kafkaFile/diagnose.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type Scope, scopeAt, withoutSecrets } from '../kafkaFile/variables/scope.ts';
@@ -106,9 +108,14 @@ async function perform(action: Action, run: Run): Promise<Outcome> {
   if (action.kind === 'consumer') return said('skipped', l10n.t('The block has no expectation.'));
   const { block } = action.placed;
   const scope = scopeAt(file, action.placed, variables);
-  return block.kind === 'producer'
-    ? await produce(block, scope, context)
-    : await checkBlock(block, scope, run.beginning, context);
+  const outcome =
+    block.kind === 'producer'
+      ? await produce(block, scope, context)
+      : await checkBlock(block, scope, run.beginning, context);
+  const warnings = examine(block, variables.functions)
+    .filter(({ severity }) => severity === 'warning')
+    .map(({ template, values }) => l10n.t('Warning: {0}', l10n.t(template, ...values)));
+  return { ...outcome, text: [outcome.text, ...new Set(warnings)].join('\n') };
 }
 
 async function produce(block: ProducerBlock, scope: Scope, context: RunContext): Promise<Outcome> {

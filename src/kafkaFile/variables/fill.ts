@@ -51,9 +51,8 @@ export function bind(template: Template, scope: Scope, quoting = quotingOf(templ
       const { code, severity, template, values } = found.problem;
       return { problem: { code, severity, template, values, start, end } };
     } else if (
-      quoting === 'json' &&
       quote === '' &&
-      isMemberValue(template, call) &&
+      mustBeJson(found.value, template, call, quoting) &&
       parseJson(found.value).problem
     ) {
       const text =
@@ -103,9 +102,12 @@ function bindText(text: string, scope: Scope, quoting: Quoting): Read<Template> 
   return error === undefined ? bind(template, scope, quoting) : { problem: { ...error, severity: 'error' } };
 }
 
-/** As in `"total": {{row.total}},`, where an empty cell or `12,5` would break the JSON. */
-function isMemberValue({ text }: Template, { start, end }: Reference): boolean {
-  return text.slice(0, start).trimEnd().endsWith(':') && /^\s*[,}]/.test(text.slice(end));
+/** In `"total": {{row.total}},` an empty cell would break the JSON. In an expression, `2026-11-02` would be a subtraction. */
+function mustBeJson(value: string, { text }: Template, { start, end }: Reference, quoting: Quoting): boolean {
+  if (quoting === 'expression') return /^\d/.test(value);
+  return (
+    quoting === 'json' && text.slice(0, start).trimEnd().endsWith(':') && /^\s*[,}]/.test(text.slice(end))
+  );
 }
 
 const quotes: Readonly<Record<Quoting, string>> = { none: '', json: '"', expression: `"'` };

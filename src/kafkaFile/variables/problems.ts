@@ -1,6 +1,7 @@
 /** What is wrong with the variables of a file, as far as that can be told before it runs. Offsets count in the file. */
 import { fieldsOf } from '../producerFields.ts';
 import {
+  changeTo,
   isVerbatim,
   type KafkaFile,
   type PlacedBlock,
@@ -89,7 +90,7 @@ function withFix(
   const meant = meantName(typed, names)?.name;
   if (meant === undefined || /\s/.test(meant) || end - start !== `{{${written}}}`.length) return found;
   const newText = `{{${written.replace(typed, () => meant)}}}`;
-  return { ...found, fix: { start, end, newText, title: 'Change to {0}', values: [newText] } };
+  return { ...found, fix: changeTo({ start, end }, newText) };
 }
 
 /** The top of the file, and the blocks that are worth reading. */

@@ -1,6 +1,7 @@
 /** Which values a block can name, and where they come from: `--var`, then the block, the file and the environment. */
 
 import type { JsonNode } from '../../schema/exactJson.ts';
+import { unescaped } from '../arguments.ts';
 import { brokenGuard } from '../guards.ts';
 import type { KafkaFile, PlacedBlock, Problem } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
@@ -69,7 +70,27 @@ export function withoutSecrets(text: string, { secrets }: Pick<Variables, 'secre
   return [...secrets.values()]
     .flatMap((secret) => (secret ? [secret, escaped(secret, '"'), escaped(secret, "'")] : []))
     .sort((one, other) => other.length - one.length)
-    .reduce((shown, secret) => withoutBeginning(shown.replaceAll(secret, hiddenSecret), secret), text);
+    .reduce(
+      (shown, secret) =>
+        withoutBeginning(withoutEscaped(shown.replaceAll(secret, hiddenSecret), secret), secret),
+      text,
+    );
+}
+
+/** Writers of JSON differ in what they escape: `=` may come back as `\u003d`, and `/` as `\/`. */
+function withoutEscaped(text: string, secret: string): string {
+  if (!text.includes('\\')) return text;
+  const parts = unescaped(text.replace(/\\+/g, '\\')).split(secret);
+  if (parts.length === 1) return text;
+  const characters = text.match(/\\+(?:u[\da-fA-F]{4}|[^\\])?|./gs) ?? [];
+  let next = 0;
+  return parts
+    .map(({ length }) => {
+      const start = next;
+      next += length + secret.length;
+      return characters.slice(start, start + length).join('');
+    })
+    .join(hiddenSecret);
 }
 
 /** Fewer characters tell nothing, and would match by chance. */

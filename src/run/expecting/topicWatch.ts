@@ -2,6 +2,7 @@
  * Reads what arrives in a topic for a while. Silence proves nothing, so at the end it asks where every partition ends and reads
  * up to there: either all messages were seen, or it throws.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Isolation } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -10,6 +11,7 @@ import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
 import type { Localizer } from '../../connection/localizer.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RunError } from '../outcome.ts';
+import { missingPartitions } from '../preconditions.ts';
 import type { Tally } from './tally.ts';
 import { lookEveryMs, mayPass, offsetsOf, patiently, usualPatienceMs } from './topicEnds.ts';
 
@@ -88,18 +90,8 @@ export class TopicWatch {
     const topic = (await service.metadata()).topics.find((one) => one.name === name);
     if (topic === undefined || topic.partitions.length === 0) return undefined;
     if (partitions === undefined) return topic;
-    const { length } = topic.partitions;
-    const missing = partitions.find((partition) => partition >= length);
-    if (missing !== undefined) {
-      throw new RunError(
-        l10n.t(
-          'Topic "{0}" has no partition {1}. It has {2} partitions, numbered from 0.',
-          name,
-          missing,
-          length,
-        ),
-      );
-    }
+    const missing = missingPartitions(partitions, topic, l10n);
+    if (missing !== undefined) throw new RunError(missing);
     return {
       ...topic,
       partitions: topic.partitions.filter(({ partition }) => partitions.includes(partition)),

@@ -6,11 +6,11 @@ import * as vscode from 'vscode';
 import { awaitTopic } from '../../client/awaitTopic.ts';
 import type { Consumption } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
-import type { TopicInfo } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { Scope, Variables } from '../../kafkaFile/variables/scope.ts';
+import { missingPartitions } from '../../run/preconditions.ts';
 import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, idOf } from '../documents/blocks.ts';
@@ -24,7 +24,7 @@ import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
 import type { ConsumerState } from './lenses.ts';
-import { choosesPlace, readingHeader, readingOptions, unknownPartitions } from './reading.ts';
+import { choosesPlace, readingHeader, readingOptions } from './reading.ts';
 
 interface Running {
   readonly reference: BlockReference;
@@ -81,7 +81,7 @@ export class Consumers implements vscode.Disposable {
     }
     await this.#topics.refresh(true);
     const topic = this.#topics.topic(plan.topic.text);
-    const missing = topic && missingPartitions(plan, topic);
+    const missing = missingPartitions(plan.partitions, topic, vscode.l10n);
     if (missing !== undefined) {
       await vscode.window.showErrorMessage(missing);
       return;
@@ -156,7 +156,11 @@ export class Consumers implements vscode.Disposable {
       const offsets = choosesPlace(wanted) ? await service.offsets([topic]) : [];
       const consumption = await service.consume(readingOptions(wanted, offsets), {
         onRecord: (record) => output.record(record),
-        onError: (error) => this.#onError(reference, error),
+        onError: (error) => {
+          // A cluster that has restarted may give the same ids to other schemas.
+          decoder.forgetSchemas();
+          this.#onError(reference, error);
+        },
       });
       if (this.#running.get(idOf(reference)) === starting) {
         this.#set({ ...starting, state: 'running', consumption });
@@ -184,7 +188,7 @@ export class Consumers implements vscode.Disposable {
     const isWanted = (): boolean => this.#running.get(idOf(reference)) === waiting;
     const topic = await awaitTopic(connection.service, name, isWanted);
     if (topic === undefined) return undefined;
-    const missing = missingPartitions(plan, topic);
+    const missing = missingPartitions(plan.partitions, topic, vscode.l10n);
     if (missing !== undefined) {
       this.#end(waiting, missing);
       return undefined;
@@ -260,17 +264,4 @@ export class Consumers implements vscode.Disposable {
 
 function activityOf(reference: BlockReference): string {
   return `consumer ${idOf(reference)}`;
-}
-
-/** Says which partitions the block names and the topic does not have. */
-function missingPartitions(plan: ConsumerPlan, topic: TopicInfo): string | undefined {
-  const missing = unknownPartitions(plan, topic);
-  return missing.length === 0
-    ? undefined
-    : vscode.l10n.t(
-        'Topic "{0}" has no partition {1}. It has {2} partitions, numbered from 0.',
-        topic.name,
-        missing.join(', '),
-        topic.partitions.length,
-      );
 }

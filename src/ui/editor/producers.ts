@@ -8,7 +8,7 @@ import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/record.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
-import { missingPartition } from '../../run/preconditions.ts';
+import { missingPartitions } from '../../run/preconditions.ts';
 import {
   type Published,
   type PublishFailure,
@@ -227,7 +227,7 @@ export class Producers implements vscode.Disposable {
     const name = plan.topic.text;
     await this.#topics.refresh(!this.#topics.current.includes(name));
     const topic = this.#topics.topic(name);
-    const refusal = missingPartition(plan.partition, topic, vscode.l10n);
+    const refusal = missingPartitions(plan.partition, topic, vscode.l10n);
     if (refusal !== undefined) {
       await vscode.window.showErrorMessage(refusal);
       return false;

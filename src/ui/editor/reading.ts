@@ -3,7 +3,7 @@
  * itself, since Kafka gives group members their partitions and offsets. Pure.
  */
 import type { ConsumeOptions } from '../../client/clusterService.ts';
-import type { PartitionOffset, PartitionOffsets, TopicInfo } from '../../client/model.ts';
+import type { PartitionOffset, PartitionOffsets } from '../../client/model.ts';
 import type { Localizer } from '../../connection/localizer.ts';
 import type { ConsumerPlan } from '../../kafkaFile/record.ts';
 
@@ -15,11 +15,6 @@ export function joinsGroup(plan: ConsumerPlan): boolean {
 /** True when exact offsets are needed before reading: `readingOptions` then wants them. */
 export function choosesPlace(plan: ConsumerPlan): boolean {
   return plan.partitions !== undefined || typeof plan.from === 'number';
-}
-
-/** Partitions the block asks for and the topic does not have. */
-export function unknownPartitions(plan: ConsumerPlan, topic: TopicInfo): readonly number[] {
-  return (plan.partitions ?? []).filter((partition) => partition >= topic.partitions.length);
 }
 
 /** What to ask of the client; `offsets` are those of the topic's partitions. */

@@ -57,6 +57,21 @@ describe('run', function () {
     assert.match(out, /does not exist.*1 errored, 1 skipped/s);
   });
 
+  it('shows the warnings of a block, and names a partition that is missing', async () => {
+    const head = `PRODUCER\ntopic: ${await newTopic(clean, openClient(clean), 1)}\n`;
+    const file = write('a.kafka', `${head}{"id": "{{string.uuid"}`, `${head}-- @partition: 9\n1`);
+    const { out } = await run(['run', file]);
+    assert.match(out, /Warning: Template "string.uuid" does not end.*has no partition 9/s);
+  });
+
+  it('says how to name its cluster, and takes a name that only one file has', async () => {
+    write('a.kafka', '-- @cluster: staging\n-- @do: wait 0s');
+    write('b.kafka', '-- @do: wait 0s');
+    assert.match((await run(['run', folder])).said, /--env NAME/);
+    assert.equal((await run(['run', folder, '--env', 'staging'])).code, 0);
+    assert.match((await run(['run', folder, '--env', 'stagign'])).said, /--env stagign: neither/);
+  });
+
   it('does not pass when it is interrupted', async () => {
     const topic = await newTopic(clean, openClient(clean), 1);
     const child = start(

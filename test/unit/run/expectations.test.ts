@@ -6,8 +6,10 @@ import { brokerError } from '../../../src/client/errors.ts';
 import { compileConditions } from '../../../src/messages/conditions.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
+import { readConditions } from '../../../src/run/expecting/expressions.ts';
 import { Tally } from '../../../src/run/expecting/tally.ts';
 import { TopicWatch } from '../../../src/run/expecting/topicWatch.ts';
+import { newVariables } from '../../../src/run/variables.ts';
 
 function conditionsOf(expression: string) {
   const compiled = compileConditions(expression);
@@ -48,6 +50,19 @@ describe('the conditions of an expression', () => {
       );
     });
   }
+});
+
+describe('a variable without quotes in a condition', () => {
+  const read = (day: string) => {
+    const variables = newVariables({ overrides: new Map([['day', day]]) });
+    const scope = { variables, definitions: [], producers: new Map(), cluster: undefined };
+    return readConditions({ text: 'value.day == {{day}}', start: 0, end: 20 }, scope);
+  };
+
+  it('can be a number, and a date is not taken for a subtraction', () => {
+    assert.ok('value' in read('20261102'));
+    assert.ok('problem' in read('2026-11-02'));
+  });
 });
 
 describe('a tally', () => {

@@ -27,6 +27,7 @@ async function run(text: string, options: VariableSources & PublishOptions & { r
   const records: RecordToSend[] = [];
   const service: ProducingContext['service'] = {
     profile: { id: '1', name: 'dev', bootstrapServers: [] },
+    metadata: () => assert.fail('Publishing does not need it.'),
     produce: async (batch) =>
       batch.map((one) => ({
         topic: one.topic,

@@ -73,6 +73,11 @@ describe('pragmas without effect', () => {
     assert.deepEqual([runs(text), severities(text)], [[true], 'warning']);
   });
 
+  it('one that is commented out is a comment', () => {
+    const text = `-- PRODUCER\n-- -- @cluster: a\n${consumer}-- -- @expect: true`;
+    assert.deepEqual([runs(text), severities(text)], [[true], '']);
+  });
+
   it('one in the wrong place is told', () => {
     assert.equal(severities(`${producer}-- @expect-none\nv`), 'error');
     assert.equal(severities(`${consumer}-- @acks: 1`), 'warning');
@@ -90,6 +95,17 @@ describe('files of Tools for Apache Kafka', () => {
       const format = readFormat(`string(${name})`, false);
       assert.deepEqual('value' in format && encode('aé', format.value), { value: Buffer.from('aé', name) });
     }
+  });
+
+  it('get a next step for a function without a successor', () => {
+    for (const name of ['datatype.json', 'datatype.array', 'helpers.unique']) {
+      assert.match(problems(`${producer}{{${name}}}`)[0]?.template ?? '', /no longer exists\. \w+/, name);
+    }
+  });
+
+  it('get at most 100 warnings for a value, and still its errors', () => {
+    const value = `${'{{a.b",'.repeat(500)} {{not valid}}`;
+    assert.equal(severities(producer + value), `${'warning,'.repeat(100)}error`);
   });
 
   it('may call former functions: each runs or is an error, and its fix runs', () => {

@@ -4,13 +4,8 @@ import { KafkaError } from '../../../../src/client/errors.ts';
 import { failureOf } from '../../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../../src/kafkaFile/record.ts';
-import { insistsOnAnother, missingPartition } from '../../../../src/run/preconditions.ts';
-import {
-  joinsGroup,
-  readingHeader,
-  readingOptions,
-  unknownPartitions,
-} from '../../../../src/ui/editor/reading.ts';
+import { insistsOnAnother, missingPartitions } from '../../../../src/run/preconditions.ts';
+import { joinsGroup, readingHeader, readingOptions } from '../../../../src/ui/editor/reading.ts';
 import { english } from './localizer.ts';
 
 function plan(...lines: readonly string[]): ConsumerPlan {
@@ -80,8 +75,8 @@ describe('reading', () => {
   });
 
   it('names partitions the topic lacks', () => {
-    assert.deepEqual(unknownPartitions(plan('CONSUMER', 'topic: t', 'partitions: 1-4'), topic), [3, 4]);
-    assert.deepEqual(unknownPartitions(plan('CONSUMER', 'topic: t'), topic), []);
+    assert.match(missingPartitions([1, 2, 3, 4], topic, english) ?? '', /no partition 3, 4\./);
+    assert.equal(missingPartitions(undefined, topic, english), undefined);
   });
 
   it('says in its head what it does to the group', () => {
@@ -115,9 +110,9 @@ describe('preconditions', () => {
   });
 
   it('a partition must exist, as far as the topic is known', () => {
-    assert.equal(missingPartition(2, topic, english), undefined);
-    assert.equal(missingPartition(9, undefined, english), undefined);
-    assert.match(missingPartition(3, topic, english) ?? '', /Topic "t" has no partition 3\./);
+    assert.equal(missingPartitions(2, topic, english), undefined);
+    assert.equal(missingPartitions(9, undefined, english), undefined);
+    assert.match(missingPartitions(3, topic, english) ?? '', /Topic "t" has no partition 3\./);
   });
 });
 

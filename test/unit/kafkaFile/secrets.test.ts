@@ -1,0 +1,19 @@
+/** A secret is hidden also where a service has written it back with other escapes. */
+import assert from 'node:assert/strict';
+import { withoutSecrets } from '../../../src/kafkaFile/variables/scope.ts';
+
+describe('a secret is hidden', () => {
+  for (const [how, secret, written] of [
+    ['as it is', 'a.b(\\c', 'a.b(\\c'],
+    ['with escaped padding', 'c2VzYW1l==', String.raw`c2VzYW1l\u003d\u003D`],
+    ['with escaped slashes', 'ab/cd', String.raw`ab\/cd`],
+    ['in ASCII only', 'sésame', String.raw`s\u00e9same`],
+    ['in JSON inside of JSON', 'se"sa\nme', String.raw`se\\\"sa\\nme`],
+    ['when it is as long as a certificate', 'abc/'.repeat(2000), 'abc\\/'.repeat(2000)],
+  ] as const) {
+    it(how, () => {
+      const secrets = new Map([['token', secret]]);
+      assert.equal(withoutSecrets(`"\\u00e9 ${written} \\n"`, { secrets }), '"\\u00e9 •••• \\n"');
+    });
+  }
+});

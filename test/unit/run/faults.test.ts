@@ -1,0 +1,23 @@
+/** What a run takes back at its end. */
+import assert from 'node:assert/strict';
+import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { type FaultRequest, Faults } from '../../../src/run/faults.ts';
+import type { NodeStatus } from '../../../src/server/control.ts';
+
+describe('the faults of a run', () => {
+  it('give way to the one that a broker had before', async () => {
+    let drill: NodeStatus['drill'] = { kind: 'slow', delayMs: 50 };
+    const requests: FaultRequest[] = [];
+    const brokers = {
+      nodes: () => [{ nodeId: 1, state: 'running', drill } as NodeStatus],
+      changeNode: async (request: FaultRequest) => {
+        requests.push(request);
+        drill = { kind: 'isolated' };
+      },
+    };
+    const faults = new Faults(brokers, {} as ClusterService);
+    await faults.apply({ verb: 'isolate', broker: 1 });
+    await faults.undo();
+    assert.deepEqual(requests.slice(1), [{ type: 'slowNode', nodeId: 1, delayMs: 50 }]);
+  });
+});
