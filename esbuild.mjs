@@ -201,6 +201,7 @@ function sharedLibraries() {
     name: 'shared-libraries',
     setup(build) {
       build.onResolve({ filter: /^iconv-lite$/ }, () => ({ path: './encodings.cjs', external: true }));
+      build.onResolve({ filter: /^yaml$/ }, () => ({ path: './yaml.cjs', external: true }));
       build.onResolve({ filter: /^re2js$/ }, () => ({ path: './re2.cjs', external: true }));
     },
   };
