@@ -41,7 +41,10 @@ const suites: readonly Suite[] = [
   },
   {
     name: 'e2e',
-    parts: [['test/e2e/[a-l]*.test.ts'], ['test/e2e/[m-z]*.test.ts']],
+    parts: [
+      ['test/e2e/[a-l]*.test.ts', 'test/e2e/windows.test.ts'],
+      ['test/e2e/[m-z]*.test.ts', '--ignore', 'test/e2e/windows.test.ts'],
+    ],
     timeoutMs: 300_000,
     retries: 1,
   },
@@ -66,8 +69,10 @@ if (wanted.length === 0) {
   step('lint', ['npm', 'run', '--silent', 'check:lint']);
   step('dead code', ['npm', 'run', '--silent', 'check:dead']);
 }
-for (const suite of suites) {
-  if (wanted.length === 0 || wanted.includes(suite.name)) await runSuite(suite);
+// The simulation only computes, and the conformance tests mostly wait.
+for (const together of [['tidy'], ['unit'], ['simulation', 'conformance'], ['e2e']]) {
+  const names = together.filter((name) => wanted.length === 0 || wanted.includes(name));
+  await Promise.all(suites.filter(({ name }) => names.includes(name)).map(runSuite));
 }
 rmSync(results, { recursive: true, force: true });
 
