@@ -78,6 +78,7 @@ export class FolderScan {
   #stamps: ReadonlyMap<string, string> = new Map();
   #topicProperties: ReadonlySet<string> = new Set();
   #projects: readonly string[] = [];
+  #lastScan: Promise<unknown> | undefined;
 
   constructor(folder: string, parser: Parser) {
     this.#folder = folder;
@@ -95,7 +96,14 @@ export class FolderScan {
   }
 
   /** Looks through the folder. Throws the signal's reason when that is aborted; what it has seen by then is kept. */
-  async scan(options: ScanOptions = {}): Promise<FolderNames> {
+  scan(options: ScanOptions = {}): Promise<FolderNames> {
+    // One after the other: each forgets files that it is about to look at again.
+    const names = Promise.allSettled([this.#lastScan]).then(() => this.#scan(options));
+    this.#lastScan = names;
+    return names;
+  }
+
+  async #scan(options: ScanOptions): Promise<FolderNames> {
     const { signal } = options;
     const skipped: Skipped[] = [];
     const before = this.#known;

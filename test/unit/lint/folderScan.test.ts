@@ -198,6 +198,12 @@ describe('the scan of a folder', () => {
     );
   });
 
+  it('runs one scan after the other, so that each has all names', async () => {
+    folder.write({ 'a.ts': producerOf('orders'), 'b.ts': producerOf('bills') });
+    const [first, second] = await Promise.all([scan.scan(), scan.scan()]);
+    assert.deepEqual([first.files.length, second.files.length, grammars.count], [2, 2, 2]);
+  });
+
   it('tells how far it is, ends when it is told to, and then goes on where it was', async () => {
     const many = Array.from({ length: 50 }, (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const);
     folder.write(Object.fromEntries(many));
