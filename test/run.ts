@@ -4,7 +4,7 @@
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installCodeServer } from './e2e/codeServer.ts';
@@ -39,16 +39,10 @@ const suites: readonly Suite[] = [
     timeoutMs: 120_000,
     retries: 2,
   },
-  {
-    name: 'e2e',
-    parts: [
-      ['test/e2e/[a-l]*.test.ts', 'test/e2e/windows.test.ts'],
-      ['test/e2e/[m-z]*.test.ts', '--ignore', 'test/e2e/windows.test.ts'],
-    ],
-    timeoutMs: 300_000,
-    retries: 1,
-  },
 ];
+
+/** Its files are run one by one: see `runEndToEnd`. */
+const endToEnd: Suite = { name: 'e2e', parts: [], timeoutMs: 300_000, retries: 0 };
 
 const wanted = process.argv.slice(2);
 const root = join(import.meta.dirname, '..');
@@ -70,10 +64,11 @@ if (wanted.length === 0) {
   step('dead code', ['npm', 'run', '--silent', 'check:dead']);
 }
 // The simulation only computes, and the conformance tests mostly wait.
-for (const together of [['tidy'], ['unit'], ['simulation', 'conformance'], ['e2e']]) {
+for (const together of [['tidy'], ['unit'], ['simulation', 'conformance']]) {
   const names = together.filter((name) => wanted.length === 0 || wanted.includes(name));
   await Promise.all(suites.filter(({ name }) => names.includes(name)).map(runSuite));
 }
+if (wanted.length === 0 || wanted.includes('e2e')) await runEndToEnd();
 rmSync(results, { recursive: true, force: true });
 
 for (const test of triedAgain) process.stdout.write(`\ntried again: ${test}\n`);
@@ -91,7 +86,32 @@ function step(name: string, [command = '', ...args]: readonly string[]): void {
 
 async function runSuite(suite: Suite): Promise<void> {
   process.stdout.write(`\n== ${suite.name}\n`);
-  await Promise.all(suite.parts.map((files, part) => runMocha(suite, files, part)));
+  await Promise.all(suite.parts.map((files, part) => runMocha(suite, files, part).then(count)));
+}
+
+/**
+ * Two workbenches at a time, the longest files first. The steps of a file build on each other, so a step cannot be tried again:
+ * the file ends at its first failure, and is run once more in a new workbench.
+ */
+async function runEndToEnd(): Promise<void> {
+  process.stdout.write('\n== e2e\n');
+  const sizeOf = (file: string): number => statSync(join(root, file)).size;
+  const files = globSync('test/e2e/*.test.ts', { cwd: root }).sort((a, b) => sizeOf(b) - sizeOf(a));
+  let part = 0;
+  const run = (file: string): Promise<Result> => runMocha(endToEnd, [file, '--bail'], ++part);
+  const work = async (): Promise<void> => {
+    for (let file = files.shift(); file !== undefined; file = files.shift()) {
+      const first = await run(file);
+      count(first.failed.length === 0 ? first : { ...(await run(file)), triedAgain: first.failed });
+    }
+  };
+  await Promise.all([work(), work()]);
+}
+
+function count(result: Result): void {
+  passed += result.passed;
+  failed.push(...result.failed);
+  triedAgain.push(...result.triedAgain);
 }
 
 /**
@@ -102,7 +122,7 @@ async function runMocha(
   { name, timeoutMs, retries }: Suite,
   files: readonly string[],
   part: number,
-): Promise<void> {
+): Promise<Result> {
   const report = join(results, `${name}-${part}.json`);
   const mocha = join(root, 'node_modules', 'mocha', 'bin', 'mocha.js');
   const settings = ['--exit', '--timeout', String(timeoutMs), '--retries', String(retries)];
@@ -119,11 +139,8 @@ async function runMocha(
   const [status] = await once(child, 'close');
   process.stdout.write(said.join(''));
   const result = readResult(report);
-  passed += result.passed;
-  failed.push(...result.failed);
-  triedAgain.push(...result.triedAgain);
-  if (result.passed === 0 || (status !== 0 && result.failed.length === 0))
-    failed.push(`${name}: ${files[0]}`);
+  const isUnexplained = result.failed.length === 0 && (result.passed === 0 || status !== 0);
+  return isUnexplained ? { ...result, failed: [`${name}: ${files[0]}`] } : result;
 }
 
 interface Result {

@@ -141,7 +141,7 @@ function listenOnce(port: number): Promise<number> {
 const quiet = {
   'workbench.startupEditor': 'none',
   'telemetry.telemetryLevel': 'off',
-  'extensions.autoUpdate': false,
+  'extensions.autoUpdate': 'off',
   'extensions.autoCheckUpdates': false,
   'extensions.ignoreRecommendations': true,
   'update.mode': 'none',

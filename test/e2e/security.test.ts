@@ -46,12 +46,11 @@ describe('security of the embedded cluster, in the workbench', function () {
     await page.getByRole('treeitem', { name: topic }).waitFor();
 
     const question = page.locator('.notification-toast', { hasText: 'The security settings take effect' });
-    // The workbench may miss a change of the file beside those that it makes itself.
-    const secured = { 'eddy.cluster.securityProtocol': 'SASL_SSL', 'eddy.cluster.authorizer': true };
-    await repeatUntil(
-      async () => host.changeSettings(secured),
-      () => question.waitFor({ timeout: 10_000 }),
-    );
+    host.changeSettings({ 'eddy.cluster.securityProtocol': 'SASL_SSL', 'eddy.cluster.authorizer': true });
+    // The workbench of this run does not watch its settings: it reads them when it has saved them itself.
+    await command(page, 'Preferences: Open User Settings (JSON)');
+    await page.locator('.view-line', { hasText: 'workbench.startupEditor' }).waitFor();
+    await command(page, 'File: Save without Formatting');
     await question.getByRole('button', { name: 'Restart' }).click();
     await page.locator('.notification-toast', { hasText: 'Clients now connect with SASL_SSL' }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();

@@ -32,7 +32,7 @@ export async function openWorkbench(
   cpSync(join(import.meta.dirname, 'sample'), workspace, { recursive: true });
   rmSync(join(workspace, '.vscode'), { recursive: true });
   installCodeServer();
-  const usual = { 'workbench.colorTheme': 'Default Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
+  const usual = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
   const vsix = process.env.EDDY_VSIX ?? (await packageExtension(root));
   const host = await startCodeServer({
     root,

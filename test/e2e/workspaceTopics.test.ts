@@ -1,7 +1,7 @@
 /** The map of topics as a person meets it in the side bar: who publishes and who reads, and the way to the code. */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { openEddy, openWorkbench, pictures, recordEnd, type Workbench } from './workbench.ts';
+import { openEddy, openWorkbench, pictures, recordEnd, repeatUntil, type Workbench } from './workbench.ts';
 
 describe('Topics in This Workspace', function () {
   this.timeout(120_000);
@@ -24,11 +24,15 @@ describe('Topics in This Workspace', function () {
 
   it('leads from a topic to the line that publishes to it', async () => {
     await openEddy(page);
+    await page.getByRole('button', { name: 'Learn Section' }).click();
     await page.getByRole('button', { name: 'Topics in This Workspace Section' }).click();
     await page.getByRole('treeitem', { name: /^orderCreated/ }).click();
     await page.screenshot({ path: join(pictures, 'workspace-topics.png') });
-    await page.getByRole('treeitem', { name: /^OrderEvents\.java:19/ }).click();
-    await page.locator('.tab.active', { hasText: 'OrderEvents.java' }).waitFor();
+    // The views around it are still being drawn, and move its rows.
+    await repeatUntil(
+      () => page.getByRole('treeitem', { name: /^OrderEvents\.java:19/ }).click(),
+      () => page.locator('.tab.active', { hasText: 'OrderEvents.java' }).waitFor({ timeout: 5_000 }),
+    );
     await page.locator('.statusbar-item', { hasText: 'Ln 19' }).waitFor();
   });
 });
