@@ -36,7 +36,10 @@ describe('security of the embedded cluster, in the workbench', function () {
 
   it('is switched on with all messages kept, and shows how an application connects', async () => {
     const port = await freePortRange(1);
-    bench = await openWorkbench({ 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 }, 'orders.kafka');
+    bench = await openWorkbench(
+      { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1, 'workbench.editor.useModal': 'off' },
+      'orders.kafka',
+    );
     const { page, host, root } = bench;
     await openEddy(page);
     await emptyStart(page).click();
@@ -50,7 +53,10 @@ describe('security of the embedded cluster, in the workbench', function () {
     // The workbench of this run does not watch its settings: it reads them when it has saved them itself.
     await command(page, 'Preferences: Open User Settings (JSON)');
     await page.locator('.view-line', { hasText: 'workbench.startupEditor' }).waitFor();
-    await command(page, 'File: Save without Formatting');
+    await repeatUntil(
+      () => page.keyboard.press('ControlOrMeta+S'),
+      () => question.waitFor({ timeout: 5_000 }),
+    );
     await question.getByRole('button', { name: 'Restart' }).click();
     await page.locator('.notification-toast', { hasText: 'Clients now connect with SASL_SSL' }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
