@@ -45,10 +45,21 @@ export interface PlacedUse extends Omit<TopicUse, 'at'> {
 }
 
 export function placedUses(path: string, text: string, uses: readonly TopicUse[]): readonly PlacedUse[] {
-  return uses.map(({ at, ...use }) => ({ ...use, path, line: lineAt(text, at) }));
+  const lineAt = lineFinder(text);
+  return uses.map(({ at, ...use }) => ({ ...use, path, line: lineAt(at) }));
 }
 
-/** From 0 on. */
-export function lineAt(text: string, offset: number): number {
-  return text.slice(0, offset).split('\n').length - 1;
+/** The line of an offset, from 0 on. The text is read once, when the first is asked for. */
+export function lineFinder(text: string): (offset: number) => number {
+  let ends: readonly number[] | undefined;
+  return (offset) => {
+    ends ??= Array.from(text.matchAll(/\n/g), ({ index }) => index);
+    let [low, high] = [0, ends.length];
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if ((ends[middle] ?? 0) < offset) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  };
 }

@@ -12,7 +12,7 @@ import { relaxed } from '../naming/source/text/settings.ts';
 import { yamlTrees } from '../naming/source/text/yamlTree.ts';
 import { isTest } from '../naming/topicMap.ts';
 import type { FoundInFile } from './namesInFile.ts';
-import { lineAt, type PlacedName, type PlacedUse, placedNames, placedUses } from './placedName.ts';
+import { lineFinder, type PlacedName, type PlacedUse, placedNames, placedUses } from './placedName.ts';
 
 /** A topic's name as the value of a setting. */
 export interface TopicSetting {
@@ -109,6 +109,7 @@ function topicSettings(
   if (names.length === 0 || keys.size === 0 || isTest(path)) return [];
   const wanted = new Set([...keys].map(relaxed));
   const trees = treesOf(path, text);
+  const lineAt = lineFinder(text);
   return trees
     .flatMap((tree) => settingsOf(tree))
     .flatMap(({ path: keysAbove, text: { start, value } }) => {
@@ -117,7 +118,7 @@ function topicSettings(
       if (key === undefined) return [];
       return names
         .filter((name) => name.start >= start && name.end <= start + value.length)
-        .map((name) => ({ key, name: name.name, path, line: lineAt(text, name.start) }));
+        .map((name) => ({ key, name: name.name, path, line: lineAt(name.start) }));
     });
 }
 
