@@ -58,8 +58,13 @@ describe('Kafka Streams', function () {
     await first.has(2);
     await produce();
     await reaches(counts, rounds);
-    const owners = new Set(await Promise.all(words.map((word) => first.ownerOf(word))));
-    assert.deepEqual([...owners].sort(), [first.address, second.address]);
+    // An instance gets the partitions of the others with a later heartbeat.
+    const knowsBoth = async (): Promise<true> => {
+      const owners = new Set(await Promise.all(words.map((word) => first.ownerOf(word))));
+      assert.deepEqual([...owners].sort(), [first.address, second.address]);
+      return true;
+    };
+    await eventually('both instances own words', knowsBoth, 40_000);
 
     await second.kill();
     await produce();
