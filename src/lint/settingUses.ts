@@ -43,15 +43,14 @@ export function placedIn(
     return { names: defaults, uses: placedUses(path, text, uses), settings: [] };
   }
   const settings = topicSettings(path, text, names, keys);
-  // Nobody can tell what configuration names a topic for, unless a program uses the setting.
-  const others = placed.filter(
-    ({ name, line, mention }) => !mention && !settings.some((one) => one.name === name && one.line === line),
-  );
-  return {
-    names: placed,
-    uses: others.map(({ name, line }) => ({ name, line, path, role: undefined })),
-    settings,
-  };
+  const lineAt = lineFinder(text);
+  const usedByPrograms = new Set(settings.map(({ name, line }) => `${line} ${name}`));
+  // A setting without a direction of its own gets it from the programs that use the setting.
+  const ownUses = names
+    .filter(({ mention }) => mention !== true)
+    .map(({ name, start, role }) => ({ name, line: lineAt(start), path, role }))
+    .filter(({ name, line, role }) => role !== undefined || !usedByPrograms.has(`${line} ${name}`));
+  return { names: placed, uses: ownUses, settings };
 }
 
 /** The settings of a folder that are topics' names, for the programs that use them. */

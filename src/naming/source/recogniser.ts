@@ -3,6 +3,7 @@
  * and it judges no name; `recognisers.ts` lists them all.
  */
 import type { Language } from './code/codeRecogniser.ts';
+import type { Role } from './code/roles.ts';
 import type { SyntaxTree } from './syntaxTree.ts';
 
 /** A topic name where it is written. */
@@ -17,6 +18,8 @@ export interface Occurrence {
   readonly end: number;
   /** A name in documentation: worth no more than a hint. */
   readonly mention?: true;
+  /** Set by configuration that declares the direction itself, such as a Spring Cloud Stream binding. */
+  readonly role?: Role | undefined;
   /** What makes a topic of it in another file: `Topics.ORDERS` in the one that sends to it, `Bus.publish` in the one that has it. */
   readonly through?: { readonly name: string; readonly path: string } | undefined;
 }
