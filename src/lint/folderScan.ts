@@ -12,6 +12,7 @@ import { decodeText, type TextEncoding } from '../text/decodeText.ts';
 import { FolderPrograms, stampOf } from './folderPrograms.ts';
 import type { Parser } from './grammars.ts';
 import { Hearsay, type Sayings } from './hearsay.ts';
+import { type NameOrigins, readNameOrigins } from './nameOrigins.ts';
 import { type FoundInFile, namesInFile, type PassedBy } from './namesInFile.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
 import { type Placed, placedIn, Settings } from './settingUses.ts';
@@ -47,6 +48,7 @@ export interface FolderNames {
   readonly uses: readonly PlacedUse[];
   /** Folders with a build file, relative with `/`: each is a service. */
   readonly projects: readonly string[];
+  readonly origins: NameOrigins;
   /** How many files were there to be looked at. */
   readonly looked: number;
 }
@@ -134,6 +136,7 @@ export class FolderScan {
       files,
       uses: settings.named(withoutCalled(paths.flatMap((path) => this.#known.get(path)?.uses ?? []))),
       projects: this.#projects,
+      origins: readNameOrigins(this.#folder, { projects: this.#projects, paths }),
       skipped,
       looked: paths.length,
     };
