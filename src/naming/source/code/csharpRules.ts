@@ -1,5 +1,6 @@
 /** Where C# programs name topics: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions, and others. */
 import type { Found } from '../recogniser.ts';
+import { containerRules } from './containerRules.ts';
 import type { Text } from './program.ts';
 import type { Rule } from './rules.ts';
 
@@ -36,6 +37,22 @@ const confluent: readonly Rule[] = [
   { form: 'call', name: /^GetMetadata$/, on: admin, places: ['0', 'topic'], arguments: [2, 2] },
   { form: 'call', name: /^OfTopicNames$/, on: /^TopicCollection$/, places: ['0'] },
   { form: 'new', name: /^SerializationContext$/, places: ['1', 'topic'] },
+];
+
+/**
+ * Moq: `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no written type. An expression tree cannot omit
+ * optional arguments, so a call of Confluent's producer always has three.
+ */
+const mocks: readonly Rule[] = [
+  {
+    form: 'call',
+    name: /^Produce(?:Async)?$/,
+    on: /^(?:[a-z_]{1,2}|mock)$/,
+    hint: /\bMock<IProducer</,
+    places: ['0'],
+    arguments: [3, 3],
+    library: /^Confluent\.Kafka/,
+  },
 ];
 
 /** Classes around a client, by names that people give them. */
@@ -129,6 +146,7 @@ const others: readonly Rule[] = [
 
 export const csharpRules: readonly Rule[] = [
   ...confluent,
+  ...mocks,
   ...wrappers,
   ...streams,
   ...kafkaFlow,
@@ -136,6 +154,7 @@ export const csharpRules: readonly Rule[] = [
   ...azure,
   ...wolverine,
   ...others,
+  ...containerRules,
 ];
 
 /** Azure reads `%Orders%` from the settings. */

@@ -1,4 +1,5 @@
 /** Where Go programs name topics: sarama, kafka-go, franz-go, confluent-kafka-go, goka, Watermill. */
+import { containerRules } from './containerRules.ts';
 import type { Rule } from './rules.ts';
 
 export const goLibraries = /kafka|sarama|franz-go|goka|redpanda/i;
@@ -204,4 +205,5 @@ export const goRules: readonly Rule[] = [
   ...goCdkRules,
   ...anyRules,
   ...setters,
+  ...containerRules,
 ];

@@ -1,4 +1,5 @@
 /** Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them. */
+import { containerRules } from './containerRules.ts';
 import { afterTopicOption, inAddress, inAssignment, inConstant } from './picks.ts';
 import type { Rule } from './rules.ts';
 
@@ -14,6 +15,7 @@ const spring = /^org\.springframework(\.|$)/;
 const streams = /kafka\.streams|kafkastreams/i;
 const flink = /^org\.apache\.flink/;
 const micronaut = /^io\.micronaut/;
+const kafkaCdi = /^(?:org\.aerogear|net\.wessendorf)\.kafka/;
 const spark = /^org\.apache\.spark/;
 const beam = /^org\.apache\.beam/;
 
@@ -30,6 +32,9 @@ const annotations: readonly Rule[] = [
   { form: 'annotation', name: /^(?:KafkaListener|KafkaListeners|BatchKafkaListener)$/, places: ['topics'] },
   { form: 'annotation', name: /^(?:TopicPartition)$/, places: ['topic'] },
   { form: 'annotation', name: /^(?:EmbeddedKafka|KafkaTest)$/, places: ['topics', 'value', '0'] },
+  { form: 'annotation', name: /^Consumer$/, places: ['topics'], library: kafkaCdi },
+  { form: 'annotation', name: /^KafkaStream$/, places: ['input'], library: kafkaCdi, role: 'reads' },
+  { form: 'annotation', name: /^KafkaStream$/, places: ['output'], library: kafkaCdi, role: 'writes' },
   { form: 'annotation', name: /^Topic$/, places: ['0+', 'value'], library: micronaut },
   {
     form: 'annotation',
@@ -173,6 +178,14 @@ const streamsRules: readonly Rule[] = [
 const frameworks: readonly Rule[] = [
   {
     form: 'call',
+    name: /^send$/,
+    on: /^(?:Simple|Extended)KafkaProducer$/,
+    places: ['0'],
+    arguments: [2, 4],
+    library: kafkaCdi,
+  },
+  {
+    form: 'call',
     name: /^option$/,
     first: /^topic$/,
     chain: /\.forConnector\((?:upsert-)?kafka\)/,
@@ -282,4 +295,5 @@ export const jvmRules: readonly Rule[] = [
   ...frameworks,
   ...springIntegration,
   ...camelRules,
+  ...containerRules,
 ];

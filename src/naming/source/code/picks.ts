@@ -30,6 +30,21 @@ export const inConstant: Picker = (given) =>
     one.kind === 'call' && said(one.callee) === 'constant' ? one.arguments.map(({ value }) => value) : [one],
   );
 
+/** A variable that holds topic names: `KAFKA_CREATE_TOPICS`, `KAFKA_ORDERS_TOPIC`, `KAFKA_TOPIC_NAME`. */
+const topicVariable = /^(?!.*_(?:AUTO|ENABLE|ALLOW)_)\w*KAFKA_(?:\w+_)?TOPICS?(?:_NAMES?)?$/;
+
+/** `("KAFKA_TOPIC", "orders")` or `({ KAFKA_CREATE_TOPICS: "orders:1:1,payments:3:1" })`. */
+export const inEnvironment: Picker = ([first, second], values) => {
+  if (first === undefined) return [];
+  const variables =
+    second === undefined
+      ? values.resolve(first).flatMap((value) => (value.kind === 'mapping' ? value.entries : []))
+      : [{ key: said(first), value: second }];
+  return variables
+    .filter(({ key }) => topicVariable.test(key))
+    .flatMap(({ value }) => matchesIn(value, /(?<=^|, ?)(?!(?:true|false)$)[\w.-]+(?=$|,|:\d)/g, values));
+};
+
 function partsOf(expression: Expression): readonly Expression[] {
   return expression.kind === 'joined' ? expression.parts.flatMap(partsOf) : [expression];
 }

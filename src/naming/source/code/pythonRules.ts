@@ -1,4 +1,5 @@
 /** Where Python programs name topics: the Kafka clients of PyPI, Faust, FastStream, Quix, and the big data tools. */
+import { containerRules } from './containerRules.ts';
 import { inAssignment } from './picks.ts';
 import type { Rule } from './rules.ts';
 
@@ -175,4 +176,5 @@ export const pythonRules: readonly Rule[] = [
   ...spark,
   ...pipelines,
   ...infrastructure,
+  ...containerRules,
 ];

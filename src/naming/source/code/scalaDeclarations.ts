@@ -111,7 +111,9 @@ function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
   const place = places.scopeOf(node);
   const value = choiceOf([of(field(node, 'body')), ...returned(node, 'return_expression', places, of)]);
   to.declare({ name, ...place, type: field(node, 'return_type')?.text, value, isFunction: true });
-  parameters(fields(node, 'parameters'), extent(node), name, to, of);
+  // The grammar stores type parameters in the same field. They take no argument.
+  const lists = fields(node, 'parameters').filter(({ type }) => type !== 'type_parameters');
+  parameters(lists, extent(node), name, to, of);
 }
 
 /** A function may have several lists of them, which are counted as one. */

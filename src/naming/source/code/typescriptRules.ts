@@ -1,4 +1,5 @@
 /** Where TypeScript and JavaScript programs name topics: the Kafka clients of npm, NestJS, and infrastructure as code. */
+import { containerRules } from './containerRules.ts';
 import type { Rule } from './rules.ts';
 
 /** `import { x } from "y"` is the module `y/x`: a name with Kafka in it is as good as a package's. */
@@ -154,11 +155,7 @@ const nest: readonly Rule[] = [
     places: ['0'],
     unless: /Transport\.(?!KAFKA\b)/,
   },
-  {
-    form: 'call',
-    name: /^(?:SubscribeTo|KafkaSubscribe|KafkaListener)$/,
-    places: ['0', 'topic', 'topics'],
-  },
+  { form: 'call', name: /^(?:SubscribeTo|KafkaSubscribe|KafkaListener)$/, places: ['0', 'topic', 'topics'] },
   {
     form: 'call',
     name: /^(?:emit|send)$/,
@@ -207,4 +204,5 @@ export const typescriptRules: readonly Rule[] = [
   ...schemaRegistry,
   ...streams,
   ...infrastructure,
+  ...containerRules,
 ];
