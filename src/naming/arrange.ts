@@ -7,7 +7,7 @@ import { distribute } from './distribute.ts';
 import { isEnvironment } from './environments.ts';
 import { extract, isNamespace, isNoise, type Part, withoutEnvironments } from './extract.ts';
 import type { SegmentRule, Shape } from './shape.ts';
-import { isAction, isCommand } from './verbs.ts';
+import { isAction, isCommand, isLogNoun, isOutcomeVerb, pastOf } from './verbs.ts';
 import { joinWords, piecesOf } from './words.ts';
 
 export interface Slot extends RulerSegment {
@@ -53,8 +53,29 @@ export function arrange(name: string, shape: Shape, context: NameContext): Arran
 function arrangeSegments(name: string, shape: Shape, context: NameContext): Arrangement {
   const all = piecesOf(name, shape.separator).map((piece) => ({ ...piece, whole: true }));
   const { sources, environments } = sourcesOf(all, shape, context);
-  const slots = shape.segments.map((rule) => slotOf(rule, sources.get(rule), shape, context, sources));
+  const slots = withPastOutcome(
+    shape.segments.map((rule) => slotOf(rule, sources.get(rule), shape, context, sources)),
+    sources,
+  );
   return { slots, environments, suggestion: slots.map((slot) => slot.text).join(shape.separator) };
+}
+
+/** Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion causes no hint. */
+function withPastOutcome(slots: readonly Slot[], sources: Sources): readonly Slot[] {
+  const isEvent = slots.some(({ rule, state, text }) => rule.kind === 'type' && state === 'added' && text === 'event');
+  if (!isEvent || !endsInOutcome(sources)) return slots;
+  return slots.map((slot) =>
+    slot.segment === 'description'
+      ? { ...slot, text: slot.text.replace(/[a-z]+$/, (verb) => pastOf(verb) ?? verb) }
+      : slot,
+  );
+}
+
+/** Returns true for `order-complete`, but not for `complete-order`. */
+function endsInOutcome(sources: Sources): boolean {
+  const parts = [...sources].filter(([{ kind }]) => kind === 'free').map(([, part]) => part);
+  const last = parts.toSorted((a, b) => a.end - b.end).at(-1);
+  return isOutcomeVerb(joinWords(last?.text ?? '', '_').split('_').at(-1) ?? '');
 }
 
 interface Found {
@@ -170,9 +191,9 @@ function guess(rule: SegmentRule, context: NameContext, sources: Sources): strin
 function guessType(rule: SegmentRule, sources: Sources): string | undefined {
   const [described, last] = [...sources].findLast(([{ kind }]) => kind === 'free') ?? [];
   const words = joinWords(last?.text ?? '', '_').split('_');
-  const command =
-    described?.name !== 'domain' && isCommand(words)
-      ? rule.values.find((value) => value === 'cmd' || value === 'command')
-      : undefined;
-  return command ?? rule.values.find((value) => value === 'event') ?? rule.values[0];
+  const preferred =
+    described?.name !== 'domain' && isCommand(words) && !endsInOutcome(sources)
+      ? ['cmd', 'command', 'event']
+      : [...(isLogNoun(words.at(-1) ?? '') ? ['log'] : []), 'event'];
+  return preferred.find((type) => rule.values.includes(type)) ?? rule.values[0];
 }

@@ -10,7 +10,7 @@ import { nearDuplicate, otherVersion } from './neighbours.ts';
 import { english, type Sentence, sentence } from './sentence.ts';
 import { type Shape, shapeOf } from './shape.ts';
 import { spelling } from './typos.ts';
-import { imperativeOf, isExchange, isImperative, isPast, pastOf } from './verbs.ts';
+import { imperativeOf, isExchange, isImperative, isPast, isResult, pastOf } from './verbs.ts';
 
 export type Verdict = 'conforming' | 'convention' | 'illegal' | 'collision' | 'ignored';
 
@@ -235,7 +235,7 @@ function moodFindings(name: string, arrangement: Arrangement, shape: Shape): rea
   const span = { start: slot.source.start, end: slot.source.end };
   const base = { level: 'convention', severity: 'hint', segment: 'description', ...span } as const;
   const isCommand = type.text === 'cmd' || type.text === 'command';
-  const isDone = words.some(isPast) || (words.length > 1 && isExchange(words.at(-1) ?? ''));
+  const isDone = words.some(isPast) || words.slice(1).some(isResult) || (words.length > 1 && isExchange(words.at(-1) ?? ''));
   if (type.text === 'event' && isImperative(words[0] ?? '', words.length === 1) && !isDone) {
     const text = sentence(
       'Event names describe what happened, but "{0}" reads like a command. Use the past tense.',

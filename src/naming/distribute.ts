@@ -5,7 +5,7 @@
 import type { NameContext } from './convention.ts';
 import { type Extracted, type Part, partOfWords } from './extract.ts';
 import type { SegmentRule, Shape } from './shape.ts';
-import { isAction, isExchange, isObject } from './verbs.ts';
+import { isAction, isDataNoun, isExchange, isObject, isUsedAsNoun } from './verbs.ts';
 import { joinWords, type Piece, wordsOf } from './words.ts';
 
 export type Assignment = ReadonlyMap<SegmentRule, Part>;
@@ -49,7 +49,10 @@ function describedLast(parts: readonly Part[], most: number, context: NameContex
   const first = isService(parts[0], context) ? 1 : 0;
   const words = parts.map(({ text }) => text.toLowerCase());
   const at = words.findIndex(
-    (word, index) => index >= first && isAction(word, index > first && isExchange(words[index + 1] ?? '')),
+    (word, index) =>
+      index >= first &&
+      isAction(word, index > first && isExchange(words[index + 1] ?? '')) &&
+      !(index === first && isUsedAsNoun(word, words[index + 1])),
   );
   const [action, next, ...others] = parts.slice(at);
   if (at === -1 || action === undefined || next === undefined) return parts;
@@ -71,7 +74,11 @@ function assign(given: readonly Part[], slots: readonly SegmentRule[], setting: 
   }
   if (lacking === 0) return zip(parts, slots);
   const hasService = isService(parts[0], setting.context);
-  const isDescribed = describes && endsInAction(parts.at(-1), parts.length > (hasService ? 2 : 1));
+  const hasDomain = parts.length > (hasService ? 2 : 1);
+  const last = parts.at(-1);
+  // If the service is known, the name does not have to supply it, so its last part is the description.
+  const isNoun = setting.context.service !== undefined || isDataNoun(last?.text.toLowerCase() ?? '');
+  const isDescribed = describes && (endsInAction(last, hasDomain) || (hasDomain && isNoun));
   if (hasService) {
     const end = isDescribed ? -1 : parts.length;
     return new Map([...zip(parts.slice(0, end), slots), ...zip(parts.slice(end), slots.slice(-1))]);
@@ -139,7 +146,7 @@ function splitLast(
   }
   const domains = slots.find((slot) => slot.name === 'domain')?.values ?? [];
   const domain = lower.findIndex((word) => domains.includes(word));
-  if (isAction(lower[0] ?? '') && domain <= 1) {
+  if (isAction(lower[0] ?? '') && !isUsedAsNoun(lower[0] ?? '', lower[1]) && domain <= 1) {
     if (!isObject(lower[1] ?? '')) return undefined;
     const [verb, object, ...rest] = words;
     const action = partOfWords(verb === undefined ? [] : [verb, ...rest]);

@@ -49,6 +49,22 @@ const irregularPasts = new Set(
 /** What is sent for a command, and what comes back. */
 const exchanges = /^(?:requests?|reply|replies|responses?|results?)$/;
 
+/** Words for the result of an operation. A name with such a word is an event. */
+const outcomes =
+  /^(?:ok|success(?:ful)?|succeed|fails?|failures?|errors?|exceptions?|timeouts?|invalid|(?:un)?available|ready)$/;
+
+/** Verbs that are an outcome after their subject (`order-complete`), but a command before it (`complete-order`). */
+const outcomeVerbs = new Set(['complete', 'expire', 'fail', 'finish']);
+
+/** Nouns for data that is recorded for later inspection. */
+const logNouns = /^(?:history|histories|audit|trail|traces?|metrics|stats|statistics)$/;
+
+/** Other nouns for a kind of data. They describe the messages of a domain, and are no domain themselves. */
+const dataNouns = /^(?:status|state|info|data|details?|summary|records?|updates|changes|snapshots?|counts?)$/;
+
+/** Verbs that are also the name of a domain: `pay` in `pay-history`, but not in `pay-order`. */
+const domainVerbs = new Set('dispatch install invite pay query search ship'.split(' '));
+
 /** Words that lead on from a verb to something else than its object. */
 const links = new Set('all and as at by for from in of on or out to up with'.split(' '));
 
@@ -79,13 +95,35 @@ export function isExchange(word: string): boolean {
  * name: `payment.refund`, but not `refund.failed`.
  */
 export function isAction(word: string, isAtEnd = false): boolean {
-  return isPast(word) || isExchange(word) || isImperative(word, isAtEnd && !things.has(word));
+  return isResult(word) || isExchange(word) || isImperative(word, isAtEnd && !things.has(word));
+}
+
+/** Returns true for a word that reports what happened: `created`, `success`, `timeout`. */
+export function isResult(word: string): boolean {
+  return isPast(word) || outcomes.test(word);
+}
+
+export function isOutcomeVerb(word: string): boolean {
+  return outcomeVerbs.has(word);
+}
+
+export function isLogNoun(word: string): boolean {
+  return logNouns.test(word);
+}
+
+export function isDataNoun(word: string): boolean {
+  return isLogNoun(word) || dataNouns.test(word);
+}
+
+/** Returns true if the next word shows that a verb is used as a noun: `pay history`, `search failed`. */
+export function isUsedAsNoun(word: string, next = ''): boolean {
+  return domainVerbs.has(word) && (isDataNoun(next) || isAction(next));
 }
 
 /** `create`, `refund reply`: the words of a description ask for something, or answer. */
 export function isCommand([verb = '', ...others]: readonly string[]): boolean {
   const isAlone = !things.has(verb) && others.every(isExchange);
-  return isImperative(verb, isAlone) && !others.some(isPast);
+  return isImperative(verb, isAlone) && ![verb, ...others].some(isResult);
 }
 
 /** What a verb before it is done to: `user` in `get user`, but no word of `get by id` and `create reply`. */

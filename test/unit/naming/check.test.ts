@@ -250,6 +250,26 @@ describe('suggestions', () => {
     ['auth.get.user', 'auth.user.cmd.get.v1'],
     ['get.topic', '<service>.<domain>.cmd.get.v1'],
     ['shop.order.created.reply.v1', 'shop.order.event.created_reply.v1'],
+    // An outcome is an event, and never a domain.
+    ['payment-fail', '<service>.payment.event.failed.v1'],
+    ['payment-success', '<service>.payment.event.success.v1'],
+    ['payment.failure', '<service>.payment.event.failure.v1'],
+    ['order-timeout', '<service>.order.event.timeout.v1'],
+    ['order-complete', '<service>.order.event.completed.v1'],
+    ['complete-order', '<service>.order.cmd.complete.v1'],
+    ['create-order-fail', '<service>.order.event.create_failed.v1'],
+    ['stock.reserve.success', '<service>.stock.event.reserve_success.v1'],
+    ['failed-payments', '<service>.payments.event.failed.v1'],
+    ['error-orders', '<service>.orders.event.error.v1'],
+    ['errors', '<service>.<domain>.event.errors.v1'],
+    // A noun for a kind of data is neither a command nor a domain.
+    ['PAY_HISTORY', '<service>.pay.log.history.v1'],
+    ['search.history', '<service>.search.log.history.v1'],
+    ['pay-success', '<service>.pay.event.success.v1'],
+    ['pay-completed', '<service>.pay.event.completed.v1'],
+    ['order-status', '<service>.order.event.status.v1'],
+    ['pay-order', '<service>.order.cmd.pay.v1'],
+    ['delete-history', '<service>.history.cmd.delete.v1'],
     // "topic" says nothing, wherever it stands.
     ['topic.city.create', '<service>.city.cmd.create.v1'],
     ['city-topic-created', '<service>.city.event.created.v1'],
@@ -270,6 +290,10 @@ describe('suggestions', () => {
     assert.equal(suggestion('orderCreated', 'My Shop'), 'my-shop.order.event.created.v1');
     assert.equal(suggestion('ecommerce.create', 'ecommerce'), 'ecommerce.<domain>.cmd.create.v1');
     assert.equal(suggestion('orderCreated', 'dev'), '<service>.order.event.created.v1');
+  });
+
+  it('use every word of the name when the service is known', () => {
+    assert.equal(suggestion('vehicle-positions', 'fleet'), 'fleet.vehicle.event.positions.v1');
   });
 
   const anyName = fastCheck.stringMatching(/^[a-zA-Z0-9._-]{1,40}$/);
