@@ -14,7 +14,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
   const command = (name: string, run: (...given: readonly unknown[]) => Promise<void>) =>
     vscode.commands.registerCommand(`eddy.naming.${name}`, run);
   context.subscriptions.push(
-    new NamingDiagnostics(sources),
+    new NamingDiagnostics(sources, context.extensionUri),
     new UncheckedStatus(sources.names),
     vscode.languages.registerCodeActionsProvider({ pattern: '**' }, new NamingQuickFixes(sources), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
