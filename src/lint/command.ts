@@ -9,6 +9,7 @@ import { mermaidDiagram } from '../naming/mermaidDiagram.ts';
 import { english } from '../naming/sentence.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../naming/teamConfig.ts';
 import { serviceTopics } from '../naming/topicMap.ts';
+import { TopicOrigins } from '../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
 import { decodeText } from '../text/decodeText.ts';
 import { type FolderNames, FolderScan } from './folderScan.ts';
@@ -159,11 +160,13 @@ async function lint(
   // One file does not tell what others do.
   const isWhole = targets.every(({ isFile }) => !isFile);
   const oneSided = oneSidedTopics(isWhole ? targets.flatMap(({ found }) => found.uses) : []);
+  const origins = new TopicOrigins(targets.map(({ found }) => found));
   const names = configs.flatMap((config) =>
     judged(
       targets.filter((target) => target.config === config),
       config,
       oneSided,
+      origins,
     ),
   );
   const isUnread = ({ isAsked, reason }: AskedFor) =>
@@ -198,6 +201,7 @@ function judged(
   targets: readonly Target[],
   config: LoadedConfig | undefined,
   oneSided: ReturnType<typeof oneSidedTopics>,
+  origins: TopicOrigins,
 ): (JudgedName & { readonly given: string })[] {
   const used = targets.flatMap((target) =>
     target.found.files.flatMap((found) => {
@@ -219,7 +223,7 @@ function judged(
       }));
     }),
   );
-  const judge = new Judge(agreement(config));
+  const judge = new Judge({ ...agreement(config), originOf: (name) => origins.of(name) });
   for (const name of used) judge.learn(name);
   return used.map(({ given, file, place, through, ...one }) => ({
     given,

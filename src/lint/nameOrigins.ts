@@ -1,17 +1,75 @@
-/** Reads the files that show where the topic names of a folder come from. */
-import { basename, join } from 'node:path';
+/** Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and connectors. */
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { connectorRulesIn, mayDefineConnector } from '../naming/derivedNames.ts';
+import { manifestName, springApplicationName } from '../naming/serviceNames.ts';
+import { isManifest } from '../naming/services.ts';
+import type { NameOrigins } from '../naming/topicOrigins.ts';
+import { decodeText } from '../text/decodeText.ts';
 
-export interface NameOrigins {
-  /** The service name of each module, by its folder. Folders are relative with `/`; the scanned folder is `.`. */
-  readonly serviceNames: Readonly<Record<string, string>>;
-}
+export type { NameOrigins };
 
-/** `projects` and `paths` are relative to `folder`. */
+const maxFileBytes = 256 * 1024;
+const springConfig = /^(?:application|bootstrap)\.(?:properties|ya?ml)$/;
+
+/** `projects` and `paths` are relative to `folder`. Files that cannot be read are skipped. */
 export function readNameOrigins(
   folder: string,
-  { projects }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
+  { projects, paths }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
 ): NameOrigins {
+  const modules = projects.map((project) => [project, declaredNames(join(folder, project))] as const);
   return {
-    serviceNames: Object.fromEntries(projects.map((project) => [project, basename(join(folder, project))])),
+    serviceNames: { ...Object.fromEntries(modules), '.': rootNames(resolve(folder)) },
+    connectorRules: paths
+      .filter(mayDefineConnector)
+      .flatMap((path) => connectorRulesIn(path, readText(join(folder, path)))),
   };
+}
+
+/** Returns the names of the module that contains the folder, then those of the modules above it in the repository. */
+function rootNames(folder: string): readonly string[] {
+  const ancestors = [folder];
+  for (let current = folder; !isRepository(current); current = dirname(current)) {
+    if (dirname(current) === current) return moduleNames(folder);
+    ancestors.push(dirname(current));
+  }
+  return ancestors.flatMap(moduleNames);
+}
+
+function moduleNames(folder: string): readonly string[] {
+  const isModule = isRepository(folder) || fileNames(folder).some(isManifest);
+  return isModule ? [...declaredNames(folder), basename(folder)] : [];
+}
+
+function isRepository(folder: string): boolean {
+  return existsSync(join(folder, '.git'));
+}
+
+function declaredNames(module: string): readonly string[] {
+  const resources = join(module, 'src', 'main', 'resources');
+  return [
+    ...fileNames(resources)
+      .filter((name) => springConfig.test(name))
+      .map((name) => springApplicationName(name, readText(join(resources, name)))),
+    ...fileNames(module)
+      .filter(isManifest)
+      .map((name) => manifestName(name, () => readText(join(module, name)))),
+  ].filter((name) => name !== undefined);
+}
+
+function fileNames(folder: string): readonly string[] {
+  try {
+    return existsSync(folder) ? readdirSync(folder).sort() : [];
+  } catch {
+    return [];
+  }
+}
+
+function readText(file: string): string {
+  try {
+    const stats = statSync(file);
+    return stats.isFile() && stats.size <= maxFileBytes ? (decodeText(readFileSync(file))?.text ?? '') : '';
+  } catch {
+    return '';
+  }
 }

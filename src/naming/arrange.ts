@@ -3,7 +3,7 @@
  * they make together. The ruler and the suggestion are two views of it; it judges no severity.
  */
 import type { NameContext, RulerSegment } from './convention.ts';
-import { distribute } from './distribute.ts';
+import { distribute, serviceOf } from './distribute.ts';
 import { isEnvironment } from './environments.ts';
 import { extract, isNamespace, isNoise, type Part, withoutEnvironments } from './extract.ts';
 import type { SegmentRule, Shape } from './shape.ts';
@@ -33,7 +33,8 @@ const roles = [
 ];
 
 /** A role stays, and stands at the end of a better name. */
-export function arrange(name: string, shape: Shape, context: NameContext): Arrangement {
+export function arrange(name: string, shape: Shape, given: NameContext): Arrangement {
+  const context = given.origin?.isPrefix === true ? { ...given, service: serviceOf(given) } : given;
   const whole = arrangeSegments(name, shape, context);
   const role = roles.map((pattern) => pattern.exec(name)).find((found) => found !== null);
   if (role === undefined || whole.suggestion === name) return whole;
@@ -62,7 +63,9 @@ function arrangeSegments(name: string, shape: Shape, context: NameContext): Arra
 
 /** Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion causes no hint. */
 function withPastOutcome(slots: readonly Slot[], sources: Sources): readonly Slot[] {
-  const isEvent = slots.some(({ rule, state, text }) => rule.kind === 'type' && state === 'added' && text === 'event');
+  const isEvent = slots.some(
+    ({ rule, state, text }) => rule.kind === 'type' && state === 'added' && text === 'event',
+  );
   if (!isEvent || !endsInOutcome(sources)) return slots;
   return slots.map((slot) =>
     slot.segment === 'description'
@@ -75,7 +78,11 @@ function withPastOutcome(slots: readonly Slot[], sources: Sources): readonly Slo
 function endsInOutcome(sources: Sources): boolean {
   const parts = [...sources].filter(([{ kind }]) => kind === 'free').map(([, part]) => part);
   const last = parts.toSorted((a, b) => a.end - b.end).at(-1);
-  return isOutcomeVerb(joinWords(last?.text ?? '', '_').split('_').at(-1) ?? '');
+  return isOutcomeVerb(
+    joinWords(last?.text ?? '', '_')
+      .split('_')
+      .at(-1) ?? '',
+  );
 }
 
 interface Found {
@@ -157,7 +164,7 @@ function slotOf(
     const text = guess(rule, context, sources) ?? `<${segment}>`;
     return { rule, segment, source, text, state: 'added' };
   }
-  const repaired = rule.repair(source.text) ?? guess(rule, { ...context, service: undefined }, sources);
+  const repaired = rule.repair(source.text) ?? guess(rule, {}, sources);
   // `test` names no service and no domain: the name lacks one.
   if (repaired !== undefined && hidesEnvironment(rule, repaired, shape)) {
     return slotOf(rule, undefined, shape, context, sources);
@@ -181,7 +188,7 @@ function guess(rule: SegmentRule, context: NameContext, sources: Sources): strin
     case 'type':
       return guessType(rule, sources);
     case 'free': {
-      const service = rule.name === 'service' ? context.service : undefined;
+      const service = rule.name === 'service' ? serviceOf(context) : undefined;
       const repaired = service === undefined ? undefined : rule.repair(service);
       return repaired !== undefined && !isEnvironment(repaired) ? repaired : undefined;
     }

@@ -3,7 +3,7 @@
  * they are to one another. It works name by name, so that whoever waits for ten thousand can do something else between.
  */
 import type { Verdict } from './check.ts';
-import { Judge, type Judgement } from './judge.ts';
+import { type Agreement, Judge, type Judgement } from './judge.ts';
 import { unified } from './legality.ts';
 import { versionStem } from './neighbours.ts';
 import type { NamingPolicy } from './policy.ts';
@@ -29,11 +29,14 @@ const worstFirst: readonly Verdict[] = ['illegal', 'collision', 'convention', 'c
 const place = { path: '', mention: false };
 
 /** Yields after each step of the work. Who asks for an audit wants to hear of departures, also where nobody else does. */
-export function* auditing(names: readonly string[], rules: NamingPolicy): Generator<void, Audit, void> {
-  const { service, baseline = new Set() } = rules;
+export function* auditing(
+  names: readonly string[],
+  rules: NamingPolicy & Pick<Agreement, 'originOf'>,
+): Generator<void, Audit, void> {
+  const { service, originOf, baseline = new Set() } = rules;
   const isOff = rules.convention.severity === 'off';
   const convention = isOff ? { ...rules.convention, severity: 'warning' as const } : rules.convention;
-  const judge = new Judge({ conventionFor: () => convention, baseline, service, isAgreed: true });
+  const judge = new Judge({ conventionFor: () => convention, baseline, service, originOf, isAgreed: true });
   const distinct = [...new Set(names)].sort();
   for (const name of distinct) {
     judge.learn({ name, ...place });

@@ -4,6 +4,7 @@
  */
 import { type Arrangement, arrange, type Slot } from './arrange.ts';
 import type { Convention, Finding, FindingCode, NameContext, RulerSegment, Severity } from './convention.ts';
+import { derivationOf } from './derivedNames.ts';
 import { isIgnored } from './ignored.ts';
 import { collidingName, gapIn, type Illegality, illegality, legalised } from './legality.ts';
 import { nearDuplicate, otherVersion } from './neighbours.ts';
@@ -32,6 +33,11 @@ export function check(name: string, convention: Convention, context: NameContext
     return findings;
   }
   const arrangement = arrange(name, shape, context);
+  const derivation = context.origin === undefined ? derivationOf(name) : context.origin.derivation;
+  if (derivation !== undefined && arrangement.suggestion !== name) {
+    const base = { level: 'convention', severity: convention.severity, start: 0, end: name.length } as const;
+    return [...findings, finding({ ...base, code: 'derived-name', sentence: derivation })];
+  }
   return [
     ...findings,
     ...segmentFindings(name, arrangement, shape, convention.severity),
@@ -149,7 +155,8 @@ function legalSuggestion(name: string, convention: Convention, context: NameCont
   if (legal === '' || shape === undefined) {
     return legal === '' ? undefined : legal;
   }
-  const { suggestion } = arrange(legal, shape, context);
+  // The module's service is not used: a project without a convention needs only a legal name.
+  const { suggestion } = arrange(legal, shape, { service: context.service });
   return isComplete(suggestion) && illegality(suggestion) === undefined ? suggestion : legal;
 }
 
@@ -235,7 +242,10 @@ function moodFindings(name: string, arrangement: Arrangement, shape: Shape): rea
   const span = { start: slot.source.start, end: slot.source.end };
   const base = { level: 'convention', severity: 'hint', segment: 'description', ...span } as const;
   const isCommand = type.text === 'cmd' || type.text === 'command';
-  const isDone = words.some(isPast) || words.slice(1).some(isResult) || (words.length > 1 && isExchange(words.at(-1) ?? ''));
+  const isDone =
+    words.some(isPast) ||
+    words.slice(1).some(isResult) ||
+    (words.length > 1 && isExchange(words.at(-1) ?? ''));
   if (type.text === 'event' && isImperative(words[0] ?? '', words.length === 1) && !isDone) {
     const text = sentence(
       'Event names describe what happened, but "{0}" reads like a command. Use the past tense.',

@@ -42,10 +42,22 @@ export const defaultConvention: Convention = {
   severity: 'warning',
 };
 
+/** Where a topic name comes from, according to the files of the workspace. */
+export interface TopicOrigin {
+  /** The service that publishes the topic, or the best guess for it. */
+  readonly service?: string | undefined;
+  /** True if the name starts with `service`, and that word is not a domain. */
+  readonly isPrefix?: boolean;
+  /** Set if a tool derives the name. Explains what to change instead of the name. */
+  readonly derivation?: Sentence | undefined;
+}
+
 /** What is known about the place where a name stands. */
 export interface NameContext {
-  /** The service to suggest when a name lacks one, e.g. the workspace's name. */
+  /** The configured service. It is suggested for a name that lacks one, and overrides the service of `origin`. */
   readonly service?: string | undefined;
+  /** Undefined if no files were scanned. */
+  readonly origin?: TopicOrigin | undefined;
   /** Other names in use on the cluster or in the workspace; the checked name itself may be among them. */
   readonly existing?: readonly string[] | undefined;
   /** True where a regular expression may stand (subscriptions): `^…` is then no topic name at all. */
@@ -68,7 +80,8 @@ export type FindingCode =
   | 'command-past-tense'
   | 'never-read'
   | 'never-written'
-  | 'other-default';
+  | 'other-default'
+  | 'derived-name';
 
 export interface Finding {
   readonly code: FindingCode;

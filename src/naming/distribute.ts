@@ -5,7 +5,7 @@
 import type { NameContext } from './convention.ts';
 import { type Extracted, type Part, partOfWords } from './extract.ts';
 import type { SegmentRule, Shape } from './shape.ts';
-import { isAction, isDataNoun, isExchange, isObject, isUsedAsNoun } from './verbs.ts';
+import { isAction, isDataNoun, isObject, startsDescription, startsWithNoun } from './verbs.ts';
 import { joinWords, type Piece, wordsOf } from './words.ts';
 
 export type Assignment = ReadonlyMap<SegmentRule, Part>;
@@ -25,7 +25,9 @@ export function distribute(extracted: Extracted, shape: Shape, context: NameCont
     return new Map([...assign(before, head, setting), ...assign(after, tail, setting)]);
   }
   // `shop.order.event`: the parts stand where they belong, only the description is lacking.
-  const inPlace = after.length === 0 && before.length === head.length && !endsInAction(before.at(-1));
+  const isCommand = /^(?:cmd|command)/i.test(type.text);
+  const inPlace =
+    after.length === 0 && before.length === head.length && !endsInAction(before.at(-1), isCommand);
   return inPlace ? zip(before, head) : assign(all, free, { free, shape, context });
 }
 
@@ -48,11 +50,10 @@ function endsInAction(part: Part | undefined, isAtEnd = false): boolean {
 function describedLast(parts: readonly Part[], most: number, context: NameContext): readonly Part[] {
   const first = isService(parts[0], context) ? 1 : 0;
   const words = parts.map(({ text }) => text.toLowerCase());
-  const at = words.findIndex(
-    (word, index) =>
-      index >= first &&
-      isAction(word, index > first && isExchange(words[index + 1] ?? '')) &&
-      !(index === first && isUsedAsNoun(word, words[index + 1])),
+  const at = words.findIndex((word, index) =>
+    index === first
+      ? isAction(word) && !startsWithNoun(words.slice(first))
+      : index > first && (isAction(word) || startsDescription(word, words[index + 1])),
   );
   const [action, next, ...others] = parts.slice(at);
   if (at === -1 || action === undefined || next === undefined) return parts;
@@ -65,6 +66,9 @@ function assign(given: readonly Part[], slots: readonly SegmentRule[], setting: 
   const describes = slots.at(-1) === setting.free.at(-1);
   const parts = describes && slots.length > 1 ? describedLast(given, slots.length, setting.context) : given;
   if (parts.length > slots.length) {
+    // A reversed internet domain identifies the company, not the service.
+    if (describes && /^(?:com|org|io|net)$/.test(parts[0]?.text ?? ''))
+      return assign(parts.slice(2), slots, setting);
     return zip(absorb(parts, slots.length, describes, setting.shape.separator), slots);
   }
   const lacking = slots.length - parts.length;
@@ -77,7 +81,7 @@ function assign(given: readonly Part[], slots: readonly SegmentRule[], setting: 
   const hasDomain = parts.length > (hasService ? 2 : 1);
   const last = parts.at(-1);
   // If the service is known, the name does not have to supply it, so its last part is the description.
-  const isNoun = setting.context.service !== undefined || isDataNoun(last?.text.toLowerCase() ?? '');
+  const isNoun = serviceOf(setting.context) !== undefined || isDataNoun(last?.text.toLowerCase() ?? '');
   const isDescribed = describes && (endsInAction(last, hasDomain) || (hasDomain && isNoun));
   if (hasService) {
     const end = isDescribed ? -1 : parts.length;
@@ -86,6 +90,11 @@ function assign(given: readonly Part[], slots: readonly SegmentRule[], setting: 
   return zip(parts, slots.slice(describes && !isDescribed ? lacking - 1 : lacking));
 }
 
+export function serviceOf({ service, origin }: NameContext): string | undefined {
+  return service ?? origin?.service;
+}
+
+/** Only the configured service counts. A module is often named after its domain: `order` publishes `order-created`. */
 function isService(part: Part | undefined, { service }: NameContext): boolean {
   return part !== undefined && service !== undefined && joinWords(part.text, '-') === joinWords(service, '-');
 }
@@ -137,6 +146,7 @@ function splitLast(
   const head = parts.slice(0, -1);
   const service = context.service === undefined ? [] : joinWords(context.service, '_').split('_');
   const lower = words.map((word) => word.text.toLowerCase());
+  if (head.length > 0 && startsDescription(lower[0] ?? '', lower[1])) return undefined;
   if (
     service.length > 0 &&
     words.length > service.length &&
@@ -146,7 +156,7 @@ function splitLast(
   }
   const domains = slots.find((slot) => slot.name === 'domain')?.values ?? [];
   const domain = lower.findIndex((word) => domains.includes(word));
-  if (isAction(lower[0] ?? '') && !isUsedAsNoun(lower[0] ?? '', lower[1]) && domain <= 1) {
+  if (isAction(lower[0] ?? '') && !startsWithNoun(lower) && domain <= 1) {
     if (!isObject(lower[1] ?? '')) return undefined;
     const [verb, object, ...rest] = words;
     const action = partOfWords(verb === undefined ? [] : [verb, ...rest]);
@@ -166,7 +176,8 @@ function maySplit(parts: readonly Part[], last: Part, context: NameContext): boo
   }
   return last.whole
     ? !/^[a-z0-9]+(?:_[a-z0-9]+)*$/.test(last.text)
-    : !/[A-Z]/.test(last.text) && (context.service === undefined || isService(parts[0], context));
+    : !/[A-Z]/.test(last.text) &&
+        (serviceOf(context) === undefined || isService(parts[0], { service: serviceOf(context) }));
 }
 
 function cut(words: readonly Piece[], at: number): readonly Part[] {

@@ -3,7 +3,7 @@
  * the command line and for files in the editor. It finds no names and reads no files.
  */
 import { examine, type Verdict } from './check.ts';
-import type { Convention, Finding, NameContext, Severity } from './convention.ts';
+import type { Convention, Finding, NameContext, Severity, TopicOrigin } from './convention.ts';
 import { isIgnored } from './ignored.ts';
 import { NameIndex } from './nameIndex.ts';
 import { isTest } from './topicMap.ts';
@@ -24,6 +24,7 @@ export interface Agreement {
   readonly conventionFor: (path: string) => Convention;
   readonly baseline: ReadonlySet<string>;
   readonly service: string | undefined;
+  readonly originOf?: ((name: string) => TopicOrigin) | undefined;
   /** A team config says what holds, so departures from it are warnings. */
   readonly isAgreed: boolean;
 }
@@ -60,7 +61,7 @@ export class Judge {
     const convention = this.#agreement.conventionFor(path);
     const alone = this.#alone.get(convention) ?? new Map<string, Judgement>();
     if (alone.has(name)) return;
-    const judgement = examine(name, convention, { service: this.#agreement.service });
+    const judgement = examine(name, convention, this.#contextOf(name));
     this.#alone.set(convention, alone.set(name, judgement));
     this.#isAdopted = judgement.verdict === 'conforming';
   }
@@ -88,14 +89,17 @@ export class Judge {
 
   #judge(name: string, convention: Convention, loudest: Severity): Judgement {
     const existing = this.#index.near(name);
-    const context: NameContext = { service: this.#agreement.service, existing };
     const alone = existing.length < 2 ? this.#alone.get(convention)?.get(name) : undefined;
-    const { findings, verdict } = alone ?? examine(name, convention, context);
+    const { findings, verdict } = alone ?? examine(name, convention, { ...this.#contextOf(name), existing });
     if (!this.#agreement.baseline.has(name)) {
       return { verdict, findings: findings.map((finding) => atMost(finding, loudest)) };
     }
     const grave = findings.filter(({ level }) => level !== 'convention');
     return { verdict: grave.length > 0 ? verdict : 'ignored', findings: grave };
+  }
+
+  #contextOf(name: string): NameContext {
+    return { service: this.#agreement.service, origin: this.#agreement.originOf?.(name) };
   }
 
   /** How loud a departure from the convention may be: in documentation, and before anybody follows it, hardly. */

@@ -94,6 +94,10 @@ export function isTest(path: string): boolean {
   );
 }
 
+export function isConfiguration(path: string): boolean {
+  return /\.(?:ya?ml|properties|json|toml|ini|conf|cfg|xml|env)$/.test(path);
+}
+
 function keyOf({ path, name }: { readonly path: string; readonly name: string }): string {
   return `${path}\n${name}`;
 }

@@ -4,7 +4,7 @@
  */
 import type { Convention, Finding, FindingCode } from './convention.ts';
 import { english, type Sentence, sentence } from './sentence.ts';
-import { isTest, type UsedTopic } from './topicMap.ts';
+import { isConfiguration, isTest, type UsedTopic } from './topicMap.ts';
 
 export type OneSided = 'never-read' | 'never-written';
 
@@ -17,9 +17,6 @@ export interface Usage {
 
 /** Dead letters wait for a person. */
 const waiting = /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
-
-/** A program's name for a topic is worth the remark; where it is a setting, too, once is enough. */
-const configuration = /\.(?:ya?ml|properties|json|toml|ini|conf|cfg|xml|env)$/;
 
 /**
  * Topics that the application only publishes to, or only reads. Unless most have both sides, the other one is in another
@@ -51,7 +48,8 @@ export function usageFindings(
   { unusedTopics = true, differentDefaults = true }: Convention,
 ): readonly Finding[] {
   return [
-    ...(oneSided === undefined || !unusedTopics || configuration.test(path)
+    // The remark is shown in code. Repeating it in the configuration adds nothing.
+    ...(oneSided === undefined || !unusedTopics || isConfiguration(path)
       ? []
       : [
           remark(

@@ -13,6 +13,7 @@ const verbs: ReadonlyMap<string, string | undefined> = new Map<string, string | 
     'order pick place process provision publish pull purge push query receive recalculate refund refresh',
     'register reject release remove rename renew replace request reserve reset resolve restore resume',
     'retrieve retry return revoke rollback save schedule search ship sign start stop store submit subscribe',
+    'compensate decrease deduct increase',
     'suspend sync terminate transfer trigger unlock unsubscribe update upload upsert validate verify',
   ),
   ['begin', 'begun'],
@@ -36,7 +37,7 @@ const nouns = new Set(
 );
 
 /** Those that name a thing rather than what is done to it. */
-const things = new Set('index issue order place release schedule store'.split(' '));
+const things = new Set('index issue order place schedule store'.split(' '));
 
 const irregularPasts = new Set(
   (
@@ -61,6 +62,10 @@ const logNouns = /^(?:history|histories|audit|trail|traces?|metrics|stats|statis
 
 /** Other nouns for a kind of data. They describe the messages of a domain, and are no domain themselves. */
 const dataNouns = /^(?:status|state|info|data|details?|summary|records?|updates|changes|snapshots?|counts?)$/;
+
+/** Nouns for a step of a process. */
+const stepNouns =
+  /^(?:approval|(?:cancell?|compens|confirm|cre|registr|valid|verific)ation|(?:comple|deduc|dele|rejec)tion)$/;
 
 /** Verbs that are also the name of a domain: `pay` in `pay-history`, but not in `pay-order`. */
 const domainVerbs = new Set('dispatch install invite pay query search ship'.split(' '));
@@ -115,15 +120,21 @@ export function isDataNoun(word: string): boolean {
   return isLogNoun(word) || dataNouns.test(word);
 }
 
-/** Returns true if the next word shows that a verb is used as a noun: `pay history`, `search failed`. */
-export function isUsedAsNoun(word: string, next = ''): boolean {
-  return domainVerbs.has(word) && (isDataNoun(next) || isAction(next));
+/** Returns true if the following words show that the first word is a noun: `pay history`, `search failed`. */
+export function startsWithNoun([word = '', ...others]: readonly string[]): boolean {
+  return domainVerbs.has(word) && (isDataNoun(others[0] ?? '') || others.some((other) => isAction(other)));
+}
+
+/** Returns true if the next word is the result of this one: `refund failed`, `approval request`, `status updated`. */
+export function startsDescription(word: string, next = ''): boolean {
+  const isSubject = isAction(word, true) || stepNouns.test(word) || isDataNoun(word);
+  return isSubject && (isResult(next) || isExchange(next));
 }
 
 /** `create`, `refund reply`: the words of a description ask for something, or answer. */
 export function isCommand([verb = '', ...others]: readonly string[]): boolean {
   const isAlone = !things.has(verb) && others.every(isExchange);
-  return isImperative(verb, isAlone) && ![verb, ...others].some(isResult);
+  return (isImperative(verb, isAlone) || others.at(-1) === 'request') && ![verb, ...others].some(isResult);
 }
 
 /** What a verb before it is done to: `user` in `get user`, but no word of `get by id` and `create reply`. */

@@ -80,6 +80,11 @@ const rules: Readonly<Record<FindingCode, Rule>> = {
     short: 'Default topic name differs from the configuration.',
     help: 'Use the name from the configuration as the default, so that a missing setting does not lead to another topic.',
   },
+  'derived-name': {
+    name: 'DerivedName',
+    short: 'Topic name is derived by a tool and does not follow the convention.',
+    help: 'A tool such as Debezium derives this name from its configuration. Change that configuration first, or ignore the name.',
+  },
 };
 const codes = Object.keys(rules) as FindingCode[];
 const levels: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
@@ -165,12 +170,13 @@ function messageOf(text: string): { readonly text: string } {
 
 function ruleOf(code: FindingCode): object {
   const { name, short, help, helpUri } = rules[code];
+  const section = `docs/naming-rules.md#${code}`;
   return {
     id: code,
     name,
     shortDescription: { text: short },
     fullDescription: { text: help },
-    help: { text: help },
+    help: { text: `${help} See ${section} in the Eddy manual.` },
     ...(helpUri === undefined ? {} : { helpUri }),
   };
 }

@@ -97,6 +97,7 @@ const ofConvention: ReadonlySet<FindingCode> = new Set([
   'wrong-segment',
   'segment-order',
   'environment',
+  'derived-name',
 ]);
 
 /** What is left to be said of a name where there is no convention to depart from. Warnings, as in `.kafka` files, stay. */
@@ -175,7 +176,9 @@ const short: Partial<Record<FindingCode, (values: readonly string[]) => string>>
   'several-versions': ([other]) => `also in use: ${other}`,
 };
 
-function shortly({ code, sentence: { template, values } }: Finding): string {
+function shortly({ code, message, sentence: { template, values } }: Finding): string {
+  // There is no suggestion to show what to do.
+  if (code === 'derived-name') return message;
   const first = template.replace(/\.(?:\s.*)?$/, '').replace(/^[A-Z]/, (letter) => letter.toLowerCase());
   return short[code]?.(values) ?? english({ template: first, values });
 }

@@ -75,7 +75,10 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const cluster = service.profile.name;
     try {
       const names = (await service.metadata()).topics.map(({ name }) => name);
-      const rules = this.#conventions.ofTopics;
+      const rules = {
+        ...this.#conventions.ofTopics,
+        originOf: (name: string) => this.#conventions.originOf(name),
+      };
       const audit = await auditWithProgress(names, rules, cluster);
       if (audit === undefined) return;
       const { convention } = rules;

@@ -4,10 +4,12 @@
  */
 import * as vscode from 'vscode';
 import { check } from '../../naming/check.ts';
-import type { Convention, Finding, NameContext } from '../../naming/convention.ts';
+import type { Convention, Finding, NameContext, TopicOrigin } from '../../naming/convention.ts';
 import { isDeparture, type NamingPolicy } from '../../naming/policy.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
+import { TopicOrigins } from '../../naming/topicOrigins.ts';
 import { textOf } from './savedText.ts';
+import { scannedFolder } from './scannedFolder.ts';
 import { findingText, isEnforced, namingSection, readConvention, readService } from './settings.ts';
 
 /** One workspace folder's file. */
@@ -26,6 +28,10 @@ export class Conventions implements vscode.Disposable {
   readonly #problems = vscode.languages.createDiagnosticCollection('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #subscriptions: vscode.Disposable;
+  /** Until the first scan, only the name of the workspace folder is known. */
+  #origins = new TopicOrigins(
+    (vscode.workspace.workspaceFolders ?? []).map((folder) => scannedFolder(folder)),
+  );
   /** What was said last, by name: a large file names the same topics again and again, at each keystroke. */
   #said:
     | {
@@ -82,16 +88,25 @@ export class Conventions implements vscode.Disposable {
     return this.teamConfig(resource)?.enforce === true || isEnforced(resource);
   }
 
-  /** The service to suggest for names that lack one. */
+  /** The service that the team config or the settings define for suggestions. */
   service(resource?: vscode.Uri): string | undefined {
-    const said = this.teamConfig(resource)?.service ?? readService(resource);
-    const folder = this.#folderOf(resource)?.folder ?? vscode.workspace.workspaceFolders?.[0];
-    return said === '' ? folder?.name : said;
+    return (this.teamConfig(resource)?.service ?? readService(resource)) || undefined;
   }
 
-  /** What is known about names in a resource. */
-  context(existing: readonly string[], resource?: vscode.Uri): NameContext {
-    return { service: this.service(resource), existing };
+  /** Stores the result of a scan, so that every view suggests the same name for a topic. */
+  setOrigins(origins: TopicOrigins): void {
+    if (origins.fingerprint === this.#origins.fingerprint) return;
+    this.#origins = origins;
+    this.#changed.fire();
+  }
+
+  originOf(name: string): TopicOrigin {
+    return this.#origins.of(name);
+  }
+
+  /** Returns the context for checking a name in a resource. */
+  context(name: string, existing: readonly string[], resource?: vscode.Uri): NameContext {
+    return { service: this.service(resource), origin: this.originOf(name), existing };
   }
 
   /** What there is to say of a name; nothing of the convention for one that was there before it. */
@@ -107,7 +122,7 @@ export class Conventions implements vscode.Disposable {
   }
 
   #check(name: string, existing: readonly string[], resource: vscode.Uri | undefined): readonly Finding[] {
-    const findings = check(name, this.of(resource), this.context(existing, resource));
+    const findings = check(name, this.of(resource), this.context(name, existing, resource));
     const isOld = this.teamConfig(resource)?.baseline.has(name) === true;
     return isOld ? findings.filter(({ level }) => level !== 'convention') : findings;
   }

@@ -32,7 +32,8 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
     const actions = [...here];
     // Others cannot be looked through.
     const isOnDisk = vscode.workspace.getWorkspaceFolder(document.uri)?.uri.scheme === 'file';
-    if (isOnDisk) {
+    const isDerived = place.findings.some(({ code }) => code === 'derived-name');
+    if (isOnDisk && !isDerived) {
       const title = vscode.l10n.t('Rename {0} everywhere in the workspace…', place.name);
       actions.push(commandAction(title, 'eddy.naming.renameEverywhere', [place.name, suggestions[0]]));
     }
@@ -61,7 +62,8 @@ function renameHere(
 ): vscode.CodeAction {
   const title = vscode.l10n.t('Rename to {0}', suggestion);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  action.isPreferred = index === 0;
+  // Auto Fix applies a preferred action without showing it.
+  action.isPreferred = index === 0 && isComplete(suggestion);
   action.edit = new vscode.WorkspaceEdit();
   if (isComplete(suggestion)) {
     action.edit.replace(document.uri, range, suggestion);
@@ -77,12 +79,12 @@ function commandAction(title: string, command: string, given: unknown[]): vscode
   return action;
 }
 
-/** `<service>.order` → a snippet with the word "service" to type over. */
+/** Selects each placeholder for editing. The brackets stay, so that an unedited placeholder cannot pass as a valid segment. */
 function snippetOf(suggestion: string): vscode.SnippetString {
   const snippet = new vscode.SnippetString();
   for (const part of suggestion.split(/(<[^>]*>)/)) {
     if (part.startsWith('<')) {
-      snippet.appendPlaceholder(part.slice(1, -1));
+      snippet.appendPlaceholder(part);
     } else {
       snippet.appendText(part);
     }

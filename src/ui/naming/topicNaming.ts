@@ -61,7 +61,7 @@ export class TopicNaming implements ExplorerNaming, PanelNameRules, vscode.Dispo
       messages: findings.map((finding) => findingText(finding)),
       suggestion: suggestion ?? null,
       gap: gapIn(suggestion ?? '') ?? null,
-      ruler: ruler(name, this.#conventions.of(), this.#conventions.context(existing)),
+      ruler: ruler(name, this.#conventions.of(), this.#conventions.context(name, existing)),
     };
   }
 

@@ -7,11 +7,13 @@ import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '.
 import { Judge, type Judgement } from '../../naming/judge.ts';
 import { Services } from '../../naming/services.ts';
 import { type TopicPlace, topicPlaces } from '../../naming/topicMap.ts';
+import { type ScannedFolder, TopicOrigins } from '../../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../../naming/usage.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
 import { inSlices } from '../slices.ts';
 import type { Conventions } from './conventions.ts';
 import type { LintThread } from './lintThread.ts';
+import { scannedFolder } from './scannedFolder.ts';
 
 /** After a file has changed on disk; a checkout changes many. */
 const rescanPause = 2_000;
@@ -45,6 +47,8 @@ interface KnownFolder {
   /** What programs do with topics. */
   uses: readonly PlacedUse[];
   projects: readonly string[];
+  /** The last scan, without unsaved changes, so that suggestions do not change during typing. */
+  lastScan?: ScannedFolder;
   /** Open documents that were not looked at, by their URI, and why. */
   readonly unchecked: Map<string, TextNames['passedBy']>;
   /** Files of which the log has said that they were passed by. */
@@ -169,6 +173,11 @@ export class WorkspaceNames implements vscode.Disposable {
     const isShown = ({ path }: PlacedUse) => shown.has(vscode.Uri.joinPath(folder.uri, path).toString());
     known.uses = [...result.uses.filter((use) => !isShown(use)), ...known.uses.filter(isShown)];
     known.projects = result.projects;
+    known.lastScan = { origins: result.origins, uses: result.uses };
+    const folders = vscode.workspace.workspaceFolders ?? [];
+    this.#conventions.setOrigins(
+      new TopicOrigins(folders.map((each) => scannedFolder(each, this.#knownOf(each).lastScan))),
+    );
     await this.#judgeAll(known);
     this.#changed.fire([...before, ...this.#compareUses()]);
   }
@@ -322,6 +331,7 @@ export class WorkspaceNames implements vscode.Disposable {
       conventionFor: (path) => this.#conventions.of(vscode.Uri.joinPath(folder.uri, path)),
       baseline: config?.baseline ?? new Set(),
       service: this.#conventions.service(folder.uri),
+      originOf: (name) => this.#conventions.originOf(name),
       isAgreed: config !== undefined,
     });
   }

@@ -93,7 +93,7 @@ describe('the SARIF report', () => {
 
   it('has no results, but all rules, when there is nothing to say', () => {
     const { results, tool } = report([]);
-    assert.deepEqual([results.length, tool.driver.rules.length], [0, 13]);
+    assert.deepEqual([results.length, tool.driver.rules.length], [0, 14]);
   });
 
   it('has a fix where the suggestion is whole and what stands there is the name', () => {

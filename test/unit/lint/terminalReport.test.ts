@@ -84,7 +84,7 @@ describe('the report in a terminal', () => {
   it('has a line a name with its places, the worst first, and a summary', () => {
     assert.deepEqual(report(some).split('\n'), [
       'Errors: 1',
-      'or ders  a.ts:3:5  topic names cannot contain " " → or-ders',
+      'or ders  a.ts:3:5  topic names cannot contain " " → shop.or.event.ders.v1',
       '',
       'Warnings: 1',
       'order.created  a.ts:1:5, 4:5  → shop.order.event.created.v1',
@@ -191,7 +191,7 @@ describe('the report in a terminal', () => {
       const lines = report(names, {}, { isAgreed: false }).split('\n');
       assert.deepEqual(lines.slice(0, 9), [
         'Errors: 1',
-        'or ders  a.ts:2:5  topic names cannot contain " " → or-ders',
+        'or ders  a.ts:2:5  topic names cannot contain " " → shop.or.event.ders.v1',
         '',
         'Not checked: 2',
         'a.ts',

@@ -269,6 +269,13 @@ describe('suggestions', () => {
     ['pay-completed', '<service>.pay.event.completed.v1'],
     ['order-status', '<service>.order.event.status.v1'],
     ['pay-order', '<service>.order.cmd.pay.v1'],
+    ['order-status-updated', '<service>.order.event.status_updated.v1'],
+    ['stock.decrease.failed', '<service>.stock.event.decrease_failed.v1'],
+    ['payment.compensation-failed', '<service>.payment.event.compensation_failed.v1'],
+    ['restaurant-approval-request', '<service>.restaurant.cmd.approval_request.v1'],
+    ['payment.refund.command', '<service>.payment.cmd.refund.v1'],
+    ['pay.product.purchased', 'pay.product.event.purchased.v1'],
+    ['com.acme.news.article.published', 'news.article.event.published.v1'],
     ['delete-history', '<service>.history.cmd.delete.v1'],
     // "topic" says nothing, wherever it stands.
     ['topic.city.create', '<service>.city.cmd.create.v1'],

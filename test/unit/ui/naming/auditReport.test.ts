@@ -49,9 +49,9 @@ November 27, 2026. Naming convention: \`{service}.{domain}.{type}.{description}.
 | Name                         | Result    | Segment     | Suggestion                           | Reason |
 | ---------------------------- | --------- | ----------- | ------------------------------------ | --- |
 | \`a.b\`                        | collision |             |                                      | \`a.b\` collides with \`a_b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics. |
-| \`a.b\`                        | violation | type        | \`a.b.event.<description>.v1\`         | missing type, description, version |
+| \`a.b\`                        | violation | service     | \`shop.a.event.b.v1\`                  | missing service, type, version |
 | \`a_b\`                        | collision |             |                                      | \`a_b\` collides with \`a.b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics. |
-| \`a_b\`                        | violation | type        | \`a.b.event.<description>.v1\`         | missing type, description, version |
+| \`a_b\`                        | violation | service     | \`shop.a.event.b.v1\`                  | missing service, type, version |
 | \`orders\`                     | violation | service     | \`shop.orders.event.<description>.v1\` | missing service, type, description, version |
 | \`shop.order.event.create.v1\` | info      | description | \`shop.order.event.created.v1\`        | Event names describe what happened, but \`create\` reads like a command. Use the past tense. |
 

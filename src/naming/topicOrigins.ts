@@ -1,0 +1,162 @@
+/** Decides where each topic name comes from: the service that owns it, or the tool that derives it. The result is the same at every place. */
+import type { TopicOrigin } from './convention.ts';
+import { type ConnectorRule, derivationOf } from './derivedNames.ts';
+import { isEnvironment } from './environments.ts';
+import { serviceSegment } from './serviceNames.ts';
+import { isConfiguration, isTest, type UsedTopic } from './topicMap.ts';
+import { joinWords } from './words.ts';
+
+/** The facts about a folder that require reading files. */
+export interface NameOrigins {
+  /** The names that each module declares, best first, by its folder. Folders are relative with `/`; the scanned folder is `.`. */
+  readonly serviceNames: Readonly<Record<string, readonly string[]>>;
+  readonly connectorRules: readonly ConnectorRule[];
+}
+
+export interface ScannedFolder {
+  readonly origins: NameOrigins;
+  readonly uses: readonly UsedTopic[];
+}
+
+interface Reference {
+  readonly role: UsedTopic['role'];
+  readonly isCode: boolean;
+  /** The service of the file. */
+  readonly service: string | undefined;
+  /** The service name of the whole folder. */
+  readonly project: string | undefined;
+}
+
+/** A folder without a manifest that is a service: `cmd/orders`, `apps/orders`, `orders-service`. */
+const serviceFolder = /(?:^|\/)(?:apps|cmd|(?:micro)?services)\/[^/]+$|[^/][._-](?:service|svc)$/i;
+/** Below these folders, `services` is a layer of one application. */
+const sourceFolder = /(?:^|\/)(?:src|app|lib|internal|pkg)\//;
+
+export class TopicOrigins {
+  readonly #references = new Map<string, Reference[]>();
+  readonly #rules: readonly ConnectorRule[];
+  /** The services of all modules, by their name and by its last word, in the singular. */
+  readonly #services = new Map<string, string>();
+  /** The names of projects that have several services. Topic names often start with them. */
+  readonly #systems = new Set<string>();
+  readonly #project: string | undefined;
+
+  constructor(folders: readonly ScannedFolder[]) {
+    this.#rules = folders.flatMap(({ origins }) => origins.connectorRules);
+    this.#project = folders[0] && serviceOf('.', folders[0].origins);
+    for (const folder of folders) this.#add(folder);
+  }
+
+  /** Changes whenever `of` can return another result. */
+  get fingerprint(): string {
+    return JSON.stringify([
+      [...this.#references],
+      this.#rules,
+      [...this.#services],
+      [...this.#systems],
+      this.#project,
+    ]);
+  }
+
+  of(name: string): TopicOrigin {
+    const references = name === '' ? [] : (this.#references.get(name) ?? []);
+    const isPublishedByCode = references.some(({ role, isCode }) => role === 'writes' && isCode);
+    const words = joinWords(name, '-')
+      .split('-')
+      .filter((word) => !isEnvironment(word));
+    const isPrefix = this.#systems.has(words[0] ?? '');
+    return {
+      service: isPrefix ? words[0] : this.#ownerOf(references, this.#namesakeOf(words)),
+      isPrefix,
+      derivation: isPublishedByCode ? undefined : derivationOf(name, this.#rules),
+    };
+  }
+
+  #add({ origins, uses }: ScannedFolder): void {
+    const project = serviceOf('.', origins);
+    const serviceByPath = new Map<string, string | undefined>();
+    for (const { name, role, path } of uses) {
+      if (isTest(path)) continue;
+      if (!serviceByPath.has(path)) serviceByPath.set(path, serviceOf(parentOf(path), origins));
+      const references = this.#references.get(name) ?? [];
+      references.push({ role, isCode: !isConfiguration(path), service: serviceByPath.get(path), project });
+      this.#references.set(name, references);
+    }
+    const modules = Object.keys(origins.serviceNames).map((module) => serviceOf(module, origins));
+    const services = new Set(
+      [...modules, ...serviceByPath.values()].filter((service) => service !== undefined),
+    );
+    for (const service of services) {
+      const lastWord = singular(service.slice(service.lastIndexOf('-') + 1));
+      if (service !== project && !this.#services.has(lastWord)) this.#services.set(lastWord, service);
+      this.#services.set(singular(service), service);
+    }
+    for (const system of systemNames(origins)) this.#systems.add(system);
+  }
+
+  #ownerOf(references: readonly Reference[], namesake: string | undefined): string | undefined {
+    const publishers = servicesWith('writes', references);
+    const project = references[0]?.project ?? this.#project;
+    if (publishers.length === 1) return publishers[0];
+    if (publishers.length > 1)
+      return publishers.find((service) => service === namesake) ?? project ?? publishers[0];
+    if (namesake !== undefined) return namesake;
+    // A service that reads the topic does not own it, unless it also publishes to topics that could not be determined.
+    const readers = servicesWith('reads', references);
+    const mayPublish = (service: string | undefined) =>
+      service !== undefined &&
+      (!readers.includes(service) ||
+        servicesWith('writes', this.#references.get('') ?? []).includes(service));
+    const others = servicesWith(undefined, references).filter(
+      (service) => service !== project && mayPublish(service),
+    );
+    return [others.length === 1 ? others[0] : undefined, project].find(mayPublish);
+  }
+
+  /** Returns the service that the name starts with: `orders` for `order-created`. */
+  #namesakeOf(words: readonly string[]): string | undefined {
+    return [3, 2, 1]
+      .map((count) => this.#services.get(singular(words.slice(0, count).join('-'))))
+      .find((service) => service !== undefined);
+  }
+}
+
+function servicesWith(role: Reference['role'], references: readonly Reference[]): readonly string[] {
+  return [
+    ...new Set(references.flatMap((reference) => (reference.role === role && reference.service) || [])),
+  ].sort();
+}
+
+/** Returns the first usable name of the module that contains the folder, or of a folder above that module. */
+function serviceOf(folder: string, { serviceNames }: NameOrigins): string | undefined {
+  let isModuleFound = false;
+  for (let current = folder; ; current = parentOf(current)) {
+    const declared = Object.hasOwn(serviceNames, current) ? serviceNames[current] : undefined;
+    isModuleFound ||= declared !== undefined || (serviceFolder.test(current) && !sourceFolder.test(current));
+    const names = isModuleFound ? [...(declared ?? []), lastPart(current)] : [];
+    const service = names.map(serviceSegment).find((segment) => segment !== undefined);
+    if (service !== undefined || current === '.') return service;
+  }
+}
+
+/** Returns the names of a project with several modules, unless a module has the same name: then it is a domain. */
+function systemNames({ serviceNames }: NameOrigins): readonly string[] {
+  const { '.': names = [], ...modules } = serviceNames;
+  const moduleNames = Object.keys(modules).map((module) => singular(serviceSegment(lastPart(module)) ?? ''));
+  if (moduleNames.length < 2) return [];
+  return names
+    .flatMap((name) => serviceSegment(name.toLowerCase()) ?? [])
+    .filter((name) => !moduleNames.includes(singular(name)));
+}
+
+function lastPart(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+function parentOf(path: string): string {
+  return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
+}
+
+function singular(name: string): string {
+  return name.replace(/s$/, '');
+}
