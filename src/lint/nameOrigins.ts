@@ -1,8 +1,8 @@
 /** Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and connectors. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { manifestName, springApplicationName } from '../naming/declaredNames.ts';
 import { connectorRulesIn, mayDefineConnector } from '../naming/derivedNames.ts';
-import { manifestName, springApplicationName } from '../naming/serviceNames.ts';
 import { isManifest } from '../naming/services.ts';
 import type { NameOrigins } from '../naming/topicOrigins.ts';
 import { decodeText } from '../text/decodeText.ts';
