@@ -1,9 +1,11 @@
 /** Whose configuration it is: the words by which Kafka, and other brokers that have topics, give themselves away. */
 
 const kafka =
-  /kafka|redpanda|ksql|strimzi|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
+  /kafka|redpanda|ksql|strimzi|debezium|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
 const others =
-  /mqtt|mosquitto|rabbit|amqp|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|\bredis\b|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|(?:jms|nats|redis|ros|sns)[-_]topic/i;
+  /mqtt|mosquitto|rabbit|amqp|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:jms|nats|redis|ros|sns)[-_]topic/i;
+/** Systems that have topics, but that most services use for something else. They count only in or directly above a key. */
+const incidental = /(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;
 
 /** True where a key, a name or a text speaks of Kafka. */
 export function saysKafka(text: string): boolean {
@@ -12,10 +14,20 @@ export function saysKafka(text: string): boolean {
 
 /** True where it speaks of another broker. */
 export function saysOther(text: string): boolean {
+  return others.test(text) || incidental.test(text);
+}
+
+/** Returns true if a whole file uses another broker. A Redis cache next to Kafka does not count. */
+export function usesOtherBroker(text: string): boolean {
   return others.test(text);
+}
+
+/** Returns true for a text with Kafka's default port, such as `brokers: localhost:9092`. */
+export function hasBrokerAddress(text: string): boolean {
+  return /\w:[1-3]?9092\b/.test(text);
 }
 
 /** Whether a whole text is about Kafka and no other broker, so that a bare `topic` in it is Kafka's. */
 export function isAboutKafka(text: string): boolean {
-  return saysKafka(text) && !saysOther(text);
+  return (saysKafka(text) || hasBrokerAddress(text)) && !usesOtherBroker(text);
 }

@@ -2,16 +2,18 @@
 import type { Found, Occurrence, Source } from '../recogniser.ts';
 import { channelNames, isAsyncApi } from './asyncApi.ts';
 import { blockTree } from './blockTree.ts';
-import { isAboutKafka, saysKafka } from './brokers.ts';
-import { type ConfigNode, isProse, wordsOf } from './configTree.ts';
+import { hasBrokerAddress, isAboutKafka, saysKafka } from './brokers.ts';
+import { type ConfigNode, isProse, labelsOf, wordsOf } from './configTree.ts';
+import { isOwnConfiguration, withoutRole } from './directions.ts';
 import { scriptNames } from './embedded.ts';
 import { environmentLists } from './environment.ts';
 import { jsonTree } from './jsonTree.ts';
 import { resourceNames } from './kubernetes.ts';
-import { distinct } from './names.ts';
+import { distinct, nameAt } from './names.ts';
 import { environmentTree, iniTree, propertiesTree } from './properties.ts';
-import { settingNames } from './settings.ts';
+import { type SettingsContext, settingNames } from './settings.ts';
 import { findInSql } from './sql.ts';
+import { TopicProperties } from './topicProperties.ts';
 import { inSource } from './writtenText.ts';
 import { xmlTree } from './xmlTree.ts';
 import { yamlTrees } from './yamlTree.ts';
@@ -31,7 +33,17 @@ export function findInProperties(source: Source): Found {
 /** INI files, and all that is called `.conf`: some have brackets, others only lines. */
 export function findInSections(source: Source): Found {
   const hasBrackets = /[{[(][ \t]*(?:#.*)?$|=>?[ \t]*[[{]|^\w+\(/m.test(source.text);
-  return found(source, hasBrackets ? blockTree : iniTree);
+  const { names } = found(source, hasBrackets ? blockTree : iniTree);
+  return { names: distinct([...names, ...comparedNames(source.text)]) };
+}
+
+/** Conditions of Logstash: `if [@metadata][kafka][topic] == "orders"`. */
+function comparedNames(text: string): readonly Occurrence[] {
+  return [
+    ...text.matchAll(/^[ \t}]*(?:else )?if \[@metadata\]\[kafka\]\[topic\] ?[=!]= ?["']([\w.-]+)/gm),
+  ].flatMap(({ 0: whole, 1: value = '', index }) =>
+    nameAt({ value, start: index + whole.length - value.length }),
+  );
 }
 
 export function findInBlocks(source: Source): Found {
@@ -44,7 +56,11 @@ export function findInEnvironment(source: Source): Found {
 
 /** Documents are XML, too: only what stands beside a value says that it is Kafka's. */
 export function findInXml({ text, topicProperties }: Source): Found {
-  return { names: saysKafka(text) ? distinct(settingNames(xmlTree(text), topicProperties, true)) : [] };
+  return {
+    names: saysKafka(text)
+      ? distinct(settingNames(xmlTree(text), topicProperties, { mayBeDocument: true }))
+      : [],
+  };
 }
 
 /** Texts for people, which speak of everything and name nothing. */
@@ -60,27 +76,38 @@ const telling =
 /** Most files that speak of topics mean others: a look at their words is much cheaper than a tree. */
 function found(source: Source, parse: (text: string) => ConfigNode | readonly ConfigNode[]): Found {
   const { path, text, topicProperties } = source;
+  const isKafkaFile = kafkaFile.test(path);
   const mayHold =
-    (subject.test(text) && (saysKafka(text) || telling.test(text))) || mentionsOne(text, topicProperties);
+    (subject.test(text) &&
+      (isKafkaFile || saysKafka(text) || telling.test(text) || hasBrokerAddress(text))) ||
+    TopicProperties.of(topicProperties).mayBeSetIn(text);
   if (!mayHold || messages.test(path)) return { names: [] };
-  const names = [parse(text)].flat().flatMap((tree) => namesIn(tree, topicProperties));
-  return { names: distinct(names) };
+  const trees = [parse(text)].flat();
+  // The documents of a Spring file are profiles of one configuration, and only one of them may have the brokers.
+  const hasKafkaProfile =
+    trees.length > 1 && springFile.test(path) && isAboutKafka(trees.map(labelsOf).join('\n'));
+  const context = { isKafkaFile: isKafkaFile || hasKafkaProfile };
+  const names = distinct(trees.flatMap((tree) => namesIn(tree, topicProperties, context)));
+  return { names: isOwnConfiguration(path) ? names : names.map(withoutRole) };
 }
 
-/** Whether the text may set one of the keys: told by the first word of its last part, which is written alike in all spellings. */
-function mentionsOne(text: string, keys: ReadonlySet<string>): boolean {
-  const word = /[A-Z]?[a-z\d]+|[A-Z\d]+/;
-  const words = [...keys].flatMap((key) => word.exec(key.slice(key.lastIndexOf('.') + 1)) ?? []);
-  return words.length > 0 && new RegExp(words.join('|'), 'i').test(text);
-}
+/** `kafka.properties`, `application-kafka.yml`, `kafka-topics.json`. Not `kafka-course.json`. */
+const kafkaFile =
+  /(?:^|\/)(?:(?:application|appsettings|config|values|\.env)[._-])?kafka(?:[._-]?(?:topics?|config|settings|consumer|producer))?(?:\.\w+)?$/i;
+const springFile = /(?:^|\/)application[\w.-]*$/;
 
-function namesIn(tree: ConfigNode, topicProperties: ReadonlySet<string>): readonly Occurrence[] {
+function namesIn(
+  tree: ConfigNode,
+  topicProperties: ReadonlySet<string>,
+  context: SettingsContext,
+): readonly Occurrence[] {
   if (isAsyncApi(tree)) return channelNames(tree);
+  const aboutKafka = isAboutKafka(wordsOf(tree));
   return [
     ...resourceNames(tree),
-    ...settingNames(tree, topicProperties),
-    ...environmentLists(tree, isAboutKafka(wordsOf(tree)), topicProperties),
-    ...scriptNames(tree),
+    ...settingNames(tree, topicProperties, context),
+    ...environmentLists(tree, aboutKafka, TopicProperties.of(topicProperties)),
+    ...scriptNames(tree, aboutKafka),
     ...fileNames(tree, topicProperties),
   ];
 }
@@ -101,7 +128,7 @@ export function namesInFile(
   topicProperties: ReadonlySet<string> = new Set(),
 ): readonly Occurrence[] {
   const form = formOf(path) ?? (/topic|destination/i.test(text) ? formOf(`.${looksLike(text)}`) : undefined);
-  return form?.({ path, text, topicProperties }).names ?? [];
+  return form?.({ path, text, topicProperties }).names.map(withoutRole) ?? [];
 }
 
 function formOf(name: string): ((source: Source) => Found) | undefined {

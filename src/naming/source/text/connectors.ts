@@ -4,8 +4,16 @@
  */
 import type { Occurrence } from '../recogniser.ts';
 import { saysOther } from './brokers.ts';
-import { type ConfigEntry, type ConfigMap, type ConfigNode, entryOf, textOf } from './configTree.ts';
-import { namesInText } from './writtenText.ts';
+import {
+  type ConfigEntry,
+  type ConfigMap,
+  type ConfigNode,
+  type ConfigText,
+  entryOf,
+  textOf,
+} from './configTree.ts';
+import { nameAt } from './names.ts';
+import { inSource, namesInText } from './writtenText.ts';
 
 /** The names in connectors anywhere below the node. */
 export function connectorNames(node: ConfigNode): readonly Occurrence[] {
@@ -23,16 +31,61 @@ export function connectorNames(node: ConfigNode): readonly Occurrence[] {
   ];
 }
 
-function namesOf(map: ConfigMap): readonly Occurrence[] {
-  return map.entries.flatMap((entry) => (isTopic(entry, map) ? valueNames(entry.value, /,/) : []));
+/** A pair of strings in JSON, with or without escaped quotes, in SQL, in Terraform or in a hash table of PowerShell. */
+const quotedPair = /(["'])([\w.-]{1,200})\\?\1\s{0,80}[:=]\s{0,80}\\?(["'])((?:(?!\\?\3)[^\n]){0,4000})/g;
+
+/**
+ * Returns the names in connector definitions within a script or a statement. It reads pairs of strings instead of parsing,
+ * because variables and nested quotes make such JSON invalid until the script runs.
+ */
+export function inlineConnectorNames(text: string): readonly Occurrence[] {
+  if (!text.includes('connector.class')) return [];
+  const code = text.replace(/^[ \t]*#.*/gm, (comment) => ' '.repeat(comment.length));
+  const connectors: ConfigEntry[][] = [[]];
+  let end = 0;
+  for (const { 0: whole, 2: key = '', 4: value = '', index } of code.matchAll(quotedPair)) {
+    // A brace between two pairs starts or ends an object, unless it belongs to a variable.
+    if (/[{}]/.test(code.slice(end, index).replace(/\$\{[^{}]*\}/g, ''))) connectors.push([]);
+    end = index + whole.length;
+    const start = index + whole.length - value.length;
+    connectors.at(-1)?.push({ key, keyStart: index + 1, value: { kind: 'text', value, start } });
+  }
+  return connectors.flatMap((entries) => connectorNames({ kind: 'map', entries }));
+}
+
+/** Keys whose value maps topics to tables or indexes: `orders:order_index,payments:payment_index`. */
+const topicMap = /(?:^|\.)topics?(?:2\w+|\.(?:to\.)?\w+)\.?map$/i;
+
+function namesOf({ entries }: ConfigMap): readonly Occurrence[] {
+  const texts = new Map(entries.flatMap(({ key, value }) => (value.kind === 'text' ? [[key, value]] : [])));
+  const isSink = /Sink/.test(texts.get('connector.class')?.value ?? '');
+  return entries.flatMap(({ key, value }) => {
+    if (topicMap.test(key)) return matchedNames(value, /(?:^|,)\s{0,80}([\w.-]+)(?=\s*[:#=])/g);
+    // Lenses' query language: a sink selects from a topic, and a source inserts into one.
+    if (key.endsWith('.kcql'))
+      return matchedNames(
+        value,
+        isSink ? /\bFROM +`?([\w.-]+)(?![^\s;`])/gi : /\bINTO +`?([\w.-]+)(?![^\s;`])/gi,
+      );
+    return isTopic(key, texts) ? valueNames(value, /,/) : [];
+  });
+}
+
+/** Returns the first group of each match. The group must end the match. */
+function matchedNames(text: ConfigNode, pattern: RegExp): readonly Occurrence[] {
+  if (text.kind !== 'text') return [];
+  const names = [...text.value.matchAll(pattern)].flatMap(({ 0: whole, 1: value = '', index }) =>
+    nameAt({ value, start: index + whole.length - value.length }),
+  );
+  return inSource(text, names);
 }
 
 /** Settings of the systems that are connected, where the system's name is no broker's. */
 const foreign = /^(?:camel|connect|cps|ems|gcp|sol|wmq)\./;
 
-function isTopic({ key }: ConfigEntry, map: ConfigMap): boolean {
+function isTopic(key: string, texts: ReadonlyMap<string, ConfigText>): boolean {
   const [, router] = /^(transforms\.[^.]+)\.(?:[\w.]*topic\.)?replacement$/.exec(key) ?? [];
-  if (router !== undefined) return /Router$/.test(textOf(map, `${router}.type`)?.value ?? '');
+  if (router !== undefined) return /Router$/.test(texts.get(`${router}.type`)?.value ?? '');
   if (/^(?:transforms|predicates)\./.test(key) || saysOther(key) || foreign.test(key)) return false;
   return /(?:^|[._-])topics?(?:\.name)?$/.test(key);
 }

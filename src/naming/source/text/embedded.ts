@@ -1,6 +1,8 @@
 /** What a text of a configuration may hold: a script, or a file of its own. Offsets are brought back to the source. */
 import type { Occurrence } from '../recogniser.ts';
+import { applicationNames, optionValues } from './applicationCommands.ts';
 import { type ConfigNode, isProse } from './configTree.ts';
+import { inlineConnectorNames } from './connectors.ts';
 import { assignedNames, optionNames } from './environment.ts';
 import { commandNames, mentionsTool, shellNames } from './kafkaCommands.ts';
 import { moved } from './names.ts';
@@ -8,32 +10,54 @@ import { sqlNames } from './sql.ts';
 import { inSource } from './writtenText.ts';
 
 const scriptKeys =
-  /^(?:command|args|entrypoint|run|script|before_script|after_script|commands|shell|cmd|test|exec|raw)$/i;
+  /^(?:command|args|entrypoint|run|script|before_script|after_script|commands|shell|cmds?|commandLineArgs|test|exec|raw)$/i;
 
-/** Names in scripts anywhere below the node. */
-export function scriptNames(node: ConfigNode, key = ''): readonly Occurrence[] {
+/**
+ * Returns the names in scripts anywhere below the node.
+ * @param aboutKafka the file is about Kafka, so an option `--topic` of any program takes a Kafka topic
+ */
+export function scriptNames(node: ConfigNode, aboutKafka: boolean, key = ''): readonly Occurrence[] {
   if (node.kind === 'map') {
-    const shared = node.entries.flatMap(({ key: name, value }) => scriptNames(value, name));
+    const shared = node.entries.flatMap(({ key: name, value }) =>
+      // The keys below `scripts` in a package.json are the names of the scripts.
+      scriptNames(value, aboutKafka, key === 'scripts' ? 'script' : name),
+    );
     return [...shared, ...splitCommand(node)];
   }
+  const isScript = scriptKeys.test(key);
   if (node.kind === 'text')
-    return isProse(key) || key === 'name' ? [] : inSource(node, textNames(node.value));
+    return isProse(key) || key === 'name'
+      ? []
+      : inSource(node, textNames(node.value, aboutKafka && isScript));
   const words = node.items.flatMap((item) =>
     item.kind === 'text' && item.lines === undefined ? [item] : [],
   );
-  const isCommand = scriptKeys.test(key) && words.length === node.items.length && words.length > 1;
-  const asWords = isCommand
-    ? commandNames(words.map(({ value, start }) => [{ text: value, start, isUnknown: value.includes('$') }]))
-    : [];
-  return asWords.length > 0 ? asWords : node.items.flatMap((item) => scriptNames(item, key));
+  const isCommand = isScript && words.length === node.items.length;
+  const command = words.map(({ value, start }) => [{ text: value, start, isUnknown: value.includes('$') }]);
+  const asWords = isCommand && words.length > 1 ? commandNames(command) : [];
+  if (asWords.length > 0) return asWords;
+  return [
+    ...(isCommand && aboutKafka ? optionValues(command) : []),
+    ...node.items.flatMap((item) => scriptNames(item, aboutKafka, key)),
+  ];
 }
 
 /** Commands, and variables set for one: `KAFKA_TOPIC=orders node index.js`. */
-function textNames(text: string): readonly Occurrence[] {
+function textNames(text: string, isKafkaScript: boolean): readonly Occurrence[] {
   const options = text.includes('=') ? optionNames(text) : [];
   const statements = /\bCREATE\s/i.test(text) ? sqlNames(text) : [];
   const commands = mentionsTool(text) ? shellNames(text) : [];
-  return [...commands, ...assignedNames(text, false), ...options, ...statements];
+  // The arguments of an image's entry point have no program before them.
+  const program = text.startsWith('-') ? 'run ' : '';
+  const applications = isKafkaScript ? applicationNames(program + text, undefined, -program.length) : [];
+  return [
+    ...commands,
+    ...applications,
+    ...assignedNames(text, isKafkaScript),
+    ...options,
+    ...statements,
+    ...inlineConnectorNames(text),
+  ];
 }
 
 /** `entrypoint: rpk` beside `command: topic create orders`. */

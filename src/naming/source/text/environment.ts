@@ -3,12 +3,15 @@ import type { Occurrence } from '../recogniser.ts';
 import { saysKafka, saysOther } from './brokers.ts';
 import { type ConfigNode, type ConfigText, type Setting, textOf } from './configTree.ts';
 import { namesIn, type Piece, split } from './names.ts';
-import { isTopicKey, isTuning } from './topicKeys.ts';
+import { isTopicKey, isTopicPrefixKey, isTuningOf, keyWords, repeatsKey } from './topicKeys.ts';
+import type { TopicProperties } from './topicProperties.ts';
 import { inSource } from './writtenText.ts';
 
-/** Names of variables are in capitals. */
+/** Returns true for `KAFKA_TOPIC`, and for .NET's form of a nested key, `Kafka__Topics__Orders`. */
 export function isVariable(key: string): boolean {
-  return /^[A-Z][A-Z0-9_]*$/.test(key) && key.includes('_');
+  return (
+    (/^[A-Z][A-Z0-9_]*$/.test(key) && key.includes('_')) || (/^[A-Za-z]\w*$/.test(key) && key.includes('__'))
+  );
 }
 
 export function environmentNames(
@@ -19,27 +22,47 @@ export function environmentNames(
   return inSource(text, variableNames(path.at(-1) ?? '', { value: text.value, start: 0 }, isKafka));
 }
 
-/** What is done with topics, or what a part of their names is, in words before TOPIC. */
+/** Returns true for values such as those of `KAFKA_TOPICS="docker exec broker kafka-topics"` and `TOPICS_FILE=topics.yml`. */
+export function isCommandOrFile(value: string): boolean {
+  return /(?:^|[\s"'/])kafka-topics(?![\w-])|\s--?[a-z]|^["']?(?:docker|kubectl|podman|rpk) |^["']?[\w-]+\.(?:ya?ml|csv|properties)["']?$/.test(
+    value,
+  );
+}
+
+/** Words before TOPIC that make the variable a switch or a part of a name. */
 const aside = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTITIONS?|MODEL)(?:_|$)/;
 
-/** The names that a variable holds; `isKafka` = what it is set beside is Kafka's. */
-export function variableNames(key: string, piece: Piece, isKafka: boolean): readonly Occurrence[] {
-  const isBinding = /^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key);
-  if (!(isBinding || /TOPIC/.test(key)) || saysOther(key) || !(saysKafka(key) || isKafka)) return [];
-  if (isBinding) return namesIn(piece);
+/**
+ * Returns the names that a variable holds. Its key may be in any spelling: `Kafka__ReadTopic`, `kafka.topic`.
+ * @param isKafka the variables or the file around it are about Kafka
+ */
+export function variableNames(spelling: string, piece: Piece, isKafka: boolean): readonly Occurrence[] {
+  if (!/topic|destination/i.test(spelling) || saysOther(spelling)) return [];
+  const key = keyWords(spelling).join('_').toUpperCase();
+  if (saysOther(key) || !(saysKafka(key) || isKafka) || isCommandOrFile(piece.value)) return [];
+  if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return namesIn(piece);
   // `name:partitions:replicas:cleanup`, as the Docker images take them.
   if (/(?:^|_)CREATE_TOPICS?$|_TOPICS_CREATE$/.test(key)) {
-    return split(piece, /[,\s]+/).flatMap(({ value, start }) =>
-      namesIn({ value: value.split(':')[0] ?? '', start }),
-    );
+    return namesIn(piece).length === 1
+      ? namesIn(piece)
+      : split(piece, /[,\s]+/).flatMap(({ value, start }) =>
+          namesIn({ value: value.split(':')[0] ?? '', start }),
+        );
   }
-  const [whole, before = '', after = ''] = /^(?:(.*)_)?TOPICS?\d*(?:_(.*))?$/.exec(key) ?? [];
-  return whole === undefined || aside.test(before) || isTuning(after) ? [] : namesIn(piece, /[,;\s]+/);
+  // `KAFKA_TOPICS_ORDERS_TOPICNAME` is Spring's spelling of `kafka.topics.orders.topic-name`.
+  const [whole, before = '', after = ''] =
+    /^(?:(.*)_)?(?:DEFAULT)?TOPIC(?:S|NAMES?)?\d*(?:_(.*))?$/.exec(key) ?? [];
+  if (whole === undefined || isTuningOf(after, piece.value)) return [];
+  const asideWord = aside.exec(before)?.[0];
+  // In `CREATE_ORDER_TOPIC=create-order` the verb belongs to the subject of the topic.
+  const isSubject =
+    /CREATE|DELETE|MODEL/.test(asideWord ?? '') && repeatsKey(asideWord ?? '', piece.value) && after === '';
+  return asideWord === undefined || isSubject ? namesIn(piece, /[,;\s]+/) : [];
 }
 
 /**
- * Variables that a script sets, for itself or for what it starts: `export KAFKA_TOPIC=orders`, `${KAFKA_TOPIC:-orders}`. Those
- * that do not say Kafka themselves count where all else does, and only when they are exported.
+ * Variables that a script sets, for itself or for what it starts: `export KAFKA_TOPIC=orders`, `${KAFKA_TOPIC:-orders}`.
+ * Scripts also keep state in variables such as `TOPIC_STATUS`, so one that is not exported needs a key or value that fits.
  */
 export function assignedNames(text: string, isKafka: boolean): readonly Occurrence[] {
   if (!/[=$]/.test(text)) return [];
@@ -50,12 +73,15 @@ export function assignedNames(text: string, isKafka: boolean): readonly Occurren
     ...[...text.matchAll(given)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>
       variableNames(key, { value, start: index + whole.length - 1 - value.length }, isKafka),
     ),
-    ...[...text.matchAll(assigned)].flatMap(({ 0: whole, 1: exported, 2: key = '', 3: value = '', index }) =>
-      variableNames(
-        key,
-        { value, start: index + whole.length - value.length },
-        isKafka && exported !== undefined,
-      ),
+    ...[...text.matchAll(assigned)].flatMap(
+      ({ 0: whole, 1: exported, 2: key = '', 3: value = '', index }) => {
+        const isSetting = exported !== undefined || isTopicKey(key) || isTopicPrefixKey(key, value);
+        return variableNames(
+          key,
+          { value, start: index + whole.length - value.length },
+          isKafka && isSetting,
+        );
+      },
     ),
   ];
 }
@@ -77,7 +103,7 @@ export function optionNames(text: string): readonly Occurrence[] {
 export function environmentLists(
   node: ConfigNode,
   aboutKafka: boolean,
-  wanted: ReadonlySet<string>,
+  wanted: TopicProperties,
 ): readonly Occurrence[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'map')
@@ -85,7 +111,7 @@ export function environmentLists(
   const pairs = node.items.flatMap(pairOf);
   const isKafka = aboutKafka || pairs.some(({ key }) => saysKafka(key));
   const namesOf = (key: string, piece: Piece): readonly Occurrence[] =>
-    wanted.has(key) ? namesIn(piece) : variableNames(key, piece, isKafka);
+    wanted.hasVariable(key) ? namesIn(piece) : variableNames(key, piece, isKafka);
   return [
     ...pairs.flatMap(({ key, text, from }) =>
       inSource(text, namesOf(key, { value: text.value.slice(from), start: from })),
@@ -103,10 +129,12 @@ interface Pair {
 
 function pairOf(item: ConfigNode): readonly Pair[] {
   if (item.kind === 'text') {
-    const key = /^([A-Z][A-Z0-9_]*)=/.exec(item.value)?.[1];
+    const key = /^([A-Za-z][\w.:-]*)=/.exec(item.value)?.[1];
     return key === undefined ? [] : [{ key, text: item, from: key.length + 1 }];
   }
   const key = textOf(item, 'name')?.value;
   const text = textOf(item, 'value');
-  return key === undefined || text === undefined || !isVariable(key) ? [] : [{ key, text, from: 0 }];
+  return key === undefined || text === undefined || !(isVariable(key) || /^[A-Z]+$/.test(key))
+    ? []
+    : [{ key, text, from: 0 }];
 }

@@ -108,6 +108,10 @@ function isRun(command: Command): boolean {
   });
 }
 
+export function isMessageFunction(name: string): boolean {
+  return speaker.test(name);
+}
+
 const installer = /^(?:apt-get|Write-\w+)$/;
 
 /** The words of a command that are topics. */
@@ -131,14 +135,14 @@ function toolOf(word: Word | undefined): Tool | undefined {
 }
 
 /** `orders`, `orders:0,1` and lists of them. */
-function namesOf(word: Word): readonly Occurrence[] {
+export function namesOf(word: Word): readonly Occurrence[] {
   if (word.isUnknown) return [];
   const bare = word.text.replace(/:[\d,-]*$/, '');
   return namesIn({ value: bare, start: word.start });
 }
 
 /** `--topic orders` and `--topic=orders`. */
-function valuesOf(words: Command, option: RegExp): readonly Alternatives[] {
+export function valuesOf(words: Command, option: Pick<RegExp, 'test'>): readonly Alternatives[] {
   return words.flatMap(([word], index) => {
     const text = word?.text ?? '';
     const [name = '', value] = text.split(/=(.*)/s);

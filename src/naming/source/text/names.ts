@@ -26,7 +26,13 @@ export function nameAt({ value, start }: Piece): readonly Occurrence[] {
 
 /** Each place once, in the order of the text. */
 export function distinct(names: readonly Occurrence[]): readonly Occurrence[] {
-  return [...new Map(names.map((name) => [name.start, name])).values()].sort((a, b) => a.start - b.start);
+  const byStart = new Map<number, Occurrence>();
+  // An occurrence has one role. If a setting is both read and written, the map shows the publisher.
+  for (const name of names) {
+    const known = byStart.get(name.start)?.role;
+    if (known === undefined || name.role === 'writes') byStart.set(name.start, name);
+  }
+  return [...byStart.values()].sort((a, b) => a.start - b.start);
 }
 
 /** The occurrence in a text that begins so much further on. */
@@ -34,8 +40,18 @@ export function moved(name: Occurrence, by: number): Occurrence {
   return { ...name, start: name.start + by, end: name.end + by };
 }
 
-function withDefault(piece: Piece): Piece {
+/** The outer part of nested placeholders: `${ORDERS_TOPIC:${TOPIC:orders}}`. */
+const outerPlaceholder = /^\$\{[\w.-]+:[-=]?(?=\$\{[^}]*\}+\}$)/;
+const maxPlaceholderDepth = 4;
+
+function withDefault(piece: Piece, depth = 1): Piece {
   const trimmed = trim(piece);
+  const outer = depth < maxPlaceholderDepth ? outerPlaceholder.exec(trimmed.value)?.[0] : undefined;
+  if (outer !== undefined)
+    return withDefault(
+      { value: trimmed.value.slice(outer.length, -1), start: trimmed.start + outer.length },
+      depth + 1,
+    );
   const fallback = placeholder.exec(trimmed.value)?.[1];
   if (fallback === undefined) return trimmed;
   const start = trimmed.start + trimmed.value.length - 1 - fallback.length;

@@ -1,7 +1,7 @@
 /** What the keys beside one say of it where they are lines of their own, as in properties: `….connector`, `….type`, `….pattern`. */
 import { saysKafka, saysOther } from './brokers.ts';
 import type { Setting } from './configTree.ts';
-import { isNameKey, isTuning } from './topicKeys.ts';
+import { isNameKey, isTuningOf } from './topicKeys.ts';
 
 type Broker = 'kafka' | 'other';
 
@@ -15,18 +15,16 @@ export class Peers {
   readonly #types = new Map<string, Broker>();
   readonly #patterns = new Set<string>();
   readonly #described = new Set<string>();
-  #usual: 'other' | undefined;
 
   constructor(settings: readonly Setting[]) {
     for (const setting of settings) {
       const { path, text, holder } = setting;
       const key = path.at(-1) ?? '';
-      if (/^topics?$/i.test(path.at(-3) ?? '') && (isNameKey(key) || isTuning(key))) {
+      if (/^topics?$/i.test(path.at(-3) ?? '') && (isNameKey(key) || isTuningOf(key, text.value))) {
         this.#described.add(parentOf(path));
       }
-      if (!/^(?:connector|(?:default-?)?binder|pattern|type)$/i.test(key)) continue;
+      if (!/^(?:connector|binder|pattern|type)$/i.test(key)) continue;
       const broker = brokerIn(text.value);
-      if (/^default-?binder$/i.test(key) && broker === 'other') this.#usual = broker;
       if (/^(?:connector|binder)$/i.test(key) && broker !== undefined)
         this.#brokers.set(parentOf(path), broker);
       // A map that says its type itself is asked itself: others in its list have the same path.
@@ -45,7 +43,7 @@ export class Peers {
       const said = this.#brokers.get(keys.slice(0, length).join('.'));
       if (said !== undefined) return said;
     }
-    return /^spring\.cloud\.stream\.bindings/.test(path) ? this.#usual : undefined;
+    return undefined;
   }
 
   /** Whether the keys beside it tell how large a topic is, or what it is called. */

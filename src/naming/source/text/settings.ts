@@ -3,14 +3,18 @@
  * stands beside it, or the whole file where no other broker is in it. Values that merely look like names are never taken.
  */
 import type { Occurrence } from '../recogniser.ts';
-import { saysKafka, saysOther } from './brokers.ts';
+import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
 import { routeNames } from './camel.ts';
 import { type ConfigNode, labelsOf, type Setting, settingsOf, wordsOf } from './configTree.ts';
 import { connectorNames } from './connectors.ts';
+import { roleOfSetting } from './directions.ts';
 import { environmentNames, isVariable } from './environment.ts';
 import { Peers } from './peers.ts';
-import { isNameKey, isTopicKey, isTuning } from './topicKeys.ts';
+import { References } from './references.ts';
+import { StreamBindings } from './streamBindings.ts';
+import { isNameKey, isTopicKey, isTopicPrefixKey, isTuning, isTuningOf, repeatsKey } from './topicKeys.ts';
 import { mappedNames } from './topicMaps.ts';
+import { TopicProperties } from './topicProperties.ts';
 import { namesInText } from './writtenText.ts';
 
 /** Places that are Kafka's unless a binder or connector beside them is another's. */
@@ -25,30 +29,54 @@ const certain: readonly RegExp[] = [
   /^output\.(?:.+\.)?kafka\.topic_id$/,
 ];
 
-/** What the whole tree says decides where nothing nearer does, unless it may be a document: that speaks of Kafka and means something else. */
+export interface SettingsContext {
+  /** The tree may be a document that mentions Kafka, so only the keys near a value count as evidence. */
+  readonly mayBeDocument?: boolean;
+  /** There is evidence for Kafka outside the tree, such as the name of the file. */
+  readonly isKafkaFile?: boolean;
+}
+
+/** Returns the topic names in the settings of a tree. Evidence near a key has priority over evidence in the whole tree. */
 export function settingNames(
   tree: ConfigNode,
   topicProperties: ReadonlySet<string>,
-  mayBeDocument = false,
+  { mayBeDocument = false, isKafkaFile = false }: SettingsContext = {},
 ): readonly Occurrence[] {
   const settings = settingsOf(tree);
   const peers = new Peers(settings);
+  const bindings = new StreamBindings(settings);
+  const wanted = TopicProperties.of(topicProperties);
   const words = wordsOf(tree);
-  const aboutKafka = !mayBeDocument && saysKafka(labelsOf(tree)) && !saysOther(words);
-  const isKafkas = aboutKafka && isSetUpFor(tree);
-  const isOthers = saysOther(words) && !saysKafka(words);
-  const wanted = new Set([...topicProperties].map(relaxed));
+  const hasOtherBroker = usesOtherBroker(words);
+  // A program passes one of these keys to Kafka, so the keys next to it that are called "topic" are Kafka's too.
+  const kafkaSections = new Set(
+    settings.filter(({ path }) => wanted.has(path.join('.'))).map(({ path }) => sectionOf(path)),
+  );
+  const isKnown = isKafkaFile || kafkaSections.size > 0 || hasBrokerAddress(words);
+  const aboutKafka = !mayBeDocument && !hasOtherBroker && (isKnown || saysKafka(labelsOf(tree)));
+  const isKafkas = aboutKafka && (isKnown || isSetUpFor(tree));
+  const isOthers = saysOther(words) && !saysKafka(words) && !isKnown;
+  const references = new References(settings);
   const names = settings.flatMap((setting) => {
     const path = setting.path.join('.').replace(/^%[\w,]+\./, '');
-    const variable = setting.path.at(-1) ?? '';
-    if (/^[A-Z][A-Z\d_]*$/.test(variable) && wanted.has(relaxed(variable))) return namesInText(setting.text);
-    if (isVariable(variable)) return environmentNames(setting, aboutKafka);
-    const isWanted = wanted.size > 0 && wanted.has(relaxed(path));
-    return isWanted || (!isOthers && isTopic(path, setting, peers, isKafkas))
-      ? namesInText(setting.text)
-      : routeNames(setting);
+    const key = setting.path.at(-1) ?? '';
+    const isWanted = wanted.has(path);
+    if (!isWanted && wanted.hasVariable(key)) return namesInText(setting.text);
+    if (!isWanted && isVariable(key)) return environmentNames(setting, aboutKafka);
+    if (bindings.isForOtherBroker(path)) return [];
+    const isNearKafka = setting.path.length > 1 && kafkaSections.has(sectionOf(setting.path));
+    if (!isWanted && (isOthers || !isTopic(path, setting, peers, isKafkas, isNearKafka)))
+      return routeNames(setting);
+    const isForTests = setting.path[0] === '%test';
+    const role = isForTests ? undefined : (bindings.roleOf(path) ?? roleOfSetting(path, isWanted));
+    const found = references.namesOf(setting.text, role);
+    return role === undefined ? found : found.map((name) => ({ ...name, role }));
   });
   return [...names, ...mappedNames(tree, isKafkas), ...connectorNames(tree)];
+}
+
+function sectionOf(path: readonly string[]): string {
+  return path.slice(0, -1).join('.');
 }
 
 /** Whether keys, addresses or classes say Kafka. A course, a blog or a repository may well be called so, and has topics, too. */
@@ -69,27 +97,39 @@ export function relaxed(key: string): string {
     .toLowerCase();
 }
 
-function isTopic(path: string, setting: Setting, peers: Peers, aboutKafka: boolean): boolean {
+function isTopic(
+  path: string,
+  setting: Setting,
+  peers: Peers,
+  aboutKafka: boolean,
+  isNearKafka: boolean,
+): boolean {
   const broker = peers.brokerOf(path);
   if (broker === 'other' || peers.isPattern(path) || setting.holder?.isConnector === true) return false;
   if (certain.some((place) => place.test(path))) return true;
+  if (!/topic/i.test(path)) return false;
   const keys = path.replace(/\[\d+\]/g, '').split('.');
   const key = keys.at(-1) ?? '';
   const above = keys.at(-2) ?? '';
+  const { value } = setting.text;
   const isLogger = /^(?:logging|log4j\d?|loggers?)$/i.test(keys[0] ?? '') && keys[1] !== 'appender';
   if (isLogger || keys.includes('transforms')) return false;
   const scope = broker ?? scopeOf(keys.slice(0, -1), setting);
-  if (scope === 'other' || (scope === undefined && saysOther(key))) return false;
-  const inKafka = scope === 'kafka' || saysKafka(key);
-  if (isTopicKey(key)) return inKafka || (aboutKafka && keys.length <= 4 && !aside.test(above));
+  if (scope === 'other' || (saysOther(key) && !saysKafka(key) && (scope === undefined || isNearKafka)))
+    return false;
+  const inKafka = scope === 'kafka' || isNearKafka || saysKafka(key);
+  if (isTopicKey(key) || isTopicPrefixKey(key.replace(/^transforms/i, ''), value))
+    return inKafka || (aboutKafka && keys.length <= 4 && !aside.test(above));
   if (isTopicKey(keys.at(-3) ?? '') && isNameKey(key)) return inKafka || aboutKafka;
-  if (isTuning(key) || setting.holder?.isWorkload === true) return false;
+  if (isTuningOf(key, value) || setting.holder?.isWorkload === true) return false;
+  const isCompound = /\w[._-]\w/.test(value);
   // `kafka.topics.order.created`: a group of topics, unless something else is said of `order`.
   const isGroup = /^topics?$/i.test(keys.at(-3) ?? '') && !isTuning(above) && !peers.isDescribed(path);
-  if (isGroup && !isTopicKey(above)) return inKafka && /\w[._-]\w/.test(setting.text.value);
+  if (isGroup && !isTopicKey(above))
+    return inKafka ? isCompound : aboutKafka && isCompound && repeatsKey(`${above}-${key}`, value);
   if (!isTopicKey(above)) return false;
   if (inKafka || !aboutKafka) return inKafka;
-  const isNamed = /^topics$/i.test(above) && /\w[._-]\w/.test(setting.text.value);
+  const isNamed = (/topics$/i.test(above) && isCompound) || repeatsKey(key, value);
   return isNamed || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
 }
 

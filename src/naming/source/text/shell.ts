@@ -1,7 +1,9 @@
 /** Scripts, Dockerfiles and Makefiles: the commands in them, and the variables that they set for others. */
 import type { Found, Occurrence, Source } from '../recogniser.ts';
+import { applicationNames } from './applicationCommands.ts';
 import { isAboutKafka } from './brokers.ts';
 import { namesInFile } from './configuration.ts';
+import { inlineConnectorNames } from './connectors.ts';
 import { assignedNames, optionNames, variableNames } from './environment.ts';
 import { hereDocuments, withoutPrinted } from './hereDocuments.ts';
 import { shellNames } from './kafkaCommands.ts';
@@ -10,9 +12,13 @@ import { pieces, Variables } from './shellWords.ts';
 import { sqlNames } from './sql.ts';
 
 export function findInShell({ text }: Source): Found {
+  const commands = withoutPrinted(text);
+  const isKafka = isAboutKafka(text);
   const names = [
-    ...shellNames(withoutPrinted(text)),
-    ...assignedNames(text, isAboutKafka(text)),
+    ...shellNames(commands),
+    ...(isKafka ? applicationNames(commands) : []),
+    ...assignedNames(text, isKafka),
+    ...inlineConnectorNames(text),
     ...optionNames(text),
     ...(/\bCREATE\s/i.test(text) ? sqlNames(text) : []),
     ...documents(text),
@@ -37,6 +43,7 @@ export function findInDockerfile({ text }: Source): Found {
   return {
     names: distinct([
       ...shellNames(commands),
+      ...(isKafka ? applicationNames(commands) : []),
       ...assignedNames(text, isKafka),
       ...optionNames(commands),
       ...separate,
@@ -58,21 +65,21 @@ export function findInMakefile({ text }: Source): Found {
   const script = text
     .replace(/\$\((\w+)\)/g, (_, name: string) => `\${${name}}`)
     .replace(/^\t[@-]?/gm, (start) => ' '.repeat(start.length));
-  return { names: distinct([...shellNames(script, variables), ...assignedNames(text, false)]) };
+  const applications = isAboutKafka(text) ? applicationNames(script, variables) : [];
+  return {
+    names: distinct([
+      ...shellNames(script, variables),
+      ...applications,
+      ...assignedNames(text, false),
+      ...inlineConnectorNames(text),
+    ]),
+  };
 }
 
-/** Files that the script writes, resources handed to kubectl, connectors handed to curl: behind `<<EOF`, or between quotes. */
+/** Here-documents: files that the script writes, resources for kubectl, connectors for curl. */
 function documents(text: string): readonly Occurrence[] {
-  const quoted = /'(\{[^']*\})'/g;
-  return [
-    ...hereDocuments(text).flatMap(({ value, start, opening }) => {
-      const [, path = ''] = /(?:>|\btee(?:[ \t]+-a)?[ \t])[ \t]*["']?([^\s"'<>|;&]+)/.exec(opening) ?? [];
-      return namesInFile(path, value).map((name) => moved(name, start));
-    }),
-    ...[...text.matchAll(quoted)].flatMap(({ 1: body = '', index }) =>
-      body.includes('"connector.class"')
-        ? namesInFile('.json', body).map((name) => moved(name, index + 1))
-        : [],
-    ),
-  ];
+  return hereDocuments(text).flatMap(({ value, start, opening }) => {
+    const [, path = ''] = /(?:>|\btee(?:[ \t]+-a)?[ \t])[ \t]*["']?([^\s"'<>|;&]+)/.exec(opening) ?? [];
+    return namesInFile(path, value).map((name) => moved(name, start));
+  });
 }

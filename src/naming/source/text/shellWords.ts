@@ -28,6 +28,11 @@ export class Variables {
     return this.#own.get(name) ?? this.#around?.get(name) ?? [];
   }
 
+  /** Returns the variables that this script sets itself. */
+  own(): readonly (readonly [name: string, values: readonly Word[]])[] {
+    return [...this.#own];
+  }
+
   /** Each value once: `X="${X:-3}"` gives X what it has. */
   add(name: string, more: readonly Word[]): void {
     const all = new Map([...this.get(name), ...more].map((word) => [`${word.start} ${word.text}`, word]));

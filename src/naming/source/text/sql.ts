@@ -1,6 +1,7 @@
 /** SQL over streams: ksqlDB, Flink, RisingWave, Materialize, ClickHouse. */
 import type { Found, Occurrence, Source } from '../recogniser.ts';
-import { distinct, namesIn } from './names.ts';
+import { inlineConnectorNames } from './connectors.ts';
+import { distinct, moved, namesIn } from './names.ts';
 
 export function findInSql({ text }: Source): Found {
   return { names: distinct(sqlNames(withoutComments(text))) };
@@ -10,9 +11,10 @@ export function findInSql({ text }: Source): Found {
 export function sqlNames(text: string): readonly Occurrence[] {
   if (!/kafka|connector/i.test(text)) return [];
   const code = text.replace(/^[ \t]*--[ \t].*/gm, (comment) => ' '.repeat(comment.length));
-  return statementsOf(code).flatMap(({ statement, start }) =>
-    topicTexts(statement).flatMap((piece) => namesIn({ ...piece, start: piece.start + start })),
-  );
+  return statementsOf(code).flatMap(({ statement, start }) => [
+    ...topicTexts(statement).flatMap((piece) => namesIn({ ...piece, start: piece.start + start })),
+    ...inlineConnectorNames(statement).map((name) => moved(name, start)),
+  ]);
 }
 
 interface Place {

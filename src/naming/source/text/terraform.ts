@@ -3,10 +3,11 @@
  * quote or its line, so that one which is never closed is not looked through to the end of the file.
  */
 import type { Found, Occurrence, Source } from '../recogniser.ts';
-import { saysKafka } from './brokers.ts';
+import { isAboutKafka, saysKafka } from './brokers.ts';
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
+import { inlineConnectorNames } from './connectors.ts';
 import { variableNames } from './environment.ts';
-import { distinct, namesIn } from './names.ts';
+import { distinct, moved, namesIn } from './names.ts';
 import { settingNames } from './settings.ts';
 import { eachOf, TerraformValues } from './terraformValues.ts';
 
@@ -36,9 +37,11 @@ export function findInTerraform({ text }: Source): Found {
   const code = withoutComments(text);
   const blocks = blocksOf(code);
   const values = valuesOf(blocks);
+  const isKafka = isAboutKafka(code);
   const names = blocks.flatMap((block) => [
     ...resourceNames(block, values),
     ...moduleNames(block, values),
+    ...declaredNames(block, isKafka),
     ...manifestNames(block),
     ...environment(block),
   ]);
@@ -159,18 +162,29 @@ function moduleNames({ labels, body, start }: Block, values: TerraformValues): r
   return settingNames({ kind: 'map', entries }, new Set());
 }
 
+/** Defaults of variables, and locals, that are called "topics". The resources that use them are usually in another file. */
+function declaredNames({ labels, body, start }: Block, isKafka: boolean): readonly Occurrence[] {
+  if (labels[0] !== 'variable' && labels[0] !== 'locals') return [];
+  const isKafkaFile = isKafka || (labels[0] === 'variable' && isAboutKafka(body));
+  return attributesOf(body, start).flatMap(({ name, value, at }) => {
+    const key = name === 'default' ? (labels[1] ?? '') : name;
+    if ((labels[0] === 'variable' && name !== 'default') || !/topic/i.test(key)) return [];
+    // A value that refers to others can be a large graph. Its literals are found where they are written.
+    const node = new TerraformValues().read({ value, start: at });
+    if (node === undefined) return [];
+    return settingNames({ kind: 'map', entries: [{ key, keyStart: at, value: node }] }, new Set(), {
+      isKafkaFile,
+    });
+  });
+}
+
 /** Environment of a function or container in the file: `KAFKA_TOPIC = "orders"`. */
 function environment({ body, start, labels }: Block): readonly Occurrence[] {
   if (labels[0] !== 'resource' && labels[0] !== 'module') return [];
   const isKafka = saysKafka(body);
   const map = /^[ \t]*"?([A-Z][A-Z0-9_]*_?TOPICS?[A-Z0-9_]*)"?[ \t]*[=:][ \t]*("[^"\n]*")/gm;
   const pair = /name\s*[=:]\s*"([A-Z][A-Z0-9_]*)"\s*,?\s*value\s*[=:]\s*("[^"\n]*")/g;
-  const connector = /connector\.class/.test(body)
-    ? /^[ \t]*"(topics|kafka\.topic)"[ \t]*=[ \t]*"([^"\n]*)"/gm
-    : /(?!)/g;
-  const connected = [...body.matchAll(connector)].flatMap(({ 0: whole, 2: value = '', index }) =>
-    namesIn({ value, start: start + index + whole.length - 1 - value.length }),
-  );
+  const connected = inlineConnectorNames(body).map((name) => moved(name, start));
   const variables = [map, pair].flatMap((pattern) =>
     [...body.matchAll(pattern)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>
       variableNames(key, { value, start: start + index + whole.length - value.length }, isKafka),

@@ -10,6 +10,7 @@ import {
   findInYaml,
 } from './configuration.ts';
 import { findInDocumentation } from './documentation.ts';
+import { findInHttpRequests } from './httpRequests.ts';
 import { findInKafkaFile } from './kafkaFileNames.ts';
 import { findInNotebook } from './notebook.ts';
 import { findInSchemaChoices } from './schemaChoices.ts';
@@ -43,17 +44,23 @@ export const textRecognisers: readonly Recogniser[] = [
   { paths: called('properties'), gate: configured, readsProperties: true, find: findInProperties },
   { paths: called('ini|cfg|conf'), gate: configured, largest, readsProperties: true, find: findInSections },
   { paths: called('toml|alloy|river|hcl|nomad|tfvars'), gate: /topic/i, largest, find: findInBlocks },
-  { paths: called('xml'), gate: /topic|["']kafka:/i, largest, find: findInXml },
+  { paths: called('xml|config'), gate: /topic|["']kafka:/i, largest, find: findInXml },
   {
-    paths: /(?:^|\/)\.env(?:\.[\w.-]+)?$|\.env$|(?:^|\/)\.envrc$/i,
+    paths:
+      /(?:^|\/)\.env(?:[._-][\w.-]+|rc)?$|\.env(?:\.(?:dist|example|sample|template))?$|(?:^|\/)env[._-](?:dev|development|local|docker|test|staging|prod|production|dist|example|sample|template)$/i,
     gate: topic,
     readsProperties: true,
     find: findInEnvironment,
   },
+  { paths: /\.(?:http|rest)$/, gate: /topic/i, largest, find: findInHttpRequests },
   { paths: /\.ipynb$/, gate: /kafka|faust|quixstreams/i, find: findInNotebook },
   { paths: /\.(?:tf|tofu)$/, gate: topic, find: findInTerraform },
   { paths: /\.(?:k?sql)$/i, gate: topic, find: findInSql },
-  { paths: /\.(?:sh|bash|zsh|ksh|bat|cmd|ps1)$|(?:^|\/)Jenkinsfile$/i, gate: topic, find: findInShell },
+  {
+    paths: /\.(?:sh|bash|zsh|ksh|bat|cmd|psm?1)$|(?:^|\/)(?:Jenkinsfile|Procfile)$/i,
+    gate: topic,
+    find: findInShell,
+  },
   {
     paths: /(?:^|\/)(?:Dockerfile|Containerfile)(?:\.[\w.-]+)?$|\.Dockerfile$/i,
     gate: topic,

@@ -2,10 +2,22 @@
 
 /** `topic`, `topics`, `order-topic`, `TopicName`, `inputTopics`, `topic2`. */
 export function isTopicKey(key: string): boolean {
-  return (
-    /(?:^|[-_a-z])topics?(?:[-_]?(?:names?|list))?(?:[-_]?\d{1,3})?$/i.test(key) &&
-    !/(?:create|missing|delete)[-_]?topics?$/i.test(key)
-  );
+  return /(?:^|[-_a-z])topics?(?:[-_]?(?:names?|list))?(?:[-_]?\d{1,3})?$/i.test(key) && !action.test(key);
+}
+
+/** `auto-create-topics` is a switch and `create-topic` a job, but `order-create-topic` is a topic. */
+const action =
+  /(?:create|missing|delete)[-_]?topics$|(?:^|auto|allow|kafka|init)[-_]?(?:create|missing|delete)[-_]?topic$/i;
+
+/** Returns true for `topic-orders: shop.orders`, where the key has the subject after the word "topic". */
+export function isTopicPrefixKey(key: string, value: string): boolean {
+  const words = keyWords(key);
+  const subject = words.slice(words[0] === 'kafka' ? 2 : 1).filter((word) => word !== 'name');
+  if (!/^(?:kafka )?topics? /.test(words.join(' '))) return false;
+  // Debezium's router, in an application that registers the connector itself.
+  if (subject.join() === 'replacement') return true;
+  const rest = subject.join('-');
+  return !isTuningOf(rest, value) && repeatsKey(rest, value);
 }
 
 /** A topic's own name among what else is said of it. */
@@ -28,9 +40,52 @@ const tuning = new Set(
 );
 
 export function isTuning(key: string): boolean {
-  const words = key
+  return keyWords(key).some((word) => tuning.has(word));
+}
+
+/** Words that end the key of a setting whatever its value is: `consumer-group: consumer-group`. */
+const attribute =
+  /^(?:prefix|suffix|pattern|regex|group|id|class|(?:de)?serializer|serde|strategy|host|url|path)$/;
+/** Words that may be a topic's whole subject: `create: order-create`. */
+const event = /^(?:create|reset|count|min|max|delay|timeout|config|policy|description)$/;
+
+/**
+ * Like `isTuning`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of topics, and then the
+ * name repeats them: `password-reset: user.password-reset`.
+ */
+export function isTuningOf(key: string, value: string): boolean {
+  if (!isTuning(key)) return false;
+  const words = keyWords(key).filter((word) => !/^(?:names?|kafka)$/.test(word));
+  const last = words.at(-1) ?? '';
+  if (words.length === 1 ? !event.test(last) : attribute.test(last)) return true;
+  const valueWords = literalWords(value);
+  return valueWords.length < 2 || !words.every((word) => hasStem(valueWords, word));
+}
+
+/** Returns true if the value contains a word of its key, as the names of topics usually do: `orders: shop.order.v1`. */
+export function repeatsKey(key: string, value: string): boolean {
+  const valueWords = literalWords(value);
+  return keyWords(key).some((word) => word.length > 2 && hasStem(valueWords, word));
+}
+
+/** The words of a key in lower case: `readTopic`, `READ_TOPIC` and `read-topic` have the same. */
+export function keyWords(key: string): readonly string[] {
+  return key
     .replace(/([a-z0-9])(?=[A-Z])/g, '$1 ')
     .toLowerCase()
-    .split(/[^a-z0-9]+/);
-  return words.some((word) => tuning.has(word));
+    .split(/[^a-z0-9]+/)
+    .filter((word) => word !== '');
+}
+
+/** No legal name is longer, and the limit keeps the comparison of words cheap. */
+const maxNameLength = 249;
+
+/** The words of a value without the name of a placeholder, which repeats the key in any setting. */
+function literalWords(value: string): readonly string[] {
+  return keyWords(value.replace(/^\$\{[\w.-]*/, '').slice(0, maxNameLength));
+}
+
+function hasStem(words: readonly string[], word: string): boolean {
+  const stem = word.length > 4 ? word.replace(/(?:ed|e|s)$/, '') : word;
+  return words.some((candidate) => candidate.startsWith(stem));
 }

@@ -6,15 +6,24 @@ import { type TextStyle, writtenText } from './writtenText.ts';
 /** Deeper than anybody nests by hand, and aliases that stand for each other end here. */
 const deepest = 60;
 
+/** Only aliases of short scalars are resolved. Others could make the tree much larger than the text. */
+const maxAliasLength = 300;
+
 export function yamlTrees(text: string): readonly ConfigNode[] {
   const source = withoutHoles(text);
   const documents = parseAllDocuments(source, { logLevel: 'silent', uniqueKeys: false, strict: false });
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document) => {
+    const anchored = new Map<string, ConfigNode>();
     const read = (node: Node | null | undefined, depth: number): ConfigNode | undefined => {
       if (node === null || node === undefined || depth > deepest) return undefined;
-      if (isAlias(node)) return undefined;
-      if (isScalar(node)) return scalar(node, source);
+      if (isAlias(node)) return anchored.get(node.source);
+      if (isScalar(node)) {
+        const value = scalar(node, source);
+        if (node.anchor !== undefined && value?.kind === 'text' && value.value.length <= maxAliasLength)
+          anchored.set(node.anchor, value);
+        return value;
+      }
       if (isSeq(node)) {
         const items = node.items.map((item) => read(item as Node, depth + 1));
         return { kind: 'list', items: items.filter((item) => item !== undefined) };
@@ -96,6 +105,14 @@ function withoutHoles(text: string): string {
       // Only up to the last end: what is never closed would be followed to the end of its line from each beginning.
       const end = rest.lastIndexOf('}}') + 2;
       const holes = end < 2 ? '' : rest.slice(0, end);
-      return holes.replace(/\{\{.*?\}\}/g, (hole) => '%'.repeat(hole.length)) + rest.slice(holes.length);
+      return holes.replace(/\{\{.*?\}\}/g, filled) + rest.slice(holes.length);
     });
+}
+
+/** Keeps the literal of `{{ .Values.topic | default "orders" }}` at its offset, in the form `${______:orders  }`. */
+function filled(hole: string): string {
+  const [, before, name] =
+    /^(.{3,200}\| ?default[ (]["'])([\w.-]+)["']\)?(?: ?\| ?quote)? ?-?\}\}$/.exec(hole) ?? [];
+  if (before === undefined || name === undefined) return '%'.repeat(hole.length);
+  return `\${${'_'.repeat(before.length - 3)}:${name}`.padEnd(hole.length - 1).concat('}');
 }

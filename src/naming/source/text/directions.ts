@@ -1,0 +1,32 @@
+/** Settings that make a framework read or write a topic without any call in the program. */
+import type { Role } from '../code/roles.ts';
+import type { Occurrence } from '../recogniser.ts';
+
+const directed: readonly (readonly [path: RegExp, role: Role])[] = [
+  [/^mp\.messaging\.incoming\.[^.]+\.topics?$/, 'reads'],
+  [/^mp\.messaging\.incoming\.[^.]+\.(?:dead-letter-queue\.topic|delayed-retry-topic\.topics)$/, 'writes'],
+  [/^mp\.messaging\.outgoing\.[^.]+\.topic$/, 'writes'],
+  [/^spring\.cloud\.stream\.kafka\..*dlq-?name$/i, 'writes'],
+];
+
+/** @param isReadByProgram a program uses the key itself, and so may pass the default topic to a listener */
+export function roleOfSetting(path: string, isReadByProgram: boolean): Role | undefined {
+  if (/^spring\.kafka\.template\.default-?topic$/i.test(path)) return isReadByProgram ? undefined : 'writes';
+  return directed.find(([pattern]) => pattern.test(path))?.[1];
+}
+
+/**
+ * Returns true for a file that configures the service in whose folder it is. Deployment files and the files of a
+ * configuration server configure other services, so a direction in them would draw a wrong arrow.
+ */
+export function isOwnConfiguration(path: string): boolean {
+  return (
+    /(?:^|(?:^|\/)resources\/(?:config\/|META-INF\/)?)(?:application|bootstrap|microprofile-config)[\w.-]*$|(?:^|\/)resources\/[^/]+$/.test(
+      path,
+    ) && !/-tests?\.\w+$/.test(path)
+  );
+}
+
+export function withoutRole({ role: _, ...name }: Occurrence): Occurrence {
+  return name;
+}

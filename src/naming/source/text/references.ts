@@ -1,0 +1,45 @@
+/** Placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
+import type { Role } from '../code/roles.ts';
+import type { Occurrence } from '../recogniser.ts';
+import type { ConfigText, Setting } from './configTree.ts';
+import { namesInText } from './writtenText.ts';
+
+const reference = /^\s*\$\{([\w.-]+)(?::[^{}]*)?\}\s*$/;
+
+export class References {
+  readonly #settings: readonly Setting[];
+  readonly #followed = new Set<string>();
+  #byKey: Map<string, ConfigText[]> | undefined;
+
+  constructor(settings: readonly Setting[]) {
+    this.#settings = settings;
+  }
+
+  /**
+   * Returns the names in a value and in the settings that it refers to. Each key is followed once for each role, which ends
+   * cycles and keeps the work linear.
+   */
+  namesOf(text: ConfigText, role: Role | undefined): readonly Occurrence[] {
+    const texts = [text];
+    for (const { value } of texts)
+      for (const part of value.split(',')) {
+        const key = reference.exec(part)?.[1];
+        if (key === undefined || this.#followed.has(`${role} ${key}`)) continue;
+        this.#followed.add(`${role} ${key}`);
+        for (const target of this.#textsAt(key)) texts.push(target);
+      }
+    return texts.flatMap((target) => namesInText(target));
+  }
+
+  #textsAt(key: string): readonly ConfigText[] {
+    if (this.#byKey === undefined) {
+      this.#byKey = new Map();
+      for (const { path, text } of this.#settings) {
+        const texts = this.#byKey.get(path.join('.'));
+        if (texts === undefined) this.#byKey.set(path.join('.'), [text]);
+        else texts.push(text);
+      }
+    }
+    return this.#byKey.get(key) ?? [];
+  }
+}

@@ -1,0 +1,114 @@
+/** Spring Cloud Stream: the binder and the direction of each binding in a configuration file. */
+import type { Role } from '../code/roles.ts';
+import { saysKafka, saysOther } from './brokers.ts';
+import type { Setting } from './configTree.ts';
+import { keyWords } from './topicKeys.ts';
+
+const destination = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/i;
+/** A property of a binding: the binder's own prefix, if any, the binding's name, and the first key below it. */
+const bindingProperty =
+  /^spring\.cloud\.stream\.(?:([\w-]+)\.(?:streams\.)?)?bindings\.(.+?)\.(binder|group|consumer|producer)(?:\.|$)/i;
+const functionBinding = /^(.+)-(in|out)-\d+$/;
+/** Words that form a noun with "in" or "out". The binding `check-in` may well be an output. */
+const phrasalVerb =
+  /^(?:check(?:ed)?|sign(?:ed)?|log(?:ged)?|opt(?:ed)?|clock(?:ed)?|stock|sold|time[d]?|pay|cash|plug|roll|lock(?:ed)?|drop|transfer)$/;
+
+export class StreamBindings {
+  /** The binder that a binding selects, by the name of the binding. */
+  readonly #binders = new Map<string, string>();
+  /** The types of the binders that the file defines under names of its own. */
+  readonly #binderTypes = new Map<string, string>();
+  /** The binder-specific sections in which a binding has properties: `kafka`, `rabbit`. */
+  readonly #sections = new Map<string, Set<string>>();
+  readonly #roles = new Map<string, Set<Role>>();
+  /** The generated name of a function's binding, by its alias. */
+  readonly #aliased = new Map<string, string>();
+  #defaultBinder: string | undefined;
+  /** The binding prefixes of the functions that are bound. Undefined if the file does not list them. */
+  #functions: Set<string> | undefined;
+
+  constructor(settings: readonly Setting[]) {
+    for (const { path, text } of settings)
+      if (path[0] === 'spring' && path[1] === 'cloud') this.#add(path.join('.'), text.value);
+  }
+
+  /** Returns true for the destination of a binding that uses RabbitMQ or another broker. */
+  isForOtherBroker(path: string): boolean {
+    const name = destination.exec(path)?.[1];
+    if (name === undefined) return false;
+    const binder = this.#binders.get(name) ?? this.#defaultBinder;
+    const types =
+      binder === undefined
+        ? [...(this.#sections.get(name) ?? [])]
+        : [this.#binderTypes.get(binder) ?? binder];
+    return types.some(isOtherBinder) && !types.some(saysKafka);
+  }
+
+  /** Returns the direction of the binding whose destination is at `path`, if the file determines it. */
+  roleOf(path: string): Role | undefined {
+    const name = destination.exec(path)?.[1];
+    if (name === undefined) return undefined;
+    const [, function_, direction] = functionBinding.exec(this.#aliased.get(name) ?? name) ?? [];
+    // StreamBridge sends to any output binding, but an input binding needs a bound function.
+    if (direction === 'out') return 'writes';
+    if (function_ !== undefined) return this.#isBound(function_) ? 'reads' : undefined;
+    const roles = this.#roles.get(name) ?? new Set();
+    return roleInName(name) ?? (roles.size === 1 ? [...roles][0] : undefined);
+  }
+
+  #isBound(function_: string): boolean {
+    return this.#functions?.has(function_.replace(/[^\w]/g, '')) ?? true;
+  }
+
+  #add(path: string, value: string): void {
+    const alias = /^spring\.cloud\.stream\.function\.bindings\.(.+)$/.exec(path)?.[1];
+    const binder = /^spring\.cloud\.stream\.binders\.([^.]+)\.type$/.exec(path)?.[1];
+    const listed = /^spring\.cloud\.stream\.(in|out)put-?bindings$/i.exec(path)?.[1];
+    if (alias !== undefined) this.#aliased.set(value, alias);
+    else if (binder !== undefined) this.#binderTypes.set(binder, value);
+    else if (listed !== undefined)
+      for (const name of value.split(';'))
+        addTo(this.#roles, name.trim(), listed === 'in' ? 'reads' : 'writes');
+    else if (/^spring\.cloud\.stream\.default[-.]?binder$/i.test(path)) this.#defaultBinder = value;
+    else if (/^spring\.cloud\.(?:stream\.)?function\.definition$/.test(path)) this.#addFunctions(value);
+    else this.#addProperty(path, value);
+  }
+
+  /** `clean|pack;ship` binds two functions, with the prefixes `cleanpack` and `ship`. */
+  #addFunctions(definition: string): void {
+    if (definition.includes('${')) return;
+    this.#functions ??= new Set();
+    for (const function_ of definition.split(/[;,]/)) this.#functions.add(function_.replace(/[^\w]/g, ''));
+  }
+
+  #addProperty(path: string, value: string): void {
+    const [, section, name, key] = bindingProperty.exec(path) ?? [];
+    if (name === undefined) return;
+    if (section !== undefined) addTo(this.#sections, name, section);
+    // `group` is no evidence: many files set it on outputs too, where it is ignored.
+    if (key === 'binder') this.#binders.set(name, value);
+    else if (key !== 'group') addTo(this.#roles, name, key === 'consumer' ? 'reads' : 'writes');
+  }
+}
+
+function isOtherBinder(type: string): boolean {
+  return saysOther(type) || /rocketmq|eventhubs/i.test(type);
+}
+
+/** The convention of annotation-based bindings: `input`, `orders-out`, `outboundOrders`. */
+function roleInName(name: string): Role | undefined {
+  const words = keyWords(name).filter((word) => !/^(?:channel|binding|\d+)$/.test(word));
+  const last =
+    phrasalVerb.test(words.at(-2) ?? '') && /^(?:in|out)$/.test(words.at(-1) ?? '') ? '' : words.at(-1);
+  const reads =
+    /^(?:in|input\d*|inbound|consumer)$/.test(last ?? '') || /^(?:input|inbound)$/.test(words[0] ?? '');
+  const writes =
+    /^(?:out|output\d*|outbound|producer|publisher)$/.test(last ?? '') ||
+    /^(?:output|outbound)$/.test(words[0] ?? '');
+  if (reads === writes) return undefined;
+  return reads ? 'reads' : 'writes';
+}
+
+function addTo<T>(sets: Map<string, Set<T>>, key: string, value: T): void {
+  sets.set(key, (sets.get(key) ?? new Set<T>()).add(value));
+}

@@ -1,0 +1,44 @@
+/** An index of the keys that programs pass to Kafka as topics. See `Source.topicProperties`. */
+
+/** One set of keys serves all files of a scan, so it is indexed only once. */
+const indexes = new WeakMap<ReadonlySet<string>, TopicProperties>();
+
+export class TopicProperties {
+  readonly #size: number;
+  readonly #keys: ReadonlySet<string>;
+  readonly #firstWords: RegExp | undefined;
+
+  static of(keys: ReadonlySet<string>): TopicProperties {
+    const known = indexes.get(keys);
+    const index = known !== undefined && known.#size === keys.size ? known : new TopicProperties(keys);
+    indexes.set(keys, index);
+    return index;
+  }
+
+  private constructor(keys: ReadonlySet<string>) {
+    this.#size = keys.size;
+    this.#keys = new Set([...keys].map(withoutSeparators));
+    const word = /[A-Z]?[a-z\d]+|[A-Z\d]+/;
+    const words = new Set([...keys].flatMap((key) => word.exec(key.split(/[.:]/).at(-1) ?? '') ?? []));
+    this.#firstWords = words.size === 0 ? undefined : new RegExp([...words].join('|'), 'i');
+  }
+
+  /** Tests a whole key in any spelling: `app.order-topic`, `App:OrderTopic`, `APP_ORDER_TOPIC`. */
+  has(key: string): boolean {
+    return this.#size > 0 && this.#keys.has(withoutSeparators(key));
+  }
+
+  /** Tests the name of an environment variable, which means the same at any depth of a file. */
+  hasVariable(name: string): boolean {
+    return (/^[A-Z][A-Z\d_]*$/.test(name) || name.includes('__')) && this.has(name);
+  }
+
+  /** A cheap test before parsing. It looks for the first word of each key's last part, which is the same in all spellings. */
+  mayBeSetIn(text: string): boolean {
+    return this.#firstWords?.test(text) === true;
+  }
+}
+
+function withoutSeparators(key: string): string {
+  return key.replace(/\[\d+\]|[-_.:]/g, '').toLowerCase();
+}
