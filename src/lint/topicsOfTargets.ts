@@ -3,6 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isManifest, Services } from '../naming/services.ts';
 import { topicPlaces } from '../naming/topicMap.ts';
+import { unresolvedPlaces } from '../naming/unresolvedPlaces.ts';
 import type { FolderNames } from './folderScan.ts';
 import { workTreeOf } from './ignoreRules.ts';
 import type { ReportedPlace } from './report/judgedName.ts';
@@ -24,7 +25,7 @@ export async function topicsOfTargets(targets: readonly LookedThrough[]): Promis
   const services = new Services(folders.flat().map(slashed));
   const places = targets.flatMap(({ folder, found, shown }) => {
     const names = found.files.flatMap(({ path, names: inFile }) => inFile.map((name) => ({ ...name, path })));
-    return topicPlaces(names, found.uses).map((place) => {
+    return [...topicPlaces(names, found.uses), ...unresolvedPlaces(found.uses)].map((place) => {
       const whole = slashed(join(folder, place.path));
       return { ...place, whole, service: services.of(whole), file: shown(place.path) };
     });

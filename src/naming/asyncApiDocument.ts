@@ -4,11 +4,14 @@
  */
 import type { ServiceTopic } from './topicMap.ts';
 
+/** No topic can have this name, because it contains parentheses. */
+const unknownChannel = '(unknown)';
+
 export function asyncApiDocument(title: string, topics: readonly ServiceTopic[]): string {
-  const channels = topics.flatMap(({ name }) => [`  ${yamlText(name)}:`, `    address: ${yamlText(name)}`]);
+  const channels = topics.flatMap(channel);
   const operations = topics.flatMap(({ name, writers, readers }) => [
-    ...writers.flatMap((service) => operation(service, 'send', name)),
-    ...readers.flatMap((service) => operation(service, 'receive', name)),
+    ...writers.flatMap((service) => operation(service, 'send', name || unknownChannel)),
+    ...readers.flatMap((service) => operation(service, 'receive', name || unknownChannel)),
   ]);
   const lines = [
     'asyncapi: 3.0.0',
@@ -20,6 +23,22 @@ export function asyncApiDocument(title: string, topics: readonly ServiceTopic[])
     ...section('operations', operations),
   ];
   return lines.map((line) => `${line}\n`).join('');
+}
+
+function channel({ name, unknownDirection }: ServiceTopic): readonly string[] {
+  if (name === '') {
+    // AsyncAPI defines a null address as unknown.
+    const description = 'Topics whose names are set at run time, or could not be determined.';
+    return [`  ${yamlText(unknownChannel)}:`, '    address: null', `    description: ${description}`];
+  }
+  const lines = [`  ${yamlText(name)}:`, `    address: ${yamlText(name)}`];
+  if (unknownDirection.length === 0) return lines;
+  // An operation must either send or receive, so the channel lists these services.
+  return [
+    ...lines,
+    `    description: ${yamlText(`Used by ${unknownDirection.join(', ')}. The direction is unknown.`)}`,
+    `    x-unknown-direction: [${unknownDirection.map(yamlText).join(', ')}]`,
+  ];
 }
 
 function operation(service: string, action: 'send' | 'receive', topic: string): readonly string[] {

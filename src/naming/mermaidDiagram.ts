@@ -1,19 +1,26 @@
 /** The map of topics as a Mermaid flowchart: from the services that write, over the topics, to the services that read. */
 import type { ServiceTopic } from './topicMap.ts';
 
-/** Without the topics that no service writes to or reads: there is nothing to draw a line to. */
+/** Omits the topics that no service uses. Dotted lines show an unknown direction or an unknown topic. */
 export function mermaidDiagram(topics: readonly ServiceTopic[]): string {
-  const drawn = topics.filter(({ writers, readers }) => writers.length + readers.length > 0);
-  const services = [...new Set(drawn.flatMap(({ writers, readers }) => [...writers, ...readers]))].sort();
+  const usersOf = (topic: ServiceTopic) => [...topic.writers, ...topic.readers, ...topic.unknownDirection];
+  const drawn = topics.filter((topic) => topic.name !== '' && usersOf(topic).length > 0);
+  const unknown = topics.find(({ name }) => name === '');
+  const services = [...new Set(topics.flatMap(usersOf))].sort();
   const idOf = (service: string) => `service${services.indexOf(service) + 1}`;
+  // Each use gets its own node. A shared node would show a flow between unrelated services.
+  const unknownNode = (id: string) => `${id}(["unknown topic"])`;
   const lines = [
     'flowchart LR',
     ...services.map((service) => `  ${idOf(service)}[${label(service)}]`),
     ...drawn.map(({ name }, index) => `  topic${index + 1}([${label(name)}])`),
-    ...drawn.flatMap(({ writers, readers }, index) => [
+    ...drawn.flatMap(({ writers, readers, unknownDirection }, index) => [
       ...writers.map((service) => `  ${idOf(service)} --> topic${index + 1}`),
       ...readers.map((service) => `  topic${index + 1} --> ${idOf(service)}`),
+      ...unknownDirection.map((service) => `  ${idOf(service)} -.-|direction unknown| topic${index + 1}`),
     ]),
+    ...(unknown?.writers ?? []).map(idOf).map((id) => `  ${id} -.-> ${unknownNode(`${id}out`)}`),
+    ...(unknown?.readers ?? []).map(idOf).map((id) => `  ${unknownNode(`${id}in`)} -.-> ${id}`),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }

@@ -23,7 +23,12 @@ export interface UsedTopic extends Omit<WrittenName, 'mention'> {
 
 /** What a file has to do with a topic: configuration, scripts and tests only name it. */
 export interface TopicPlace extends Omit<UsedTopic, 'role'> {
-  readonly act: 'writes' | 'reads' | 'named';
+  /** `unknown` is a use whose direction could not be determined. The same file also has a `named` place or a direction. */
+  readonly act: 'writes' | 'reads' | 'named' | 'unknown';
+}
+
+export interface ServicePlace extends TopicPlace {
+  readonly service: string;
 }
 
 export interface MappedTopic<Place extends TopicPlace = TopicPlace> {
@@ -31,13 +36,18 @@ export interface MappedTopic<Place extends TopicPlace = TopicPlace> {
   readonly writes: readonly Place[];
   readonly reads: readonly Place[];
   readonly named: readonly Place[];
+  /** Uses of unknown direction, in services that are not known to publish to the topic or to read it. */
+  readonly unknown: readonly Place[];
 }
 
 /** A topic and the services that use it. */
 export interface ServiceTopic {
+  /** Empty for the entry that stands for all unknown topics. */
   readonly name: string;
   readonly writers: readonly string[];
   readonly readers: readonly string[];
+  /** The services that use the topic in an unknown direction. */
+  readonly unknownDirection: readonly string[];
 }
 
 /** The places of a folder's topics; where a file writes to a topic or reads it, that it also names it is no news. */
@@ -57,24 +67,48 @@ export function topicPlaces(
   return [...new Map(places.map((place) => [`${place.act} ${place.line} ${keyOf(place)}`, place])).values()];
 }
 
-/** The topics in the order of their names. */
-export function topicMap<Place extends TopicPlace>(places: readonly Place[]): readonly MappedTopic<Place>[] {
-  const byName = new Map<string, { writes: Place[]; reads: Place[]; named: Place[] }>();
+/** Returns the topics in the order of their names, without the unknown topics. */
+export function topicMap<Place extends ServicePlace>(
+  places: readonly Place[],
+): readonly MappedTopic<Place>[] {
+  const byName = new Map<string, Place[]>();
   for (const place of places) {
-    const topic = byName.get(place.name) ?? { writes: [], reads: [], named: [] };
-    byName.set(place.name, topic);
-    topic[place.act].push(place);
+    const same = byName.get(place.name) ?? [];
+    same.push(place);
+    if (place.name !== '') byName.set(place.name, same);
   }
-  return [...byName].map(([name, topic]) => ({ name, ...topic })).sort((a, b) => (a.name < b.name ? -1 : 1));
+  return [...byName]
+    .map(([name, same]) => mappedTopic(name, same))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Who uses each topic, without the names that no topic of Kafka can have. */
-export function serviceTopics(
-  places: readonly (TopicPlace & { readonly service: string })[],
-): readonly ServiceTopic[] {
+/** Returns the places that publish to or read a topic whose name could not be determined. */
+export function unknownTopics<Place extends ServicePlace>(
+  places: readonly Place[],
+): MappedTopic<Place> | undefined {
+  const unnamed = places.filter(({ name }) => name === '');
+  return unnamed.length === 0 ? undefined : mappedTopic('', unnamed);
+}
+
+function mappedTopic<Place extends ServicePlace>(name: string, places: readonly Place[]): MappedTopic<Place> {
+  const having = (act: TopicPlace['act']) => places.filter((place) => place.act === act);
+  const [writes, reads] = [having('writes'), having('reads')];
+  const directed = servicesOf([...writes, ...reads]);
+  const unknown = having('unknown').filter(({ service }) => !directed.includes(service));
+  return { name, writes, reads, named: having('named'), unknown };
+}
+
+/** Returns the services of each topic with a valid name. The entry for unknown topics is last. */
+export function serviceTopics(places: readonly ServicePlace[]): readonly ServiceTopic[] {
   return topicMap(places)
     .filter(({ name }) => illegality(name) === undefined)
-    .map(({ name, writes, reads }) => ({ name, writers: servicesOf(writes), readers: servicesOf(reads) }));
+    .concat(unknownTopics(places) ?? [])
+    .map(({ name, writes, reads, unknown }) => ({
+      name,
+      writers: servicesOf(writes),
+      readers: servicesOf(reads),
+      unknownDirection: servicesOf(unknown),
+    }));
 }
 
 /** In the order of their names. */

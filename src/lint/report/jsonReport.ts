@@ -1,6 +1,6 @@
 /** The report as one JSON object, for scripts. */
 import type { Verdict } from '../../naming/check.ts';
-import { topicMap } from '../../naming/topicMap.ts';
+import { topicMap, unknownTopics } from '../../naming/topicMap.ts';
 import { isDeparture, type JudgedName, type Report, type ReportedPlace } from './judgedName.ts';
 
 interface JsonName {
@@ -25,13 +25,20 @@ interface JsonPlace {
 /** `{"names": […], "topics": […]}`: all names, or those that depart from something, and who uses which topic. */
 export function jsonReport({ names, topics }: Report, all: boolean): string {
   const shown = all ? names : names.filter(isDeparture);
-  const mapped = topicMap(topics).map(({ name, writes, reads, named }) => ({
+  const mapped = topicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
     name,
     writes: writes.map(jsonPlace),
     reads: reads.map(jsonPlace),
     named: named.map(jsonPlace),
+    unknownDirection: unknown.length === 0 ? undefined : unknown.map(jsonPlace),
   }));
-  return `${JSON.stringify({ names: shown.map(jsonName), topics: mapped }, undefined, 2)}\n`;
+  const unnamed = unknownTopics(topics);
+  const report = {
+    names: shown.map(jsonName),
+    topics: mapped,
+    unknownTopics: unnamed && { writes: unnamed.writes.map(jsonPlace), reads: unnamed.reads.map(jsonPlace) },
+  };
+  return `${JSON.stringify(report, undefined, 2)}\n`;
 }
 
 function jsonPlace({ service, file, line }: ReportedPlace): JsonPlace {

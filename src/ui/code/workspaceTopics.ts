@@ -82,7 +82,8 @@ export class WorkspaceTopics implements vscode.Disposable {
     const onCluster = new Set(topics.current);
     const rows = workspaceTopicsTree(names.topicPlaces, (topic) => onCluster.has(topic), this.#words);
     this.#pane.show(rows);
-    this.#pane.view.description = rows.length === 0 ? '' : this.#words.count(rows.length);
+    const count = rows.filter(({ target }) => target.topic !== undefined).length;
+    this.#pane.view.description = count === 0 ? '' : this.#words.count(count);
   }
 }
 

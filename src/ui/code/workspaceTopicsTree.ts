@@ -1,5 +1,11 @@
 /** The rows of Topics in This Workspace: below each topic who publishes to it and who reads it, by service and file. Pure. */
-import { type MappedTopic, servicesOf, type TopicPlace, topicMap } from '../../naming/topicMap.ts';
+import {
+  type MappedTopic,
+  servicesOf,
+  type TopicPlace,
+  topicMap,
+  unknownTopics,
+} from '../../naming/topicMap.ts';
 import type { ItemView, TreeNode } from '../explorer/tree.ts';
 import { joined, list, type Words } from '../words.ts';
 
@@ -19,56 +25,89 @@ export function workspaceTopicsTree(
   isOnCluster: (topic: string) => boolean,
   words: Words,
 ): readonly TreeNode[] {
-  return topicMap(places).map((topic) => topicNode(topic, isOnCluster(topic.name), words));
+  const unknown = unknownTopics(places);
+  return [
+    ...topicMap(places).map((topic) => topicNode(topic, isOnCluster(topic.name), words)),
+    ...(unknown === undefined ? [] : [unknownTopicsNode(unknown, words)]),
+  ];
 }
 
 function topicNode(topic: Topic, isOnCluster: boolean, words: Words): TreeNode {
-  const { name, writes, reads, named } = topic;
-  const [writers, readers] = [list(servicesOf(writes)), list(servicesOf(reads))];
-  const said = [
-    writers === '' ? undefined : words.t('Published by {0}', writers),
-    readers === '' ? undefined : words.t('Read by {0}', readers),
-    isOnCluster ? words.t('Exists on the connected cluster') : undefined,
+  const { name } = topic;
+  const details = [
+    ...usageTexts(topic, words),
+    ...(isOnCluster ? [words.t('Exists on the connected cluster')] : []),
   ];
-  const flow = writers === '' && readers === '' ? undefined : `${writers} → ${readers}`.trim();
   return {
     id: `topic ${name}`,
     target: { topic: name },
     view: {
       label: name,
-      description: joined([flow, isOnCluster ? words.t('on the cluster') : undefined]),
-      tooltip: [name, ...said.filter((one) => one !== undefined)].join('\n'),
+      description: joined([flowText(topic, words), isOnCluster ? words.t('on the cluster') : undefined]),
+      tooltip: [name, ...details].join('\n'),
       icon: 'layers',
       context: 'workspaceTopic',
       collapsible: 'collapsed',
-      spoken: joined([name, ...said]),
+      spoken: joined([name, ...details]),
     },
-    children: [
-      ...servicesOf(writes).map((service) =>
-        groupNode(`${name} writes ${service}`, placesOf(service, writes), {
-          label: service,
-          description: words.t('publishes'),
-          icon: 'send',
-        }),
-      ),
-      ...servicesOf(reads).map((service) =>
-        groupNode(`${name} reads ${service}`, placesOf(service, reads), {
-          label: service,
-          description: words.t('reads'),
-          icon: 'eye',
-        }),
-      ),
-      ...(named.length === 0
-        ? []
-        : [
-            groupNode(
-              `${name} named`,
-              named.map((place) => placeNode(place, place.path)),
-              { label: words.t('Other references'), icon: 'references' },
-            ),
-          ]),
-    ],
+    children: [...serviceNodes(topic, words), ...referenceNodes(topic, words)],
   };
+}
+
+function unknownTopicsNode(topic: Topic, words: Words): TreeNode {
+  const label = words.t('Unknown topics');
+  const details = usageTexts(topic, words);
+  const reason = words.t('The topic names are set at run time, or Eddy could not determine them.');
+  return groupNode('unknown topics', serviceNodes(topic, words), {
+    label,
+    description: list(servicesOf([...topic.writes, ...topic.reads])),
+    tooltip: [reason, ...details].join('\n'),
+    icon: 'question',
+    collapsible: 'collapsed',
+    spoken: joined([label, ...details]),
+  });
+}
+
+function flowText({ writes, reads, unknown }: Topic, words: Words): string {
+  const arrow = `${list(servicesOf(writes))} → ${list(servicesOf(reads))}`.trim();
+  return joined([
+    writes.length + reads.length === 0 ? undefined : arrow,
+    unknown.length === 0 ? undefined : words.t('direction unknown: {0}', list(servicesOf(unknown))),
+  ]);
+}
+
+function usageTexts({ writes, reads, unknown }: Topic, words: Words): readonly string[] {
+  return [
+    ...(writes.length === 0 ? [] : [words.t('Published by {0}', list(servicesOf(writes)))]),
+    ...(reads.length === 0 ? [] : [words.t('Read by {0}', list(servicesOf(reads)))]),
+    ...(unknown.length === 0 ? [] : [words.t('Used by {0}, direction unknown', list(servicesOf(unknown)))]),
+  ];
+}
+
+function serviceNodes(topic: Topic, words: Words): readonly TreeNode[] {
+  const groups = [
+    { act: 'writes', description: words.t('publishes'), icon: 'send' },
+    { act: 'reads', description: words.t('reads'), icon: 'eye' },
+    { act: 'unknown', description: words.t('direction unknown'), icon: 'question' },
+  ] as const;
+  return groups.flatMap(({ act, ...view }) =>
+    servicesOf(topic[act]).map((service) =>
+      groupNode(`${topic.name} ${act} ${service}`, placesOf(service, topic[act]), {
+        label: service,
+        ...view,
+      }),
+    ),
+  );
+}
+
+/** Omits the files that are already listed with an unknown direction. */
+function referenceNodes({ name, named, unknown }: Topic, words: Words): readonly TreeNode[] {
+  const listed = new Set(unknown.map(({ uri }) => uri.toString()));
+  const nodes = named
+    .filter(({ uri }) => !listed.has(uri.toString()))
+    .map((place) => placeNode(place, place.path));
+  const view = { label: words.t('Other references'), icon: 'references' };
+  return nodes.length === 0 ? [] : [groupNode(`${name} named`, nodes, view)];
 }
 
 function groupNode(

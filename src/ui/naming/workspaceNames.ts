@@ -8,6 +8,7 @@ import { Judge, type Judgement } from '../../naming/judge.ts';
 import { Services } from '../../naming/services.ts';
 import { type TopicPlace, topicPlaces } from '../../naming/topicMap.ts';
 import { type ScannedFolder, TopicOrigins } from '../../naming/topicOrigins.ts';
+import { unresolvedPlaces } from '../../naming/unresolvedPlaces.ts';
 import { oneSidedTopics } from '../../naming/usage.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
 import { inSlices } from '../slices.ts';
@@ -141,7 +142,7 @@ export class WorkspaceNames implements vscode.Disposable {
         const path = pathIn(folder, uri);
         return found.map(({ name, line, mention }) => ({ name, line, mention, path }));
       });
-      return topicPlaces(names, uses).map((place) => {
+      return [...topicPlaces(names, uses), ...unresolvedPlaces(uses)].map((place) => {
         const uri = vscode.Uri.joinPath(folder.uri, place.path);
         const pathInService = services.pathWithin(uri.path);
         return { ...place, uri, service: services.of(uri.path), pathInService };

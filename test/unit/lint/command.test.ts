@@ -141,6 +141,23 @@ describe('lint on the command line', () => {
       });
     });
 
+    it('adds fields for unknown directions and topics, and keeps the place under named', async () => {
+      folder.write({
+        'shop/package.json': '{}',
+        'shop/application.yml': 'kafka:\n  topic: orders\n',
+        'shop/a.ts': producerOf('x').replace("'x'", 'row.topic'),
+      });
+      const { topics, unknownTopics } = JSON.parse((await lint('--format=json', folder.root)).out);
+      const setting = [{ service: 'shop', file: at('shop/application.yml'), line: 2 }];
+      assert.deepEqual(topics, [
+        { name: 'orders', writes: [], reads: [], named: setting, unknownDirection: setting },
+      ]);
+      assert.deepEqual(unknownTopics, {
+        writes: [{ service: 'shop', file: at('shop/a.ts'), line: 3 }],
+        reads: [],
+      });
+    });
+
     it('says who writes to a topic and who reads it, of which service, and how its name was found', async () => {
       const topics = "export const ORDERS = 'orders';\n";
       const client = "import { Kafka } from 'kafkajs';\nimport { ORDERS } from '../topics';\n";

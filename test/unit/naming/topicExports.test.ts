@@ -6,8 +6,8 @@ import { mermaidDiagram } from '../../../src/naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../../src/naming/topicMap.ts';
 
 const topics: readonly ServiceTopic[] = [
-  { name: 'orders', writers: ['shop'], readers: ['billing', 'shop'] },
-  { name: 'parcels', writers: [], readers: [] },
+  { name: 'orders', writers: ['shop'], readers: ['billing', 'shop'], unknownDirection: [] },
+  { name: 'parcels', writers: [], readers: [], unknownDirection: [] },
 ];
 
 describe('topics as AsyncAPI', () => {
@@ -45,7 +45,7 @@ describe('topics as AsyncAPI', () => {
     const document = parse(
       asyncApiDocument(
         'a: b #c',
-        names.map((name) => ({ name, writers: ['a/b "c"'], readers: [] })),
+        names.map((name) => ({ name, writers: ['a/b "c"'], readers: [], unknownDirection: [] })),
       ),
     );
     assert.equal(document.info.title, 'a: b #c');
@@ -82,7 +82,9 @@ describe('topics as a Mermaid diagram', () => {
   });
 
   it('have labels that end where they should', () => {
-    const [, service] = mermaidDiagram([{ name: 'orders', writers: ['a "b" <c>'], readers: [] }]).split('\n');
+    const [, service] = mermaidDiagram([
+      { name: 'orders', writers: ['a "b" <c>'], readers: [], unknownDirection: [] },
+    ]).split('\n');
     assert.equal(service, '  service1["a #34;b#34; #60;c#62;"]');
   });
 });
@@ -94,6 +96,29 @@ it('services of topics leave out names that Kafka does not allow', () => {
       { ...place, name: 'or ders' },
       { ...place, name: 'orders' },
     ]),
-    [{ name: 'orders', writers: ['shop'], readers: [] }],
+    [{ name: 'orders', writers: ['shop'], readers: [], unknownDirection: [] }],
   );
+});
+
+describe('unknown directions and topics', () => {
+  const uncertain: readonly ServiceTopic[] = [
+    { name: 'orders', writers: [], readers: [], unknownDirection: ['audit'] },
+    { name: '', writers: ['shop'], readers: ['audit'], unknownDirection: [] },
+  ];
+
+  it('are dotted lines in Mermaid, with no flow between unrelated services', () => {
+    assert.deepEqual(mermaidDiagram(uncertain).split('\n').slice(3, -1), [
+      '  topic1(["orders"])',
+      '  service1 -.-|direction unknown| topic1',
+      '  service2 -.-> service2out(["unknown topic"])',
+      '  service1in(["unknown topic"]) -.-> service1',
+    ]);
+  });
+
+  it('are an extension field and a channel without an address in AsyncAPI', () => {
+    const { channels, operations } = parse(asyncApiDocument('Shop', uncertain));
+    assert.deepEqual(channels.orders['x-unknown-direction'], ['audit']);
+    assert.equal(channels['(unknown)'].address, null);
+    assert.deepEqual(Object.keys(operations), ['shop.send.(unknown)', 'audit.receive.(unknown)']);
+  });
 });

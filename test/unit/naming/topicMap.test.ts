@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { isManifest, Services } from '../../../src/naming/services.ts';
 import { isTest, topicMap, topicPlaces } from '../../../src/naming/topicMap.ts';
+import { unresolvedPlaces } from '../../../src/naming/unresolvedPlaces.ts';
 
 const written = (path: string, line = 0, mention = false) => ({ name: 'orders', path, line, mention });
 const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({
@@ -42,11 +43,31 @@ describe('the map of topics', () => {
   it('has the topics in the order of their names', () => {
     const places = topicPlaces([{ ...written('b.yml'), name: 'parcels' }, written('a.yml')], []);
     assert.deepEqual(
-      topicMap(places).map(({ name, named }) => [name, named.length]),
+      topicMap(places.map((place) => ({ ...place, service: 'shop' }))).map(({ name, named }) => [
+        name,
+        named.length,
+      ]),
       [
         ['orders', 1],
         ['parcels', 1],
       ],
+    );
+  });
+
+  it('shows an unknown direction for code and configuration, but not for tests or topic management', () => {
+    const shown = ['src/Relay.java', 'src/infrastructure/bus.ts', 'src/main/resources/application.yml'];
+    const hidden = [
+      'RelayTest.java',
+      'KafkaTopicConfig.java',
+      'init.sh',
+      'docker-compose.yml',
+      'k8s/topics.yaml',
+      'main.tf',
+    ];
+    const places = unresolvedPlaces([...shown, ...hidden].map((path) => use(path, undefined)));
+    assert.deepEqual(
+      places.map(({ path }) => path),
+      shown,
     );
   });
 

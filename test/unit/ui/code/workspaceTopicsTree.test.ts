@@ -52,6 +52,31 @@ describe('Topics in This Workspace', () => {
     assert.equal(topic?.view.spoken, 'orders · Published by shop');
   });
 
+  it('shows an unknown direction once, and only for a service without a known direction', () => {
+    const uncertain = [
+      place('writes', 'shop', 'shop/Orders.java'),
+      place('unknown', 'shop', 'shop/application.yml'),
+      place('unknown', 'audit', 'audit/application.yml', 4),
+      place('named', 'audit', 'audit/application.yml', 4),
+    ];
+    assert.deepEqual(outline(workspaceTopicsTree(uncertain, () => false, words)), [
+      'orders | shop → · direction unknown: audit',
+      '  shop | publishes',
+      '    Orders.java:1',
+      '  audit | direction unknown',
+      '    application.yml:5',
+    ]);
+  });
+
+  it('lists the uses of unknown topics in the last row', () => {
+    const relay = { ...place('writes', 'shop', 'shop/Relay.java'), name: '' };
+    assert.deepEqual(outline(workspaceTopicsTree([relay, ...places], () => false, words)).slice(-3), [
+      'Unknown topics | shop',
+      '  shop | publishes',
+      '    Relay.java:1',
+    ]);
+  });
+
   it('opens a place where it is', () => {
     const [topic] = workspaceTopicsTree(places.slice(0, 1), () => false, words);
     const { command, argument } = topic?.children[0]?.children[0]?.view ?? {};

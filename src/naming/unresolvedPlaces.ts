@@ -1,0 +1,25 @@
+/** Selects the uses that the map shows as uncertain: the direction is unknown, or the topic is. */
+import { isConfiguration, isTest, type TopicPlace, type UsedTopic } from './topicMap.ts';
+
+/** Scripts and infrastructure create or inspect topics. They are not services that use them. */
+const tooling =
+  /\.(?:sh|bash|zsh|ksh|bat|cmd|ps1|tf|tofu|tfvars|hcl|k?sql|kafka|mk|ipynb)$|(?:^|\/)(?:(?:docker|container|jenkins|make|just)file[^/]*|[^/]*compose[^/]*\.ya?ml)$|(?:^|\/)(?:scripts?|\.eddy|\.github)\//i;
+const deployment = /(?:^|\/)(?:k8s|kubernetes|helm|charts|deploy(?:ments?)?|infra(?:structure)?)\//i;
+/** File names such as `KafkaAdmin.java`, `KafkaTopicConfig.kt` and `create_topics.py`. */
+const administration =
+  /(?:kafka[_-]?admin|topics?[_-]?(?:admin|config|creat|init|manager|provision|setup)|(?:create|ensure|init|setup)[_-]?topics?)[^/]*$|(?:^|\/)admin\.\w+$/i;
+
+/** Returns places with the act `unknown`, and places with the name '' that publish or read. */
+export function unresolvedPlaces(uses: readonly UsedTopic[]): readonly TopicPlace[] {
+  const places = uses
+    .filter(({ name, role, path }) =>
+      name === '' ? role !== undefined : role === undefined && !isManagement(path),
+    )
+    .filter(({ path }) => !isTest(path))
+    .map(({ name, role, path, line }) => ({ name, path, line, act: role ?? 'unknown' }) as const);
+  return [...new Map(places.map((place) => [JSON.stringify(place), place])).values()];
+}
+
+function isManagement(path: string): boolean {
+  return tooling.test(path) || (isConfiguration(path) ? deployment : administration).test(path);
+}
