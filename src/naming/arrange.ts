@@ -164,7 +164,10 @@ function slotOf(
     const text = guess(rule, context, sources) ?? `<${segment}>`;
     return { rule, segment, source, text, state: 'added' };
   }
-  const repaired = rule.repair(source.text) ?? guess(rule, {}, sources);
+  // Words that were cut out of the name are joined by "_", but a service has its own joiner.
+  const words =
+    segment === 'service' && !source.whole ? source.text.replaceAll('_', rule.joiner) : source.text;
+  const repaired = rule.repair(words) ?? guess(rule, {}, sources);
   // `test` names no service and no domain: the name lacks one.
   if (repaired !== undefined && hidesEnvironment(rule, repaired, shape)) {
     return slotOf(rule, undefined, shape, context, sources);

@@ -19,7 +19,7 @@ const maxWords = 3;
 
 /** `OrderService` → `order`. Returns undefined if the name does not identify a service. */
 export function serviceSegment(name: string): string | undefined {
-  const words = joinWords(name, '-')
+  const words = joinWords(name.replace('gRPC', 'grpc'), '-')
     .split('-')
     .filter((word) => !noiseWords.has(word) && !isEnvironment(word));
   const segment = words.join('-');

@@ -35,7 +35,7 @@ const sourceFolder = /(?:^|\/)(?:src|app|lib|internal|pkg)\//;
 export class TopicOrigins {
   readonly #references = new Map<string, Reference[]>();
   readonly #rules: readonly ConnectorRule[];
-  /** The services of all modules, by their name and by its last word, in the singular. */
+  /** The services of all modules, by their name and by each word that no other service has, in the singular. */
   readonly #services = new Map<string, string>();
   /** The names of projects that have several services. Topic names often start with them. */
   readonly #systems = new Set<string>();
@@ -86,11 +86,14 @@ export class TopicOrigins {
     const services = new Set(
       [...modules, ...serviceByPath.values()].filter((service) => service !== undefined),
     );
-    for (const service of services) {
-      const lastWord = singular(service.slice(service.lastIndexOf('-') + 1));
-      if (service !== project && !this.#services.has(lastWord)) this.#services.set(lastWord, service);
-      this.#services.set(singular(service), service);
+    const words = [...services]
+      .filter((service) => service !== project)
+      .flatMap((service) => service.split('-').map((word) => [singular(word), service] as const));
+    for (const [word, service] of words) {
+      if (words.every(([other, owner]) => other !== word || owner === service))
+        this.#services.set(word, service);
     }
+    for (const service of services) this.#services.set(singular(service), service);
     for (const system of systemNames(origins)) this.#systems.add(system);
   }
 
@@ -102,15 +105,10 @@ export class TopicOrigins {
       return publishers.find((service) => service === namesake) ?? project ?? publishers[0];
     if (namesake !== undefined) return namesake;
     // A service that reads the topic does not own it, unless it also publishes to topics that could not be determined.
-    const readers = servicesWith('reads', references);
-    const mayPublish = (service: string | undefined) =>
-      service !== undefined &&
-      (!readers.includes(service) ||
-        servicesWith('writes', this.#references.get('') ?? []).includes(service));
-    const others = servicesWith(undefined, references).filter(
-      (service) => service !== project && mayPublish(service),
-    );
-    return [others.length === 1 ? others[0] : undefined, project].find(mayPublish);
+    const isReader = (service: string) => servicesWith('reads', references).includes(service);
+    const mayPublish = (service: string) =>
+      servicesWith('writes', this.#references.get('') ?? []).includes(service);
+    return project !== undefined && (!isReader(project) || mayPublish(project)) ? project : undefined;
   }
 
   /** Returns the service that the name starts with: `orders` for `order-created`. */

@@ -99,6 +99,14 @@ describe('suggested names in a project', () => {
       assert.deepEqual(await suggestions(files), ['acme-invoices.invoice.event.created.v1']);
     });
 
+    it('is the project if the only use has an unknown direction', async () => {
+      const files = {
+        'package.json': '{ "name": "shop-gRPC-demo" }',
+        'mail-service/application.yml': 'kafka:\n  topic: invoice-created\n',
+      };
+      assert.deepEqual(await suggestions(files), ['shop.invoice.event.created.v1']);
+    });
+
     it('is the project if the name starts with it', async () => {
       const files = {
         ...project,

@@ -278,6 +278,7 @@ describe('suggestions', () => {
     ['com.acme.news.article.published', 'news.article.event.published.v1'],
     ['delete-history', '<service>.history.cmd.delete.v1'],
     // "topic" says nothing, wherever it stands.
+    ['fx-account-topic.withdrawal.cancel', 'fx-account.withdrawal.cmd.cancel.v1'],
     ['topic.city.create', '<service>.city.cmd.create.v1'],
     ['city-topic-created', '<service>.city.event.created.v1'],
     ['shop.topic.order.created.v1', 'shop.order.event.created.v1'],
