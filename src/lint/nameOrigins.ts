@@ -18,8 +18,10 @@ export function readNameOrigins(
   { projects, paths }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
 ): NameOrigins {
   const modules = projects.map((project) => [project, declaredNames(join(folder, project))] as const);
+  // A folder that contains several modules is a project, even without a manifest or a repository.
+  const root = [...rootNames(resolve(folder)), ...(projects.length > 1 ? [basename(resolve(folder))] : [])];
   return {
-    serviceNames: { ...Object.fromEntries(modules), '.': rootNames(resolve(folder)) },
+    serviceNames: { ...Object.fromEntries(modules), '.': root },
     connectorRules: paths
       .filter(mayDefineConnector)
       .flatMap((path) => connectorRulesIn(path, readText(join(folder, path)))),

@@ -40,11 +40,16 @@ export class TopicOrigins {
   /** The names of projects that have several services. Topic names often start with them. */
   readonly #systems = new Set<string>();
   readonly #project: string | undefined;
+  /** The project name, if versioned topics such as `shop.order.event.created.v1` already use it as their service. */
+  readonly #established: string | undefined;
 
   constructor(folders: readonly ScannedFolder[]) {
     this.#rules = folders.flatMap(({ origins }) => origins.connectorRules);
     this.#project = folders[0] && serviceOf('.', folders[0].origins);
     for (const folder of folders) this.#add(folder);
+    this.#established = [...this.#references.keys()]
+      .map((name) => /^([^.]+)\..+\.v\d+$/.exec(name)?.[1])
+      .find((prefix) => prefix !== undefined && this.#systems.has(prefix));
   }
 
   /** Changes whenever `of` can return another result. */
@@ -66,7 +71,9 @@ export class TopicOrigins {
       .filter((word) => !isEnvironment(word));
     const isPrefix = this.#systems.has(words[0] ?? '');
     return {
-      service: isPrefix ? words[0] : this.#ownerOf(references, this.#namesakeOf(words)),
+      service: isPrefix
+        ? words[0]
+        : (this.#established ?? this.#ownerOf(references, this.#namesakeOf(words))),
       isPrefix,
       derivation: isPublishedByCode ? undefined : derivationOf(name, this.#rules),
     };

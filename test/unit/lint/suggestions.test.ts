@@ -116,6 +116,12 @@ describe('suggested names in a project', () => {
       assert.deepEqual(await suggestions(files), [...expected, 'acme.mails.event.<description>.v1']);
     });
 
+    it('is the project if versioned topics already use it as their service', async () => {
+      const existing = producerOf('acme.mail.event.sent.v1');
+      const files = { ...project, 'package.json': '{ "name": "acme" }', 'mail/b.ts': existing };
+      assert.deepEqual(await suggestions(files), ['acme.invoice.event.created.v1']);
+    });
+
     it('is not a service that only reads the topic', async () => {
       const files = { 'package.json': '{ "name": "mail" }', 'a.ts': consumerOf('invoice-created') };
       assert.deepEqual(await suggestions(files), ['<service>.invoice.event.created.v1']);
