@@ -1,25 +1,8 @@
 /** Arrows on the topic map that come from configuration, without a call in a program. */
 import assert from 'node:assert/strict';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { topicPlaces } from '../../../src/naming/topicMap.ts';
-import { TestFolder } from './files.ts';
-import { installedGrammars } from './installedGrammars.ts';
+import { arrowsOf } from './arrows.ts';
 
 const properties = 'shop/src/main/resources/application.properties';
-
-/** Returns the arrows of a project in alphabetical order, such as `writes orders`. */
-async function arrowsOf(files: Readonly<Record<string, string>>): Promise<readonly string[]> {
-  const folder = new TestFolder();
-  folder.make();
-  try {
-    folder.write(files);
-    const { uses } = await new FolderScan(folder.root, installedGrammars).scan();
-    const arrows = topicPlaces([], uses).filter(({ act }) => act !== 'named');
-    return [...new Set(arrows.map(({ act, name }) => `${act} ${name}`))].sort();
-  } finally {
-    folder.remove();
-  }
-}
 
 function stream(...lines: readonly string[]): string {
   return lines.map((line) => `spring.cloud.stream.${line}\n`).join('');

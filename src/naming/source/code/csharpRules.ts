@@ -85,7 +85,14 @@ const streams: readonly Rule[] = [
 ];
 
 const kafkaFlow: readonly Rule[] = [
-  { form: 'call', name: /^(?:Topics?|DefaultTopic|ManualAssignPartitions)$/, places: ['0+'], library: flow },
+  {
+    form: 'call',
+    name: /^(?:Topics?|ManualAssignPartitions)$/,
+    places: ['0+'],
+    library: flow,
+    role: 'reads',
+  },
+  { form: 'call', name: /^DefaultTopic$/, places: ['0+'], library: flow, role: 'writes' },
   { form: 'call', name: /^CreateTopicIfNotExists$/, places: ['0'], library: flow },
   // Without a topic the first argument is the key.
   {
@@ -100,14 +107,16 @@ const kafkaFlow: readonly Rule[] = [
 ];
 
 const massTransitRules: readonly Rule[] = [
-  { form: 'call', name: /^(?:AddProducer|TopicEndpoint)$/, places: ['0', 'topicName'], library: massTransit },
+  { form: 'call', name: /^AddProducer$/, places: ['0', 'topicName'], library: massTransit },
+  { form: 'call', name: /^TopicEndpoint$/, places: ['0', 'topicName'], library: massTransit, role: 'reads' },
   // `topicProducerProvider.GetProducer<OrderPlaced>(new Uri("topic:orders"))`
-  { form: 'new', name: /^Uri$/, places: ['0'], separator: 'topic:', library: massTransit },
+  { form: 'new', name: /^Uri$/, places: ['0'], separator: 'topic:', library: massTransit, role: 'writes' },
 ];
 
 /** Azure Functions: the broker's address comes first. */
 const azure: readonly Rule[] = [
-  { form: 'annotation', name: /^Kafka(?:Trigger|Output)?$/, places: ['1', 'topic', 'Topic'] },
+  { form: 'annotation', name: /^KafkaTrigger$/, places: ['1', 'topic', 'Topic'] },
+  { form: 'annotation', name: /^Kafka(?:Output)?$/, places: ['1', 'topic', 'Topic'], role: 'writes' },
 ];
 
 const wolverine: readonly Rule[] = [
@@ -133,6 +142,7 @@ const others: readonly Rule[] = [
     on: /^Subscriptions$/,
     places: ['0+'],
     library: /^Akka\./,
+    role: 'reads',
   },
   { form: 'new', name: /^ProducerRecord$/, places: ['0', 'topic'], library: /^Akka\./ },
   { form: 'call', name: /^AddTopic$/, places: ['0'], library: /^Orleans\..*Kafka/ },

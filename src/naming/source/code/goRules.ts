@@ -51,10 +51,12 @@ const saramaRules: readonly Rule[] = [
 const kafkaGoRules: readonly Rule[] = [
   {
     form: 'struct',
-    name: /^(?:Message|Writer|WriterConfig|ReaderConfig|TopicConfig|TopicPartition|TopicPartitionsConfig|OffsetFetchRequest|FetchRequest|ProduceRequest|Partition)$/,
+    name: /^(?:Writer|WriterConfig|ReaderConfig|TopicConfig|TopicPartition|TopicPartitionsConfig|OffsetFetchRequest|FetchRequest|ProduceRequest|Partition)$/,
     places: ['Topic', 'GroupTopics', 'Name'],
     library: kafkaGo,
   },
+  // A program builds a message only to write it.
+  { form: 'struct', name: /^Message$/, places: ['Topic'], library: kafkaGo, role: 'writes' },
   { form: 'struct', name: /^ConsumerGroupConfig$/, places: ['Topics'], library: kafkaGo },
   {
     form: 'struct',
@@ -73,7 +75,8 @@ const kafkaGoRules: readonly Rule[] = [
 ];
 
 const franzRules: readonly Rule[] = [
-  { form: 'struct', name: /^(?:Record|FetchTopic)$/, places: ['Topic'], library: franz },
+  { form: 'struct', name: /^Record$/, places: ['Topic'], library: franz, role: 'writes' },
+  { form: 'struct', name: /^FetchTopic$/, places: ['Topic'], library: franz },
   {
     form: 'call',
     name: /^(?:ConsumeTopics|AddConsumeTopics|DefaultProduceTopic|DefaultProduceTopicAlways|PauseFetchTopics|ResumeFetchTopics|PurgeTopicsFromClient|PurgeTopicsFromConsuming|PurgeTopicsFromProducing|SeedTopics)$/,
@@ -104,6 +107,7 @@ const franzRules: readonly Rule[] = [
 ];
 
 const confluentRules: readonly Rule[] = [
+  { form: 'struct', name: /^Message$/, places: ['TopicPartition.Topic'], library: confluent, role: 'writes' },
   {
     form: 'struct',
     name: /^(?:TopicPartition|TopicSpecification|PartitionsSpecification)$/,
@@ -146,8 +150,15 @@ const gokaRules: readonly Rule[] = [
 const watermillRules: readonly Rule[] = [
   { form: 'call', name: /^Publish$/, on: /pub/i, places: ['0'], library: watermill },
   { form: 'call', name: /^Subscribe$/, on: /sub/i, places: ['1'], library: watermill },
-  { form: 'call', name: /^(?:AddNoPublisherHandler|AddConsumerHandler)$/, places: ['1'], library: watermill },
-  { form: 'call', name: /^AddHandler$/, places: ['1', '3'], library: watermill },
+  {
+    form: 'call',
+    name: /^(?:AddNoPublisherHandler|AddConsumerHandler)$/,
+    places: ['1'],
+    library: watermill,
+    role: 'reads',
+  },
+  { form: 'call', name: /^AddHandler$/, places: ['1'], library: watermill, role: 'reads' },
+  { form: 'call', name: /^AddHandler$/, places: ['3'], library: watermill, role: 'writes' },
 ];
 
 /** CloudEvents over Kafka. */
@@ -185,13 +196,11 @@ const anyRules: readonly Rule[] = [
 ];
 
 /** Fields that are set one by one. */
+const setter = { form: 'call', name: /^(?:Topic|GroupTopics|Topics)=$/, places: ['0'] } as const;
 const setters: readonly Rule[] = [
-  {
-    form: 'call',
-    name: /^(?:Topic|GroupTopics|Topics)=$/,
-    on: /Message$|Config$|^TopicPartition$|Writer$|Reader$|Record$|^TopicSpecification$/,
-    places: ['0'],
-  },
+  { ...setter, on: /Message$|Config$|^TopicPartition$|Writer$|Reader$|Record$|^TopicSpecification$/ },
+  { ...setter, on: /^(?:ProducerMessage|Writer|WriterConfig)$/, role: 'writes' },
+  { ...setter, on: /^(?:ReaderConfig|ConsumerGroupConfig)$/, role: 'reads' },
 ];
 
 export const goRules: readonly Rule[] = [

@@ -30,7 +30,7 @@ const builder = /builder|topology|^streams?$|^sb$/i;
 
 const annotations: readonly Rule[] = [
   { form: 'annotation', name: /^(?:KafkaListener|KafkaListeners|BatchKafkaListener)$/, places: ['topics'] },
-  { form: 'annotation', name: /^(?:TopicPartition)$/, places: ['topic'] },
+  { form: 'annotation', name: /^(?:TopicPartition)$/, places: ['topic'], role: 'reads' },
   { form: 'annotation', name: /^(?:EmbeddedKafka|KafkaTest)$/, places: ['topics', 'value', '0'] },
   { form: 'annotation', name: /^Consumer$/, places: ['topics'], library: kafkaCdi },
   { form: 'annotation', name: /^KafkaStream$/, places: ['input'], library: kafkaCdi, role: 'reads' },
@@ -67,7 +67,8 @@ const clients: readonly Rule[] = [
   },
   { form: 'call', name: /^ofTopicNames$/, places: ['0'] },
   { form: 'call', name: /^createPartitions$/, places: ['0.@keys'] },
-  { form: 'call', name: /^subscription$/, places: ['0'], library: /^reactor\.kafka/ },
+  { form: 'call', name: /^subscription$/, places: ['0'], library: /^reactor\.kafka/, role: 'reads' },
+  { form: 'call', name: /^create$/, on: /^SenderRecord$/, places: ['0'], arguments: [6, 6], role: 'writes' },
   { form: 'new', name: /^ConfigResource$/, first: /\bTOPIC$/, places: ['1'] },
 ];
 
@@ -82,12 +83,37 @@ const springRules: readonly Rule[] = [
     library: spring,
   },
   { form: 'call', name: /^(?:setDefaultTopic)$/, places: ['0'], library: spring },
-  { form: 'call', name: /^(?:receive)$/, on: template, places: ['0'], arguments: [3, 4], library: spring },
+  {
+    form: 'call',
+    name: /^(?:receive)$/,
+    on: template,
+    places: ['0'],
+    arguments: [3, 4],
+    library: spring,
+    role: 'reads',
+  },
   {
     form: 'new',
     name: /^(?:ContainerProperties|TopicPartitionOffset|TopicPartitionInitialOffset)$/,
     places: ['0', '1+'],
     library: spring,
+    role: 'reads',
+  },
+  // The destination resolver of a recoverer returns the partition that failed records are sent to.
+  {
+    form: 'new',
+    name: /^TopicPartition$/,
+    places: ['0'],
+    library: /\.DeadLetterPublishingRecoverer$/,
+    role: 'writes',
+  },
+  {
+    form: 'call',
+    name: /^topic$/,
+    chain: /^KafkaItemReaderBuilder\(/,
+    hint: /KafkaItemReaderBuilder/,
+    places: ['0'],
+    role: 'reads',
   },
   { form: 'new', name: /^EmbeddedKafkaBroker$/, places: ['2+'], library: spring },
   {
@@ -97,7 +123,7 @@ const springRules: readonly Rule[] = [
     library: spring,
   },
   { form: 'call', name: /^(?:in|ex)cludeTopics?$/, places: ['0'], library: spring },
-  { form: 'call', name: /^createContainer$/, places: ['0+'], library: spring },
+  { form: 'call', name: /^createContainer$/, places: ['0+'], library: spring, role: 'reads' },
   {
     form: 'call',
     name: /^(?:getSingleRecord|getRecords)$/,
@@ -111,7 +137,15 @@ const springRules: readonly Rule[] = [
 
 /** Spark, whose options are strings: `subscribePattern` is a regular expression. Scala makes a strategy, Java calls for one. */
 const sparkRules: readonly Rule[] = [
-  { form: 'call', name: /^option$/, first: /^assign$/, places: ['1'], pick: inAssignment, library: spark },
+  {
+    form: 'call',
+    name: /^option$/,
+    first: /^assign$/,
+    places: ['1'],
+    pick: inAssignment,
+    library: spark,
+    role: 'reads',
+  },
   {
     form: 'call',
     name: /^Subscribe$/,
@@ -125,10 +159,20 @@ const sparkRules: readonly Rule[] = [
   {
     form: 'call',
     name: /^option$/,
-    first: /^(?:subscribe|topic)$/,
+    first: /^subscribe$/,
     places: ['1'],
     separator: ',',
     library: spark,
+    role: 'reads',
+  },
+  {
+    form: 'call',
+    name: /^option$/,
+    first: /^topic$/,
+    places: ['1'],
+    separator: ',',
+    library: spark,
+    role: 'writes',
   },
 ];
 
@@ -150,6 +194,7 @@ const headers: readonly Rule[] = [
     first: /\bTOPIC$|^kafka_topic$/,
     places: ['1'],
     library: spring,
+    role: 'writes',
   },
 ];
 
@@ -174,6 +219,13 @@ const streamsRules: readonly Rule[] = [
   { form: 'new', name: /^(?:TestInputTopic|TestOutputTopic)$/, places: ['1'], library: streams },
   { form: 'call', name: /^(?:readOutput|pipeInput)$/, on: /driver/i, places: ['0'], library: streams },
 ];
+
+const flinkBuilder = {
+  form: 'call',
+  places: ['0+'],
+  library: flink,
+  on: /kafka|source|sink|builder|serializ/i,
+} as const;
 
 const frameworks: readonly Rule[] = [
   {
@@ -201,23 +253,22 @@ const frameworks: readonly Rule[] = [
     pick: afterTopicOption,
     saysKafka: true,
   },
-  {
-    form: 'call',
-    name: /^(?:setTopics|setTopic|topic|topics)$/,
-    places: ['0+'],
-    library: flink,
-    on: /kafka|source|sink|builder|serializ/i,
-  },
+  // The builder of a source has `setTopics`, and the builder of a sink's serialization schema has `setTopic`.
+  { ...flinkBuilder, name: /^setTopics$/, role: 'reads' },
+  { ...flinkBuilder, name: /^setTopic$/, role: 'writes' },
+  { ...flinkBuilder, name: /^topics?$/ },
   { form: 'new', name: /^(?:FlinkKafkaConsumer|FlinkKafkaProducer)\w*$/, places: ['0'], library: flink },
   { form: 'call', name: /^(?:withTopic|withTopics)$/, places: ['0'], library: beam },
   {
     form: 'call',
     name: /^(?:topics|topic|plainTopic)$/,
-    on: /Subscriptions|ConsumerSettings|ProducerSettings/,
+    on: /Subscriptions|ConsumerSettings/,
     places: ['0+'],
+    role: 'reads',
   },
-  { form: 'call', name: /^create$/, on: /^KafkaProducerRecord$/, places: ['0'] },
-  { form: 'call', name: /^of$/, on: /^KafkaRecord$/, places: ['0'], arguments: [3, 3] },
+  { form: 'call', name: /^(?:topics|topic|plainTopic)$/, on: /ProducerSettings/, places: ['0+'] },
+  { form: 'call', name: /^create$/, on: /^KafkaProducerRecord$/, places: ['0'], role: 'writes' },
+  { form: 'call', name: /^of$/, on: /^KafkaRecord$/, places: ['0'], arguments: [3, 3], role: 'writes' },
   {
     form: 'call',
     name: /^(?:withTopic|setTopic)$/,
@@ -285,6 +336,32 @@ const camelRules: readonly Rule[] = [
   },
 ];
 
+/** Calls that other rules match without a direction, in chains that have one. */
+const directions: readonly Rule[] = [
+  {
+    form: 'call',
+    name: /^withTopics?$/,
+    chain: /^KafkaIO\.read/,
+    places: ['0'],
+    library: beam,
+    role: 'reads',
+  },
+  {
+    form: 'call',
+    name: /^withTopic$/,
+    chain: /^KafkaIO\.write|^OutgoingKafkaRecordMetadata\./,
+    places: ['0'],
+    role: 'writes',
+  },
+  {
+    form: 'call',
+    name: /^setTopic$/,
+    chain: /^KafkaRecordSerializationSchema\./,
+    places: ['0'],
+    role: 'writes',
+  },
+];
+
 export const jvmRules: readonly Rule[] = [
   ...annotations,
   ...clients,
@@ -295,5 +372,6 @@ export const jvmRules: readonly Rule[] = [
   ...frameworks,
   ...springIntegration,
   ...camelRules,
+  ...directions,
   ...containerRules,
 ];

@@ -30,6 +30,10 @@ export const inConstant: Picker = (given) =>
     one.kind === 'call' && said(one.callee) === 'constant' ? one.arguments.map(({ value }) => value) : [one],
   );
 
+/** The first argument, if a later one mentions Kafka: `default="orders", help="Kafka topic to read"`. */
+export const ifHelpMentionsKafka: Picker = ([value, ...help]) =>
+  value !== undefined && help.some((text) => /\bkafka\b/i.test(said(text))) ? [value] : [];
+
 /** A variable that holds topic names: `KAFKA_CREATE_TOPICS`, `KAFKA_ORDERS_TOPIC`, `KAFKA_TOPIC_NAME`. */
 const topicVariable = /^(?!.*_(?:AUTO|ENABLE|ALLOW)_)\w*KAFKA_(?:\w+_)?TOPICS?(?:_NAMES?)?$/;
 

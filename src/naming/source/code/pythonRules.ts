@@ -1,6 +1,6 @@
 /** Where Python programs name topics: the Kafka clients of PyPI, Faust, FastStream, Quix, and the big data tools. */
 import { containerRules } from './containerRules.ts';
-import { inAssignment } from './picks.ts';
+import { ifHelpMentionsKafka, inAssignment } from './picks.ts';
 import type { Rule } from './rules.ts';
 
 /** `from x import y` is the module `x.y`. */
@@ -69,7 +69,8 @@ const streams: readonly Rule[] = [
     places: ['0+', 'name'],
     library: /^faust|^quix/,
   },
-  { form: 'call', name: /^(?:agent|send)$/, on: /^_?app|faust/i, places: ['0'], library: /^faust/ },
+  { form: 'call', name: /^agent$/, on: /^_?app|faust/i, places: ['0'], library: /^faust/, role: 'reads' },
+  { form: 'call', name: /^send$/, on: /^_?app|faust/i, places: ['0'], library: /^faust/ },
 ];
 
 /** FastStream and FastKafka. */
@@ -99,30 +100,14 @@ const fastStream: readonly Rule[] = [
 ];
 
 /** Spark, whose options are strings: `subscribePattern` is a regular expression. */
+const sparkOption = { form: 'call', name: /^option$/, places: ['1'], library: /^spark\.kafka$/ } as const;
+const sparkOptions = { ...sparkOption, name: /^options$/, separator: ',' } as const;
 const spark: readonly Rule[] = [
-  {
-    form: 'call',
-    name: /^option$/,
-    first: /^assign$/,
-    places: ['1'],
-    pick: inAssignment,
-    library: /^spark\.kafka$/,
-  },
-  {
-    form: 'call',
-    name: /^option$/,
-    places: ['1'],
-    first: /^(?:subscribe|topic)$/,
-    separator: ',',
-    library: /^spark\.kafka$/,
-  },
-  {
-    form: 'call',
-    name: /^options$/,
-    places: ['subscribe', 'topic'],
-    separator: ',',
-    library: /^spark\.kafka$/,
-  },
+  { ...sparkOption, first: /^assign$/, pick: inAssignment, role: 'reads' },
+  { ...sparkOption, first: /^subscribe$/, separator: ',', role: 'reads' },
+  { ...sparkOption, first: /^topic$/, separator: ',', role: 'writes' },
+  { ...sparkOptions, places: ['subscribe'], role: 'reads' },
+  { ...sparkOptions, places: ['topic'], role: 'writes' },
 ];
 
 /** Flink, Beam, Bytewax, Airflow, Pathway. */
@@ -145,7 +130,8 @@ const pipelines: readonly Rule[] = [
     library: /^pathway/,
     saysKafka: true,
   },
-  { form: 'call', name: /^(?:set_topics?)$/, places: ['0+'], library: /^pyflink/ },
+  { form: 'call', name: /^set_topics$/, places: ['0+'], library: /^pyflink/, role: 'reads' },
+  { form: 'call', name: /^set_topic$/, places: ['0+'], library: /^pyflink/, role: 'writes' },
   { form: 'call', name: /^FlinkKafka(?:Consumer|Producer)\w*$/, places: ['0', 'topics', 'topic'] },
   { form: 'call', name: /^(?:ReadFromKafka|WriteToKafka)$/, places: ['topics', 'topic', '1'] },
   {
@@ -168,6 +154,19 @@ const infrastructure: readonly Rule[] = [
   { form: 'call', name: /^Topic$/, places: ['name'], library: /^pulumi_kafka/ },
 ];
 
+/** The default of an option of argparse or Click. */
+const topicOption = {
+  form: 'call',
+  name: /^(?:add_argument|option)$/,
+  first: /^--(?:(?:kafka|in|out|input|output|source|target|dest|dlq)[-_])?topics?(?:[-_]name)?$/,
+  hint: /["']--[\w-]{0,8}topic/,
+} as const;
+
+const commandLine: readonly Rule[] = [
+  { ...topicOption, places: ['default'], separator: ',' },
+  { ...topicOption, places: ['default', 'help'], separator: ',', pick: ifHelpMentionsKafka, saysKafka: true },
+];
+
 export const pythonRules: readonly Rule[] = [
   ...made,
   ...clients,
@@ -176,5 +175,6 @@ export const pythonRules: readonly Rule[] = [
   ...spark,
   ...pipelines,
   ...infrastructure,
+  ...commandLine,
   ...containerRules,
 ];

@@ -55,7 +55,7 @@ const admins: readonly Rule[] = [
 /** Karafka: routes, and the tests of its consumers. */
 const karafka: readonly Rule[] = [
   { form: 'call', name: /^(?:topic|active_job_topic)$/, on: none, bare: true, places: ['0'] },
-  { form: 'call', name: /^dead_letter_queue$/, places: ['topic'] },
+  { form: 'call', name: /^dead_letter_queue$/, places: ['topic'], role: 'writes' },
   { form: 'call', name: /^consumer_for$/, on: /^karafka$/, places: ['0'], saysKafka: true },
   { form: 'call', name: /^produce$/, on: /^karafka$/, places: ['topic'], saysKafka: true },
   { form: 'new', name: /^Iterator$/, places: ['0'], library: /^Karafka$/ },

@@ -18,8 +18,15 @@ export const scalaRules: readonly Rule[] = [
     arguments: [2, 2],
     library: fs2,
   },
-  { form: 'call', name: /^(?:topics|manual)$/, on: /^Subscription$/, places: ['0+'], library: zio },
-  { form: 'new', name: /^Topics$/, on: /^Subscription$/, places: ['0'], library: zio },
+  {
+    form: 'call',
+    name: /^(?:topics|manual)$/,
+    on: /^Subscription$/,
+    places: ['0+'],
+    library: zio,
+    role: 'reads',
+  },
+  { form: 'new', name: /^Topics$/, on: /^Subscription$/, places: ['0'], library: zio, role: 'reads' },
   {
     form: 'call',
     name: /^produce(?:Async)?$/,

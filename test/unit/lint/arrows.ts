@@ -1,0 +1,19 @@
+/** The arrows of the topic map, for tests. */
+import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { topicPlaces } from '../../../src/naming/topicMap.ts';
+import { TestFolder } from './files.ts';
+import { installedGrammars } from './installedGrammars.ts';
+
+/** Returns the arrows of a project in alphabetical order, such as `writes orders`. */
+export async function arrowsOf(files: Readonly<Record<string, string>>): Promise<readonly string[]> {
+  const folder = new TestFolder();
+  folder.make();
+  try {
+    folder.write(files);
+    const { uses } = await new FolderScan(folder.root, installedGrammars).scan();
+    const arrows = topicPlaces([], uses).filter(({ act }) => act !== 'named');
+    return [...new Set(arrows.map(({ act, name }) => `${act} ${name}`))].sort();
+  } finally {
+    folder.remove();
+  }
+}
