@@ -3,9 +3,13 @@
 const kafka =
   /kafka|redpanda|ksql|strimzi|debezium|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
 const others =
-  /mqtt|mosquitto|rabbit|amqp|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:jms|nats|redis|ros|sns)[-_]topic/i;
-/** Systems that have topics, but that most services use for something else. They count only in or directly above a key. */
-const incidental = /(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;
+  /mqtt|mosquitto|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:amqp|jms|nats|rabbitmq|redis|ros|sns)[-_]topic/i;
+/**
+ * Systems whose settings are rarely called "topic", or that most services use for something else. They count only in a key or
+ * above it, not for the whole file.
+ */
+const incidental =
+  /rabbit|amqp|topic[-_.]?exchange$|(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;
 
 /** True where a key, a name or a text speaks of Kafka. */
 export function saysKafka(text: string): boolean {
@@ -17,7 +21,7 @@ export function saysOther(text: string): boolean {
   return others.test(text) || incidental.test(text);
 }
 
-/** Returns true if a whole file uses another broker. A Redis cache next to Kafka does not count. */
+/** Returns true if a whole file uses another broker. Redis or RabbitMQ next to Kafka does not count. */
 export function usesOtherBroker(text: string): boolean {
   return others.test(text);
 }

@@ -68,7 +68,7 @@ const messages =
   /(?:^|\/)(?:messages|labels|strings|i18n)[\w-]*\.(?:properties|json|ya?ml)$|(?:^|\/)(?:i18n|locales?|lang|translations)\//i;
 
 /** What may be a topic's: a key, a channel, a tool's word, an address. */
-const subject = /topic|bindings|channels|kcat|\brpk\b|\bkaf\b|\bkafka:[\w.-]/i;
+const subject = /topic|dl[qt]|dead.?letter|bindings|channels|kcat|\brpk\b|\bkaf\b|\bkafka:[\w.-]/i;
 /** What has names in it without a word for Kafka: tools, and keys that only Kafka's users have. */
 const telling =
   /partitions|connector\.class|bindings|messaging|storage\.topic|projects|provisioning|EventSourceMapping|\bmsk\b|\brpk\b|\bkaf\b/i;

@@ -1,9 +1,16 @@
 /** Topics in variables of the environment: `KAFKA_TOPIC`, `ORDERS_TOPIC`, `KAFKA_CREATE_TOPICS`, wherever these are set. */
 import type { Occurrence } from '../recogniser.ts';
-import { saysKafka, saysOther } from './brokers.ts';
+import { hasBrokerAddress, saysKafka, saysOther } from './brokers.ts';
 import { type ConfigNode, type ConfigText, type Setting, textOf } from './configTree.ts';
 import { namesIn, type Piece, split } from './names.ts';
-import { isTopicKey, isTopicPrefixKey, isTuningOf, keyWords, repeatsKey } from './topicKeys.ts';
+import {
+  isDeadLetterKey,
+  isTopicKey,
+  isTopicPrefixKey,
+  isTuningOf,
+  keyWords,
+  repeatsKey,
+} from './topicKeys.ts';
 import type { TopicProperties } from './topicProperties.ts';
 import { inSource } from './writtenText.ts';
 
@@ -37,10 +44,11 @@ const aside = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTIT
  * @param isKafka the variables or the file around it are about Kafka
  */
 export function variableNames(spelling: string, piece: Piece, isKafka: boolean): readonly Occurrence[] {
-  if (!/topic|destination/i.test(spelling) || saysOther(spelling)) return [];
+  if (!/topic|destination|dl[qt]|dead/i.test(spelling) || saysOther(spelling)) return [];
   const key = keyWords(spelling).join('_').toUpperCase();
   if (saysOther(key) || !(saysKafka(key) || isKafka) || isCommandOrFile(piece.value)) return [];
   if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return namesIn(piece);
+  if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', piece.value)) return namesIn(piece);
   // `name:partitions:replicas:cleanup`, as the Docker images take them.
   if (/(?:^|_)CREATE_TOPICS?$|_TOPICS_CREATE$/.test(key)) {
     return namesIn(piece).length === 1
@@ -109,7 +117,7 @@ export function environmentLists(
   if (node.kind === 'map')
     return node.entries.flatMap(({ value }) => environmentLists(value, aboutKafka, wanted));
   const pairs = node.items.flatMap(pairOf);
-  const isKafka = aboutKafka || pairs.some(({ key }) => saysKafka(key));
+  const isKafka = aboutKafka || pairs.some(({ key, text }) => saysKafka(key) || hasBrokerAddress(text.value));
   const namesOf = (key: string, piece: Piece): readonly Occurrence[] =>
     wanted.hasVariable(key) ? namesIn(piece) : variableNames(key, piece, isKafka);
   return [

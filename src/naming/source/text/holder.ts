@@ -2,13 +2,13 @@
  * What a map of a configuration says of the broker that its values belong to. Gathered once for a map: in a flat file
  * thousands of keys ask the same one.
  */
-import { isAboutKafka, saysKafka, saysOther } from './brokers.ts';
-import type { ConfigMap } from './configTree.ts';
+import { hasBrokerAddress, isAboutKafka, saysKafka, saysOther } from './brokers.ts';
+import type { ConfigEntry, ConfigMap } from './configTree.ts';
 
 export interface Holder {
   /** The broker that `type`, `connector` or the like names. */
   readonly broker: 'kafka' | 'other' | undefined;
-  /** Its keys speak of Kafka, and of no other broker. */
+  /** Its keys or a broker address in it indicate Kafka, and no other broker. */
   readonly isAboutKafka: boolean;
   /** It is a connector of Kafka Connect: see `connectors.ts`. */
   readonly isConnector: boolean;
@@ -18,12 +18,17 @@ export interface Holder {
 
 /** `above` is the map around it where this one only completes what that says: the `Properties` of a resource. */
 export function holderOf({ entries }: ConfigMap, above?: Holder): Holder {
+  const labels = entries.map(keyAndAddress).join('\n');
   return {
     broker: brokerIn(entries) ?? above?.broker,
-    isAboutKafka: isAboutKafka(entries.map(({ key }) => key).join('\n')),
+    isAboutKafka: isAboutKafka(labels) && !saysOther(labels),
     isConnector: entries.some(({ key }) => key === 'connector.class'),
     isWorkload: entries.some(({ key }) => workload.test(key)),
   };
+}
+
+function keyAndAddress({ key, value }: ConfigEntry): string {
+  return value.kind === 'text' && hasBrokerAddress(value.value) ? `${key} ${value.value}` : key;
 }
 
 const workload =

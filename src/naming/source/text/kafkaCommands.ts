@@ -2,7 +2,7 @@
 import type { Occurrence } from '../recogniser.ts';
 import { namesIn } from './names.ts';
 import { handedTopics, substituted } from './shellFunctions.ts';
-import { type Alternatives, type Command, commandsOf, Variables, type Word } from './shellWords.ts';
+import { type Alternatives, type Command, commandsOf, pieces, Variables, type Word } from './shellWords.ts';
 
 interface Tool {
   /** The program's name, without its folder. */
@@ -84,8 +84,15 @@ export function commandNames(command: Command, variables?: Variables, depth = 0)
       : command.flatMap((words) => words.filter(({ text }) => /\s/.test(text) && mentionsTool(text)));
   return [
     ...topicsOf(command).flatMap((words) => words.flatMap(namesOf)),
-    ...scripts.flatMap((script) => shellNames(script.text, variables, script.start, depth + 1)),
+    ...scripts.flatMap((script) =>
+      shellNames(withoutEscapedQuotes(script.text), variables, script.start, depth + 1),
+    ),
   ];
+}
+
+/** Turns `\"orders\"` into a quoted word at the same offset. */
+function withoutEscapedQuotes(script: string): string {
+  return script.replace(/(?<=\s)\\"([^"\\]*)\\"/g, ' "$1" ');
 }
 
 /** Words of a shell's own before a command. */
@@ -115,7 +122,14 @@ export function isMessageFunction(name: string): boolean {
 const installer = /^(?:apt-get|Write-\w+)$/;
 
 /** The words of a command that are topics. */
-function topicsOf(command: Command): readonly Alternatives[] {
+function topicsOf(words: Command): readonly Alternatives[] {
+  // The program may be a variable that holds the start of a command: `$KAFKA_TOPICS --create`.
+  const program = words.findIndex(([word]) => !keyword.test(word?.text ?? ''));
+  const command = words.flatMap((values, index) =>
+    index === program && values[0] !== undefined && /\s/.test(values[0].text)
+      ? pieces(values[0]).map((word) => [word])
+      : [values],
+  );
   const at = command.findIndex((words) => words.some((word) => toolOf(word) !== undefined));
   // `$(RPK)` may stand for a whole command that ends with the tool.
   const tool = command[at]?.map(toolOf).find((one) => one !== undefined);

@@ -16,7 +16,7 @@ const placeholder = new RegExp(
 
 /** The names in a value: one, or several with commas, semicolons or pipes between them. */
 export function namesIn(piece: Piece, separator: RegExp = /[,;]/): readonly Occurrence[] {
-  return split(withDefault(piece), separator).flatMap((one) => nameAt(withDefault(one)));
+  return split(withoutBrackets(withDefault(piece)), separator).flatMap((one) => nameAt(withDefault(one)));
 }
 
 /** A text that is a name as it stands. */
@@ -38,6 +38,14 @@ export function distinct(names: readonly Occurrence[]): readonly Occurrence[] {
 /** The occurrence in a text that begins so much further on. */
 export function moved(name: Occurrence, by: number): Occurrence {
   return { ...name, start: name.start + by, end: name.end + by };
+}
+
+/** The items of a JSON array in a variable: `["orders","payments"]`. */
+function withoutBrackets(piece: Piece): Piece {
+  const { value, start } = piece;
+  return /^\[\s*["']/.test(value) && value.endsWith(']')
+    ? { value: value.slice(1, -1), start: start + 1 }
+    : piece;
 }
 
 /** The outer part of nested placeholders: `${ORDERS_TOPIC:${TOPIC:orders}}`. */
@@ -74,7 +82,7 @@ export function split(piece: Piece, separator: RegExp): readonly Piece[] {
 /** Without the blanks and quotes around it. */
 function trim({ value, start }: Piece): Piece {
   const rest = value.replace(/^[\s"']+/, '');
-  return { value: rest.replace(/[\s"']+$/, ''), start: start + value.length - rest.length };
+  return { value: rest.replace(/(?<![\s"'])[\s"']+$/, ''), start: start + value.length - rest.length };
 }
 
 /** What may be meant as a name, even if Kafka refuses it: no number, switch, path, address, pattern, sentence or word for a name. */

@@ -12,7 +12,15 @@ import { environmentNames, isVariable } from './environment.ts';
 import { Peers } from './peers.ts';
 import { References } from './references.ts';
 import { StreamBindings } from './streamBindings.ts';
-import { isNameKey, isTopicKey, isTopicPrefixKey, isTuning, isTuningOf, repeatsKey } from './topicKeys.ts';
+import {
+  isDeadLetterKey,
+  isNameKey,
+  isTopicKey,
+  isTopicPrefixKey,
+  isTuning,
+  isTuningOf,
+  repeatsKey,
+} from './topicKeys.ts';
 import { mappedNames } from './topicMaps.ts';
 import { TopicProperties } from './topicProperties.ts';
 import { namesInText } from './writtenText.ts';
@@ -21,6 +29,7 @@ import { namesInText } from './writtenText.ts';
 const certain: readonly RegExp[] = [
   /^mp\.messaging\.(?:incoming|outgoing|connector)\.[^.]+\.(?:topics?|dead-letter-queue\.topic|delayed-retry-topic\.topics)$/i,
   /^spring\.cloud\.stream\.bindings\..+\.destination$/i,
+  /^spring\.cloud\.stream\.default\.destination$/,
   /^spring\.kafka\..*default-?topic$/i,
   /^spring\.cloud\.stream\.kafka\..*dlq-?name$/i,
   /(?:^|\.)(?:config|offset|status)\.storage\.topic$/i,
@@ -55,17 +64,22 @@ export function settingNames(
   const isKnown = isKafkaFile || kafkaSections.size > 0 || hasBrokerAddress(words);
   const aboutKafka = !mayBeDocument && !hasOtherBroker && (isKnown || saysKafka(labelsOf(tree)));
   const isKafkas = aboutKafka && (isKnown || isSetUpFor(tree));
-  const isOthers = saysOther(words) && !saysKafka(words) && !isKnown;
+  const isMixed = saysOther(words);
+  const isOthers = isMixed && !saysKafka(words) && !isKnown;
   const references = new References(settings);
   const names = settings.flatMap((setting) => {
     const path = setting.path.join('.').replace(/^%[\w,]+\./, '');
     const key = setting.path.at(-1) ?? '';
     const isWanted = wanted.has(path);
     if (!isWanted && wanted.hasVariable(key)) return namesInText(setting.text);
-    if (!isWanted && isVariable(key)) return environmentNames(setting, aboutKafka);
+    const isListVariable = key === 'TOPICS' && /^env(?:ironment)?$/.test(setting.path.at(-2) ?? '');
+    if (!isWanted && (isVariable(key) || isListVariable)) return environmentNames(setting, aboutKafka);
     if (bindings.isForOtherBroker(path)) return [];
     const isNearKafka = setting.path.length > 1 && kafkaSections.has(sectionOf(setting.path));
-    if (!isWanted && (isOthers || !isTopic(path, setting, peers, isKafkas, isNearKafka)))
+    // Next to Redis or RabbitMQ, evidence from the whole file is enough only for a value that looks like a topic's name.
+    const isLikelyKafka =
+      isKafkas && (!isMixed || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
+    if (!isWanted && (isOthers || !isTopic(path, setting, peers, isLikelyKafka, isNearKafka)))
       return routeNames(setting);
     const isForTests = setting.path[0] === '%test';
     const role = isForTests ? undefined : (bindings.roleOf(path) ?? roleOfSetting(path, isWanted));
@@ -73,6 +87,10 @@ export function settingNames(
     return role === undefined ? found : found.map((name) => ({ ...name, role }));
   });
   return [...names, ...mappedNames(tree, isKafkas), ...connectorNames(tree)];
+}
+
+function isCompound(value: string): boolean {
+  return /\w[._-]\w|[a-z][A-Z]/.test(value);
 }
 
 function sectionOf(path: readonly string[]): string {
@@ -107,7 +125,7 @@ function isTopic(
   const broker = peers.brokerOf(path);
   if (broker === 'other' || peers.isPattern(path) || setting.holder?.isConnector === true) return false;
   if (certain.some((place) => place.test(path))) return true;
-  if (!/topic/i.test(path)) return false;
+  if (!/topic|dl[qt]|dead/i.test(path)) return false;
   const keys = path.replace(/\[\d+\]/g, '').split('.');
   const key = keys.at(-1) ?? '';
   const above = keys.at(-2) ?? '';
@@ -120,16 +138,19 @@ function isTopic(
   const inKafka = scope === 'kafka' || isNearKafka || saysKafka(key);
   if (isTopicKey(key) || isTopicPrefixKey(key.replace(/^transforms/i, ''), value))
     return inKafka || (aboutKafka && keys.length <= 4 && !aside.test(above));
-  if (isTopicKey(keys.at(-3) ?? '') && isNameKey(key)) return inKafka || aboutKafka;
+  if (inKafka && isDeadLetterKey(key, value)) return true;
+  if (isNameKey(key) && (isTopicKey(keys.at(-3) ?? '') || (inKafka && isTopicPrefixKey(above, above))))
+    return inKafka || aboutKafka;
   if (isTuningOf(key, value) || setting.holder?.isWorkload === true) return false;
-  const isCompound = /\w[._-]\w/.test(value);
   // `kafka.topics.order.created`: a group of topics, unless something else is said of `order`.
   const isGroup = /^topics?$/i.test(keys.at(-3) ?? '') && !isTuning(above) && !peers.isDescribed(path);
   if (isGroup && !isTopicKey(above))
-    return inKafka ? isCompound : aboutKafka && isCompound && repeatsKey(`${above}-${key}`, value);
-  if (!isTopicKey(above)) return false;
+    return inKafka
+      ? isCompound(value)
+      : aboutKafka && isCompound(value) && repeatsKey(`${above}-${key}`, value);
+  if (!isTopicKey(above.replace(/[-_]?map(?:pings?)?$/i, ''))) return false;
   if (inKafka || !aboutKafka) return inKafka;
-  const isNamed = (/topics$/i.test(above) && isCompound) || repeatsKey(key, value);
+  const isNamed = (/topics$/i.test(above) && isCompound(value)) || repeatsKey(key, value);
   return isNamed || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
 }
 

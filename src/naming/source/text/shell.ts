@@ -10,12 +10,13 @@ import { shellNames } from './kafkaCommands.ts';
 import { distinct, moved } from './names.ts';
 import { pieces, Variables } from './shellWords.ts';
 import { sqlNames } from './sql.ts';
+import { asPosixScript } from './windowsScripts.ts';
 
-export function findInShell({ text }: Source): Found {
+export function findInShell({ path, text }: Source): Found {
   const commands = withoutPrinted(text);
   const isKafka = isAboutKafka(text);
   const names = [
-    ...shellNames(commands),
+    ...shellNames(asPosixScript(path, commands)),
     ...(isKafka ? applicationNames(commands) : []),
     ...assignedNames(text, isKafka),
     ...inlineConnectorNames(text),

@@ -18,19 +18,28 @@ export function handedTopics(
   for (const [, spelled, plain, body = ''] of text.matchAll(definition)) {
     const inside = new Variables(variables);
     for (const name of positional) inside.add(name, [{ text: mark + name, start: 0, isUnknown: false }]);
-    const topics = commandsOf(body, inside).flatMap(topicsOf);
+    const topics = commandsOf(body, inside).flatMap((command) => [
+      ...topicsOf(command),
+      ...passedTopics(command, places),
+    ]);
     const names = topics.flat().flatMap((word) => (word.text.startsWith(mark) ? [word.text.slice(1)] : []));
-    if (names.length > 0) places.set(spelled ?? plain ?? '', names);
+    if (names.length > 0) places.set(spelled ?? plain ?? '', [...new Set(names)]);
   }
+  return commands.flatMap((command) => passedTopics(command, places));
+}
+
+/** @param places the positional parameters that are topics, by the name of their function */
+function passedTopics(
+  command: Command,
+  places: ReadonlyMap<string, readonly string[]>,
+): readonly Alternatives[] {
   if (places.size === 0) return [];
-  return commands.flatMap((command) => {
-    const at = command.findIndex(([word]) => places.has(word?.text ?? ''));
-    const given = command.slice(at + 1);
-    // A definition is no call.
-    const isCall = at !== -1 && command[at - 1]?.[0]?.text !== 'function' && given[0]?.[0]?.text !== '{';
-    const names = isCall ? (places.get(command[at]?.[0]?.text ?? '') ?? []) : [];
-    return names.flatMap((name) => (/^\d$/.test(name) ? given.slice(Number(name) - 1, Number(name)) : given));
-  });
+  const at = command.findIndex(([word]) => places.has(word?.text ?? ''));
+  const given = command.slice(at + 1);
+  // A definition is no call.
+  const isCall = at !== -1 && command[at - 1]?.[0]?.text !== 'function' && given[0]?.[0]?.text !== '{';
+  const names = isCall ? (places.get(command[at]?.[0]?.text ?? '') ?? []) : [];
+  return names.flatMap((name) => (/^\d$/.test(name) ? given.slice(Number(name) - 1, Number(name)) : given));
 }
 
 /** Commands between `$(` and `)`. */

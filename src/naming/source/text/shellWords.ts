@@ -35,6 +35,7 @@ export class Variables {
 
   /** Each value once: `X="${X:-3}"` gives X what it has. */
   add(name: string, more: readonly Word[]): void {
+    if (this.get(name).length >= mostValues) return;
     const all = new Map([...this.get(name), ...more].map((word) => [`${word.start} ${word.text}`, word]));
     this.#own.set(name, [...all.values()].slice(0, mostValues));
   }
@@ -45,11 +46,12 @@ export function commandsOf(text: string, variables: Variables, start = 0): reado
   const commands: Command[] = [];
   for (const raw of rawCommands(text, start)) {
     const words = raw.filter((word) => !assign(word, variables));
-    const [keyword, name, isIn, ...values] = words;
+    const statement = /^(?:do|then|else)$/.test(words[0]?.text ?? '') ? words.slice(1) : words;
+    const [keyword, name, isIn, ...values] = statement;
     if (keyword?.text === 'for' && isIn?.text === 'in' && name !== undefined) {
       variables.add(name.text, values.flatMap((value) => fill(value, variables)).flatMap(pieces));
     }
-    if (keyword?.text === 'read') read(words.slice(1), variables);
+    if (keyword?.text === 'read') read(statement.slice(1), variables);
     if (words.length > 0) commands.push(words.map((word) => fill(word, variables)));
   }
   return commands;
@@ -62,7 +64,10 @@ function read(words: readonly Word[], variables: Variables): void {
   const [first, second] = words.slice(0, Math.max(list, 0)).filter(({ text }) => !text.startsWith('-'));
   if (first === undefined || given === undefined) return;
   const values = fill(given, variables);
-  variables.add(first.text, second === undefined ? values.flatMap(pieces) : values);
+  variables.add(
+    first.text,
+    second === undefined ? values.flatMap(pieces) : values.flatMap((value) => pieces(value).slice(0, 1)),
+  );
 }
 
 /** `NAME=value`, `NAME=(a b)`, `NAME=([a]=3 [b]=6)`; a word that stays a word is none. */
@@ -125,7 +130,7 @@ export function pieces(word: Word): readonly Word[] {
  * a longest length, since each that is never closed is looked for in vain up to there.
  */
 const token =
-  /(?<comment>(?<=^|[\s;&|(])#[^\n]*|^[ \t]*(?:REM|::)[ \t][^\n]*)|(?<join>[\\^`]\r?\n)|(?<end>\r?\n|;|&&?|\|\|?)|(?<array>[A-Za-z_]\w*\+?=\([^()]*\))|(?<word>(?:"(?:[^"\\]|\\[\s\S])*"|'[^']*'|\$\{[^}\n]{0,200}\}|\$\([^()\n]{0,500}\)|`[^`\n]{0,500}`|\\.|[^\s;&|"'`\\()])+)|(?<other>[\s\S])/gm;
+  /(?<comment>(?<=^|[\s;&|(])#[^\n]*|^[ \t]*(?:REM|::)[ \t][^\n]*)|(?<join>[\\^`]\r?\n)|(?<end>\r?\n|;|&&?|\|\|?)|(?<array>[A-Za-z_]\w*\+?=\((?:(?<=\s)#[^\n]{0,200}\n|(?!(?<=\s)#)[^()])*\))|(?<word>(?:"(?:[^"\\]|\\[\s\S])*"|'[^']*'|\$\{[^}\n]{0,200}\}|\$\([^()\n]{0,500}\)|`[^`\n]{0,500}`|\\.|[^\s;&|"'`\\()])+)|(?<other>[\s\S])/gm;
 
 function rawCommands(text: string, start: number): readonly (readonly Word[])[] {
   const commands: Word[][] = [[]];

@@ -42,7 +42,7 @@ const places: readonly Pattern[] = [
   },
   // Materialize.
   {
-    pattern: /(\bKAFKA\s+(?:CONNECTION|BROKER)\b[^()]*\([^()]*?\bTOPIC\s*=?\s*')([^']*)'/gi,
+    pattern: /(\bKAFKA\s+(?:CONNECTION|BROKER)\b[^()]{0,300}\([^()]*?\bTOPIC\s*=?\s*')([^']*)'/gi,
     needsConnector: false,
   },
   // ClickHouse.
@@ -73,7 +73,7 @@ function statementsOf(code: string): readonly { readonly statement: string; read
 
 /** Comments become blanks, so that offsets stay. */
 function withoutComments(text: string): string {
-  return text.replace(/'[^'\n]*'|--[^\n]*|\/\*[\s\S]*?\*\//g, (part) =>
+  return text.replace(/'[^'\n]*'|--[^\n]*|\/\*[\s\S]*?(?:\*\/|$)/g, (part) =>
     part.startsWith("'") ? part : part.replace(/[^\n]/g, ' '),
   );
 }

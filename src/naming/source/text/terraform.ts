@@ -226,7 +226,7 @@ function bodyFrom(code: string, start: number): string {
 }
 
 function withoutComments(text: string): string {
-  return text.replace(/"(?:[^"\\\n]|\\.)*"?|(?:#|\/\/)[^\n]*|\/\*[\s\S]*?\*\//g, (part) =>
+  return text.replace(/"(?:[^"\\\n]|\\.)*"?|(?:#|\/\/)[^\n]*|\/\*[\s\S]*?(?:\*\/|$)/g, (part) =>
     part.startsWith('"') ? part : part.replace(/[^\n]/g, ' '),
   );
 }

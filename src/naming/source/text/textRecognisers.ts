@@ -17,6 +17,7 @@ import { findInSchemaChoices } from './schemaChoices.ts';
 import { findInDockerfile, findInMakefile, findInShell } from './shell.ts';
 import { findInSql } from './sql.ts';
 import { findInTerraform } from './terraform.ts';
+import { findInTopicList } from './topicLists.ts';
 
 const topic = /topic|kafka|destination|kcat|\brpk\b/i;
 /** What stands in every configuration with a name; also in the scripts within it. */
@@ -53,6 +54,7 @@ export const textRecognisers: readonly Recogniser[] = [
     find: findInEnvironment,
   },
   { paths: /\.(?:http|rest)$/, gate: /topic/i, largest, find: findInHttpRequests },
+  { paths: /(?:^|\/)kafka[-_./]topics\.(?:txt|list)$/i, gate: /\w/, largest, find: findInTopicList },
   { paths: /\.ipynb$/, gate: /kafka|faust|quixstreams/i, find: findInNotebook },
   { paths: /\.(?:tf|tofu)$/, gate: topic, find: findInTerraform },
   { paths: /\.(?:k?sql)$/i, gate: topic, find: findInSql },

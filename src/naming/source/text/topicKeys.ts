@@ -17,7 +17,20 @@ export function isTopicPrefixKey(key: string, value: string): boolean {
   // Debezium's router, in an application that registers the connector itself.
   if (subject.join() === 'replacement') return true;
   const rest = subject.join('-');
-  return !isTuningOf(rest, value) && repeatsKey(rest, value);
+  return !isTuningOf(rest, value) && (purpose.test(rest) || repeatsKey(rest, value));
+}
+
+const purpose =
+  /^(?:to-)?(?:in|out|input|output|source|sink|target|consumer?|producer?|publish|subscribe|read|write|dl[qt]|dead-letter)$/;
+
+/** Returns true for `dlq: orders.dlq`. Such keys also hold modes and suffixes, so the value must look like the name. */
+export function isDeadLetterKey(key: string, value: string): boolean {
+  return (
+    /(?:^|[-_])(?:dl[qt]|dead[-_]?letter(?:[-_]?queue)?)(?:[-_]?name)?$/i.test(key) &&
+    /^(?:\$\{[\w.-]+:-?)?[a-z\d]/i.test(value) &&
+    literalWords(value).length > 1 &&
+    literalWords(value).some((word) => /^(?:dl[qt]|dead)/.test(word))
+  );
 }
 
 /** A topic's own name among what else is said of it. */
@@ -49,11 +62,15 @@ const attribute =
 /** Words that may be a topic's whole subject: `create: order-create`. */
 const event = /^(?:create|reset|count|min|max|delay|timeout|config|policy|description)$/;
 
+/** Values of Kafka's own settings. */
+const settingValue = /^(?:gzip|snappy|lz4|zstd|uncompressed|compact|delete|earliest|latest|all)$/;
+
 /**
  * Like `isTuning`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of topics, and then the
  * name repeats them: `password-reset: user.password-reset`.
  */
 export function isTuningOf(key: string, value: string): boolean {
+  if ((key !== '' && settingValue.test(value)) || /client[-_]?id$/i.test(key)) return true;
   if (!isTuning(key)) return false;
   const words = keyWords(key).filter((word) => !/^(?:names?|kafka)$/.test(word));
   const last = words.at(-1) ?? '';

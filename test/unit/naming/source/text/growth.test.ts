@@ -66,6 +66,11 @@ describe('a text whose marks are never closed', () => {
     ['app.xml', '<kafka topic="orders"/>', '<a a="'],
     ['app.xml', '<kafka topic="orders"/><', 'a'],
     ['app.xml', '<kafka topic="orders"/><a ', 'a'],
+    ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '/* '],
+    ['load.sql', "CREATE STREAM a WITH (KAFKA_TOPIC='orders');", '/* '],
+    ['load.sql', "CREATE STREAM a WITH (KAFKA_TOPIC='orders');", 'KAFKA BROKER '],
+    ['create.ps1', '$topic = "orders"', '$topics = @(\n'],
+    ['register.sh', '"connector.class": "a", "topics": "orders"', '"a'],
     ['app.yml', 'a: "', '\\ '],
     ['app.yml', 'topic: orders\nb: "', '\n '],
   ];
@@ -75,6 +80,27 @@ describe('a text whose marks are never closed', () => {
       assert.ok(namesInText(path, text).length <= 1);
     });
   }
+});
+
+describe('a value with a long run of blanks or quotes', () => {
+  it('is trimmed in linear time', () => {
+    for (const filler of [' ', '"'])
+      assert.deepEqual(namesInText('app.properties', `kafka.topic=a${filler.repeat(256 * 1024)}b`), []);
+  });
+});
+
+describe('a long chain of placeholders', () => {
+  it('is followed once', () => {
+    const links = Array.from(
+      { length: 5_000 },
+      (_, index) => `kafka.a${index}.topic=\${kafka.a${index + 1}.topic}`,
+    );
+    const names = namesInText('app.properties', `${links.join('\n')}\nkafka.a5000.topic=orders`);
+    assert.deepEqual(
+      names.map(({ name }) => name),
+      ['orders'],
+    );
+  });
 });
 
 describe('locals of Terraform that hold each other twice', () => {
