@@ -1,6 +1,6 @@
 /** Topics in variables of the environment: `KAFKA_TOPIC`, `ORDERS_TOPIC`, `KAFKA_CREATE_TOPICS`, wherever these are set. */
 import type { Occurrence } from '../recogniser.ts';
-import { hasBrokerAddress, saysKafka, saysOther } from './brokers.ts';
+import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
 import { type ConfigNode, type ConfigText, type Setting, textOf } from './configTree.ts';
 import { namesIn, type Piece, split } from './names.ts';
 import {
@@ -44,9 +44,13 @@ const aside = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTIT
  * @param isKafka the variables or the file around it are about Kafka
  */
 export function variableNames(spelling: string, piece: Piece, isKafka: boolean): readonly Occurrence[] {
-  if (!/topic|destination|dl[qt]|dead/i.test(spelling) || saysOther(spelling)) return [];
+  if (!/topic|destination|dl[qt]|dead/i.test(spelling)) return [];
   const key = keyWords(spelling).join('_').toUpperCase();
-  if (saysOther(key) || !(saysKafka(key) || isKafka) || isCommandOrFile(piece.value)) return [];
+  // `KAFKA_FCM_TOPIC` is a Kafka topic for push notifications, and `FCM_TOPIC` belongs to Firebase.
+  const isKafkas = saysKafka(key)
+    ? !usesOtherBroker(spelling)
+    : isKafka && !saysOther(key) && !saysOther(spelling);
+  if (!isKafkas || isCommandOrFile(piece.value)) return [];
   if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return namesIn(piece);
   if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', piece.value)) return namesIn(piece);
   // `name:partitions:replicas:cleanup`, as the Docker images take them.

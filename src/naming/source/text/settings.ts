@@ -65,7 +65,7 @@ export function settingNames(
   const aboutKafka = !mayBeDocument && !hasOtherBroker && (isKnown || saysKafka(labelsOf(tree)));
   const isKafkas = aboutKafka && (isKnown || isSetUpFor(tree));
   const isMixed = saysOther(words);
-  const isOthers = isMixed && !saysKafka(words) && !isKnown;
+  const isOthers = (hasOtherBroker || /rabbit|amqp/i.test(words)) && !saysKafka(words) && !isKnown;
   const references = new References(settings);
   const names = settings.flatMap((setting) => {
     const path = setting.path.join('.').replace(/^%[\w,]+\./, '');
@@ -133,8 +133,7 @@ function isTopic(
   const isLogger = /^(?:logging|log4j\d?|loggers?)$/i.test(keys[0] ?? '') && keys[1] !== 'appender';
   if (isLogger || keys.includes('transforms')) return false;
   const scope = broker ?? scopeOf(keys.slice(0, -1), setting);
-  if (scope === 'other' || (saysOther(key) && !saysKafka(key) && (scope === undefined || isNearKafka)))
-    return false;
+  if (scope === 'other' || (scope === undefined && saysOther(key) && !saysKafka(key))) return false;
   const inKafka = scope === 'kafka' || isNearKafka || saysKafka(key);
   if (isTopicKey(key) || isTopicPrefixKey(key.replace(/^transforms/i, ''), value))
     return inKafka || (aboutKafka && keys.length <= 4 && !aside.test(above));
@@ -151,7 +150,8 @@ function isTopic(
   if (!isTopicKey(above.replace(/[-_]?map(?:pings?)?$/i, ''))) return false;
   if (inKafka || !aboutKafka) return inKafka;
   const isNamed = (/topics$/i.test(above) && isCompound(value)) || repeatsKey(key, value);
-  return isNamed || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
+  const isTopLevelList = keys.length === 2 && /^topics$/i.test(above);
+  return isNamed || isTopLevelList || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
 }
 
 /** Places in a file of Kafka's that speak of something else. */
@@ -160,8 +160,10 @@ const aside = /^(?:labels|annotations|fields|tags|with|search|match\w*|rules)$/i
 /** The nearest word for a broker on the way to the key, or beside it. */
 function scopeOf(above: readonly string[], { holder }: Setting): 'kafka' | 'other' | undefined {
   if (holder?.broker !== undefined) return holder.broker;
-  for (const key of [...above].reverse()) {
-    if (saysOther(key)) return 'other';
+  for (const [index, key] of [...above.entries()].reverse()) {
+    // In `kafka.topics.fcm.name`, the word after "topics" is the subject of a topic.
+    const isSubject = isTopicKey(above[index - 1] ?? '') && !usesOtherBroker(key);
+    if (saysOther(key) && !isSubject) return 'other';
     if (saysKafka(key)) return 'kafka';
   }
   return above.length > 0 && holder?.isAboutKafka === true ? 'kafka' : undefined;
