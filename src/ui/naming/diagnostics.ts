@@ -1,23 +1,22 @@
 /** What the linter says, in the editor and in Problems: every finding where its segment stands. It decides nothing. */
 import * as vscode from 'vscode';
-import type { Finding, FindingCode, Severity } from '../../naming/convention.ts';
+import type { Finding, Severity } from '../../naming/convention.ts';
 import { isKafkaFile } from '../documents/blocks.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
 import { type NamedPlace, type NameSources, placesInKafkaFile, placesInSource } from './places.ts';
+import { ruleLink } from './ruleLink.ts';
 import { findingText } from './settings.ts';
 
 export const diagnosticSource = 'Eddy naming';
 
 export class NamingDiagnostics implements vscode.Disposable {
   readonly #sources: NameSources;
-  readonly #extensionUri: vscode.Uri;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.naming');
   readonly #watch: DocumentWatch;
   readonly #subscriptions: vscode.Disposable;
 
-  constructor(sources: NameSources, extensionUri: vscode.Uri) {
+  constructor(sources: NameSources) {
     this.#sources = sources;
-    this.#extensionUri = extensionUri;
     this.#watch = new DocumentWatch({
       concerns: isKafkaFile,
       look: (document) => this.#look(document),
@@ -40,25 +39,20 @@ export class NamingDiagnostics implements vscode.Disposable {
 
   #look(document: vscode.TextDocument): void {
     void this.#sources.topics.refresh();
-    this.#set(document.uri, placesInKafkaFile(document, this.#sources));
+    this.#collection.set(document.uri, placesInKafkaFile(document, this.#sources).flatMap(diagnosticsOf));
   }
 
   #show(uri: vscode.Uri): void {
     const isOpenKafkaFile = vscode.workspace.textDocuments.some(
       (document) => isKafkaFile(document) && document.uri.toString() === uri.toString(),
     );
-    if (!isOpenKafkaFile) this.#set(uri, placesInSource(uri, this.#sources));
-  }
-
-  #set(uri: vscode.Uri, places: readonly NamedPlace[]): void {
-    this.#collection.set(
-      uri,
-      places.flatMap((place) => diagnosticsOf(place, this.#extensionUri)),
-    );
+    if (!isOpenKafkaFile) {
+      this.#collection.set(uri, placesInSource(uri, this.#sources).flatMap(diagnosticsOf));
+    }
   }
 }
 
-function diagnosticsOf(place: NamedPlace, extensionUri: vscode.Uri): readonly vscode.Diagnostic[] {
+function diagnosticsOf(place: NamedPlace): readonly vscode.Diagnostic[] {
   return place.findings.map((finding) => {
     const diagnostic = new vscode.Diagnostic(
       partOf(place, finding),
@@ -66,22 +60,9 @@ function diagnosticsOf(place: NamedPlace, extensionUri: vscode.Uri): readonly vs
       severityOf(finding.severity),
     );
     diagnostic.source = diagnosticSource;
-    diagnostic.code = { value: finding.code, target: ruleLink(finding.code, extensionUri) };
+    diagnostic.code = { value: finding.code, target: ruleLink(finding.code) };
     return diagnostic;
   });
-}
-
-const ruleLinks = new Map<FindingCode, vscode.Uri>();
-
-/** Returns a link that opens the section of a rule in the Markdown preview. A file link would open the Markdown source. */
-function ruleLink(code: FindingCode, extensionUri: vscode.Uri): vscode.Uri {
-  const known = ruleLinks.get(code);
-  if (known !== undefined) return known;
-  const section = vscode.Uri.joinPath(extensionUri, 'docs', 'naming-rules.md').with({ fragment: code });
-  const query = encodeURIComponent(JSON.stringify([section]));
-  const link = vscode.Uri.from({ scheme: 'command', path: 'markdown.showPreview', query });
-  ruleLinks.set(code, link);
-  return link;
 }
 
 /** The finding's segment; the whole of a name that is put together from parts, or that has no such segment. */

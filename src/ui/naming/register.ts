@@ -5,6 +5,7 @@ import { NamingDiagnostics } from './diagnostics.ts';
 import type { NameSources } from './places.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
+import { openRule } from './ruleLink.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
@@ -14,7 +15,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
   const command = (name: string, run: (...given: readonly unknown[]) => Promise<void>) =>
     vscode.commands.registerCommand(`eddy.naming.${name}`, run);
   context.subscriptions.push(
-    new NamingDiagnostics(sources, context.extensionUri),
+    new NamingDiagnostics(sources),
     new UncheckedStatus(sources.names),
     vscode.languages.registerCodeActionsProvider({ pattern: '**' }, new NamingQuickFixes(sources), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
@@ -22,6 +23,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
     command('ignore', (name, resource) => ignoreName(sources, name, resource)),
     command('renameEverywhere', (name, suggestion) => renameEverywhere(sources, name, suggestion)),
     command('adopt', (resource) => adoptConvention(sources, resource)),
+    command('openRule', (code) => openRule(context.extensionUri, code)),
     command('checkWorkspace', () => checkWorkspace(sources.names)),
   );
 }

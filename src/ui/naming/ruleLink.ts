@@ -1,0 +1,16 @@
+/**
+ * Links a diagnostic to its rule in the manual. The link runs a command, because a file link would open the Markdown source, and
+ * a file URI in the arguments of a link is not translated in a remote window.
+ */
+import * as vscode from 'vscode';
+import type { FindingCode } from '../../naming/convention.ts';
+
+export function ruleLink(code: FindingCode): vscode.Uri {
+  return vscode.Uri.from({ scheme: 'command', path: 'eddy.naming.openRule', query: JSON.stringify([code]) });
+}
+
+export async function openRule(extensionUri: vscode.Uri, code: unknown): Promise<void> {
+  const page = vscode.Uri.joinPath(extensionUri, 'docs', 'naming-rules.md');
+  const fragment = typeof code === 'string' ? code : '';
+  await vscode.commands.executeCommand('markdown.showPreview', page.with({ fragment }));
+}
