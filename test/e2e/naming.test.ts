@@ -14,6 +14,7 @@ import {
   choose,
   command,
   openWorkbench,
+  panelOf,
   pictures,
   recordEnd,
   repeatUntil,
@@ -57,6 +58,17 @@ describe('the linter in the workbench', function () {
       await problem('"orderCreated" is missing', place).waitFor({ timeout: 60_000 });
     }
     await problem('"couponIssued" is missing', 'Ln 17, Col 8').waitFor();
+  });
+
+  it('opens the section of a rule from the code of a problem', async () => {
+    await problem('"orderCreated" is missing', 'Ln 10, Col 40').getByText('missing-segment').click();
+    const heading = panelOf(page).locator('#missing-segment');
+    const isAtTop = async () =>
+      ((await heading.boundingBox())?.y ?? Number.POSITIVE_INFINITY) < 250 || undefined;
+    await eventually('the section at the top of the preview', isAtTop, 30_000);
+    await page.screenshot({ path: join(pictures, 'naming-rule.png') });
+    await page.locator('.tab', { hasText: 'naming-rules.md' }).click({ button: 'middle' });
+    await page.locator('.tab', { hasText: 'OrderEvents.java' }).click();
   });
 
   it('renames it everywhere, after every change has been seen', async () => {

@@ -1,7 +1,16 @@
 /** The map of topics as a person meets it in the side bar: who publishes and who reads, and the way to the code. */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { openEddy, openWorkbench, pictures, recordEnd, repeatUntil, type Workbench } from './workbench.ts';
+import {
+  command,
+  openEddy,
+  openWorkbench,
+  pictures,
+  recordEnd,
+  repeatUntil,
+  type Workbench,
+} from './workbench.ts';
 
 describe('Topics in This Workspace', function () {
   this.timeout(120_000);
@@ -34,5 +43,18 @@ describe('Topics in This Workspace', function () {
       () => page.locator('.tab.active', { hasText: 'OrderEvents.java' }).waitFor({ timeout: 5_000 }),
     );
     await page.locator('.statusbar-item', { hasText: 'Ln 19' }).waitFor();
+  });
+
+  it('shows uses with an unknown direction or an unknown topic', async () => {
+    const web = join(bench?.workspace ?? '', 'web');
+    writeFileSync(join(web, 'config.yml'), 'kafka:\n  topic: audit\n');
+    const send =
+      'export const relay = (row) => new Kafka({}).producer().send({ topic: row.topic, messages: [] });';
+    writeFileSync(join(web, 'relay.js'), `import { Kafka } from 'kafkajs';\n${send}\n`);
+    await command(page, 'Eddy: Check Topic Names in Workspace');
+    // The tree draws only the rows that fit.
+    await page.getByRole('button', { name: 'Kafka Section' }).click();
+    await page.getByRole('treeitem', { name: 'audit · Used by web, direction unknown' }).click();
+    await page.getByRole('treeitem', { name: 'Unknown topics · Published by web' }).waitFor();
   });
 });
