@@ -75,13 +75,12 @@ const builds = {
   },
   lint: {
     ...node,
-    entryPoints: { lint: 'src/lint/runLint.ts', parserWorker: 'src/lint/parserWorker.ts' },
+    entryPoints: {
+      lint: 'src/lint/runLint.ts',
+      lintWorker: 'src/lint/worker.ts',
+      parserWorker: 'src/lint/parserWorker.ts',
+    },
     define: { ...node.define, 'process.env.EDDY_VERSION': JSON.stringify(version) },
-    plugins: [lazyBundles('treeSitter'), sharedLibraries()],
-  },
-  lintWorker: {
-    ...node,
-    entryPoints: { lintWorker: 'src/lint/worker.ts' },
     plugins: [lazyBundles('treeSitter'), sharedLibraries()],
   },
   encodings: {
@@ -143,7 +142,7 @@ for (const name of wanted) {
 if (only === undefined && !watch) {
   await rm('dist', { recursive: true, force: true });
 }
-if (wanted.some((name) => name.startsWith('lint'))) {
+if (wanted.includes('lint')) {
   // As it is: bundled, the parser does not find Node's require any more.
   await mkdir('dist', { recursive: true });
   await copyFile(`${parsers}/tree-sitter.js`, 'dist/treeSitter.cjs');

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path';
 import * as vscode from 'vscode';
+import { LintThread } from './host/lintThread.ts';
 import { Templates } from './run/templates.ts';
 import { Activities } from './ui/activities/activities.ts';
 import { registerActivities } from './ui/activities/activityCommands.ts';
@@ -30,7 +31,6 @@ import { registerLearning } from './ui/learn/register.ts';
 import { TopicAudits } from './ui/naming/auditTopics.ts';
 import { Conventions } from './ui/naming/conventions.ts';
 import { KnownTopics } from './ui/naming/knownTopics.ts';
-import { LintThread } from './ui/naming/lintThread.ts';
 import { registerNaming } from './ui/naming/register.ts';
 import { namingSection } from './ui/naming/settings.ts';
 import { TopicNaming } from './ui/naming/topicNaming.ts';
@@ -58,7 +58,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const live = new LiveCluster(clusters);
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
-  const names = new WorkspaceNames(new LintThread(bundle(context, 'lintWorker')), conventions, log);
+  const names = new WorkspaceNames(lintThread(context), conventions, log);
   const sources = { topics, conventions, names };
   const naming = new TopicNaming(conventions);
   const activities = new Activities();
@@ -137,4 +137,9 @@ export async function deactivate(): Promise<void> {
   running?.remembered.dispose();
   await running?.clusters.close();
   running = undefined;
+}
+
+function lintThread(context: vscode.ExtensionContext): LintThread {
+  const cacheDirectory = context.storageUri && join(context.storageUri.fsPath, 'lint-cache');
+  return new LintThread(bundle(context, 'lintWorker'), { cacheDirectory });
 }

@@ -36,7 +36,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
   'src/messages': ['src/kafkaFile', 'src/schema'],
   'src/compression': ['src/protocol'],
   'src/naming': ['src/kafkaFile'],
-  'src/lint': ['src/naming', 'src/text'],
+  'src/lint': ['src/naming', 'src/text', 'src/host'],
   'src/kafkaFile': ['src/schema'],
   'src/registry': ['src/schema'],
   'src/schema': [],
@@ -52,7 +52,7 @@ const arrows: Readonly<Record<string, readonly string[]>> = {
     'src/kafkaFile',
     'src/text',
   ],
-  'src/extension.ts': ['src/ui', 'src/run', 'src/client', 'src/naming', 'src/kafkaFile'],
+  'src/extension.ts': ['src/ui', 'src/run', 'src/host', 'src/client', 'src/naming', 'src/kafkaFile'],
   webview: [],
 };
 
@@ -63,6 +63,7 @@ const typeArrows: readonly (readonly [from: string, to: string])[] = [
   ['src/run', 'src/server/control.ts'],
   ['src/package', 'src/server/control.ts'],
   ['src/ui', 'src/lint/control.ts'],
+  ['src/host', 'src/lint/control.ts'],
   ['webview', 'src/ui/panel/panelProtocol.ts'],
   ['webview/learn', 'src/ui/learn/learnProtocol.ts'],
 ];

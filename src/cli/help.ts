@@ -81,6 +81,7 @@ error, or a PATH that cannot be read.
   --all                   list all topic names, not only those with problems
   --fail-on warning       lowest severity that causes exit code 1: error, warning, info or hint
   --config FILE           configuration to use instead of the nearest .eddy/naming.json
+  --no-cache              analyze all files again, and do not write the cache in EDDY_CACHE_DIR or your cache folder
 `,
   },
   run: {

@@ -2,6 +2,7 @@
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import type { LintThread } from '../host/lintThread.ts';
 import { asyncApiDocument } from '../naming/asyncApiDocument.ts';
 import { defaultConvention, type Severity } from '../naming/convention.ts';
 import { type Agreement, Judge } from '../naming/judge.ts';
@@ -12,14 +13,14 @@ import { serviceTopics } from '../naming/topicMap.ts';
 import { TopicOrigins } from '../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
 import { decodeText } from '../text/decodeText.ts';
-import { type FolderNames, FolderScan } from './folderScan.ts';
-import type { Parser } from './grammars.ts';
+import type { FolderNames } from './folderScan.ts';
 import { workTreeOf } from './ignoreRules.ts';
 import { jsonReport } from './report/jsonReport.ts';
 import type { JudgedName, Report } from './report/judgedName.ts';
+import { ProgressLine } from './report/progressLine.ts';
 import { leftOutOfSarif, sarifReport } from './report/sarifReport.ts';
 import { type Terminal, terminalReport } from './report/terminalReport.ts';
-import { skippedLines, textReport } from './report/textReport.ts';
+import { incompleteLines, skippedLines, textReport } from './report/textReport.ts';
 import { topicsOfTargets } from './topicsOfTargets.ts';
 import { messageOf, type Skipped } from './walk.ts';
 
@@ -30,9 +31,13 @@ const formats = ['text', 'json', 'sarif', 'asyncapi', 'mermaid'] as const;
 /** What `--fail-on` may say, and how grave it is. */
 const gravity: Readonly<Record<string, number>> = { hint: 0, info: 1, information: 1, warning: 2, error: 3 };
 
+export type Scanner = Pick<LintThread, 'scan' | 'close'>;
+
 export interface CommandOutput {
   /** Where somebody reads what is put out; undefined for a file or another program. */
   readonly terminal?: Terminal | undefined;
+  /** Standard error is a terminal. */
+  readonly showsProgress?: boolean;
   readonly out: (text: string) => void;
   readonly complain: (text: string) => void;
 }
@@ -43,14 +48,21 @@ export interface CommandOutput {
  */
 export async function lintCommand(
   args: readonly string[],
-  parser: Parser,
+  openScanner: (usesCache: boolean) => Scanner,
   version: string,
-  { terminal, out, complain }: CommandOutput,
+  { terminal, showsProgress = false, out, complain }: CommandOutput,
 ): Promise<number> {
   try {
-    const { paths, format, all, failOn, config } = readArguments(args);
+    const { paths, format, all, failOn, config, usesCache } = readArguments(args);
     const start = performance.now();
-    const report = await lint(paths, parser, config);
+    const scanner = openScanner(usesCache);
+    const line = showsProgress ? new ProgressLine(complain) : undefined;
+    const scan: Scanner['scan'] = (folder, options) =>
+      scanner.scan(folder, { ...options, progress: (progress) => line?.update(progress) });
+    const report = await lint(paths, scan, config).finally(() => {
+      line?.clear();
+      return scanner.close();
+    });
     if (format === 'json') out(jsonReport(report, all));
     else if (format === 'mermaid') out(mermaidDiagram(serviceTopics(report.topics)));
     else if (format === 'asyncapi') out(asyncApiDocument(titleOf(paths), serviceTopics(report.topics)));
@@ -66,7 +78,8 @@ export async function lintCommand(
       const seconds = (performance.now() - start) / 1000;
       out(terminalReport(report, { terminal, all, areRemarksGrave, seconds }));
     }
-    if (format !== 'text') for (const line of skippedLines(report)) complain(`eddy: ${line}\n`);
+    if (format !== 'text') for (const text of skippedLines(report)) complain(`eddy: ${text}\n`);
+    for (const text of incompleteLines(report)) complain(`eddy: ${text}\n`);
     for (const { path, detail } of report.unread)
       complain(`eddy: cannot read ${path}, so nothing is known of it: ${detail ?? ''}\n`);
     if (report.unread.length > 0) return 3;
@@ -93,6 +106,7 @@ interface Arguments {
   readonly all: boolean;
   readonly failOn: number;
   readonly config: string | undefined;
+  readonly usesCache: boolean;
 }
 
 function readArguments(args: readonly string[]): Arguments {
@@ -104,7 +118,14 @@ function readArguments(args: readonly string[]): Arguments {
   if (failOn === undefined)
     throw new BadUse(`--fail-on: expected error, warning, info or hint, got "${values['fail-on']}"`);
   if (positionals.length === 0) throw new BadUse('missing files or folders to check, for example: lint .');
-  return { paths: positionals, format, all: values.all, failOn, config: values.config };
+  return {
+    paths: positionals,
+    format,
+    all: values.all,
+    failOn,
+    config: values.config,
+    usesCache: !values['no-cache'],
+  };
 }
 
 function parsed(args: readonly string[]) {
@@ -117,6 +138,7 @@ function parsed(args: readonly string[]) {
         all: { type: 'boolean', default: false },
         'fail-on': { type: 'string', default: 'warning' },
         config: { type: 'string' },
+        'no-cache': { type: 'boolean', default: false },
       },
     });
   } catch (error) {
@@ -143,7 +165,7 @@ interface LoadedConfig {
 
 async function lint(
   paths: readonly string[],
-  parser: Parser,
+  scan: Scanner['scan'],
   configFile: string | undefined,
 ): Promise<Report> {
   const explicit = configFile === undefined ? undefined : await load(configFile);
@@ -154,7 +176,7 @@ async function lint(
     const folder = isFile ? dirname(resolve(given)) : resolve(given);
     const config = explicit ?? (await nearestConfig(folder, loaded));
     const only = isFile ? { paths: [basename(given)] } : {};
-    targets.push({ given, folder, isFile, found: await new FolderScan(folder, parser).scan(only), config });
+    targets.push({ given, folder, isFile, found: await scan(folder, only), config });
   }
   const configs = [...new Set(targets.map(({ config }) => config))];
   // One file does not tell what others do.

@@ -1,14 +1,20 @@
-/**
- * What the editor and the linter's thread say to each other. Types only: the one file of `lint/` that `ui/` may import.
- */
-import type { FileNames, FolderNames, TextNames } from './folderScan.ts';
+/** The messages between the linter's thread and its host. Types only: no other file of `lint/` may be imported by `host/` or `ui/`. */
+import type { FileNames, FolderNames, ScanProgress, TextNames } from './folderScan.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
 
-export type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames };
+export type { FileNames, FolderNames, PlacedName, PlacedUse, ScanProgress, TextNames };
 
-/** `id` is the asker's; every request but `cancel` ends with `found`, `scanned` or `failed` under it. */
+/** The thread's `workerData`. */
+export interface LintSetup {
+  /** Without it, results are cached only in memory. */
+  readonly cacheDirectory?: string | undefined;
+  /** The process runs nothing but the linter, which may then use a second thread and set V8's flags. */
+  readonly ownsProcess?: boolean | undefined;
+}
+
+/** The host chooses `id`. Every request except `cancel` ends with a `found`, `scanned` or `failed` response with that ID. */
 export type LintRequest =
-  /** The names in a text of the folder, as it is typed. */
+  /** Finds the names in a text of the folder while it is being edited. */
   | {
       readonly kind: 'text';
       readonly id: number;
@@ -16,12 +22,23 @@ export type LintRequest =
       readonly path: string;
       readonly text: string;
     }
-  /** The names of all files of a folder; only changed files are read again. */
-  | { readonly kind: 'scan'; readonly id: number; readonly folder: string }
+  /** See `ScanOptions`. */
+  | {
+      readonly kind: 'scan';
+      readonly id: number;
+      readonly folder: string;
+      readonly paths: readonly string[] | undefined;
+      readonly excluded: readonly string[];
+    }
   | { readonly kind: 'cancel'; readonly id: number };
 
-export type LintAnswer =
+export type LintResponse =
   | { readonly kind: 'found'; readonly id: number; readonly result: TextNames }
-  | { readonly kind: 'progress'; readonly id: number; readonly looked: number }
+  | {
+      readonly kind: 'progress';
+      readonly id: number;
+      readonly folder: string;
+      readonly progress: ScanProgress;
+    }
   | { readonly kind: 'scanned'; readonly id: number; readonly result: FolderNames }
   | { readonly kind: 'failed'; readonly id: number; readonly reason: string };

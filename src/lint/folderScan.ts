@@ -1,235 +1,242 @@
-/**
- * The topic names of a folder's files. Reads what has changed since it last looked, and what other files say something else of:
- * a constant is a name where another file sends to it, and so is the value of a property that code has for a topic.
- */
-import { readFileSync, statSync } from 'node:fs';
+/** Finds the topic names of a folder. Each scan lists the files again, and analyses only those that a change affects. */
 import { join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { isManifest } from '../naming/services.ts';
-import { withoutCalled } from '../naming/source/code/wrappers.ts';
+import type { Family } from '../naming/source/code/outline.ts';
+import { wordSetOf } from '../naming/source/code/wordSet.ts';
 import { recogniserOf } from '../naming/source/recognisers.ts';
-import { decodeText, type TextEncoding } from '../text/decodeText.ts';
-import { FolderPrograms, stampOf } from './folderPrograms.ts';
-import type { Parser } from './grammars.ts';
-import { Hearsay, type Sayings } from './hearsay.ts';
+import type { TextEncoding } from '../text/decodeText.ts';
+import { findInProgram, toFileAnalysis } from './fileAnalysis.ts';
+import { defaultLimits, FolderAnalysis, type ScanLimits } from './folderAnalysis.ts';
+import { FolderLinks } from './folderLinks.ts';
+import { parsedFileOf } from './folderPrograms.ts';
+import type { Grammars, Parser } from './grammars.ts';
 import { type NameOrigins, readNameOrigins } from './nameOrigins.ts';
-import { type FoundInFile, namesInFile, type PassedBy } from './namesInFile.ts';
+import { type FoundInFile, mayNameTopics, namesInFile, type PassedBy, whyPassedBy } from './namesInFile.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
-import { type Placed, placedIn, Settings } from './settingUses.ts';
-import { filesBelow, messageOf, type Skipped } from './walk.ts';
+import type { ScanCache } from './scanCache.ts';
+import { type FileRecord, labelledIn, projectWideFacts, SourceFile } from './sourceFile.ts';
+import { filesBelow, type Skipped } from './walk.ts';
 
-const largestFile = 2 * 1024 * 1024;
-/**
- * Files looked at before others have their turn: who cancels, or asks for the names in a text. Files are read by calls that
- * block: a scan has its thread to itself, and for small files these are many times as fast as those that do not.
- */
-const atAStretch = 16;
+/** Files are read with blocking calls, which are much faster for small files. Other requests run after this many. */
+const filesPerSlice = 64;
+/** A smaller folder is scanned in less time than it is worth a file in the cache directory. */
+const minCachedFiles = 200;
+/** A scan with less work is not saved again. This is about half a second. */
+const minStepsToSave = 200_000;
 
 export interface FileNames {
   /** Relative to the folder, with `/`. */
   readonly path: string;
   readonly names: readonly PlacedName[];
-  /** Where nothing in the file says it: an editor may take it for UTF-8, and then spoils its letters. */
+  /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
   readonly encoding?: TextEncoding;
 }
 
 export interface TextNames {
   readonly names: readonly PlacedName[];
   readonly uses: readonly PlacedUse[];
-  /** Why the text was not looked at. */
-  readonly passedBy: PassedBy | undefined;
+  /** The reason why the text was not analysed, or not completely. */
+  readonly passedBy: PassedBy | 'incomplete' | undefined;
 }
 
 export interface FolderNames {
-  /** Files that hold names, in the order of their paths' folders. */
+  /** The files that contain names, folder by folder. */
   readonly files: readonly FileNames[];
+  /** Includes the files that were analysed only in part. Their names so far are in `files`. */
   readonly skipped: readonly Skipped[];
   /** What files do with topics, whose names may be written elsewhere. */
   readonly uses: readonly PlacedUse[];
-  /** Folders with a build file, relative with `/`: each is a service. */
+  /** The folders with a build file, relative with `/`. Each is a service. */
   readonly projects: readonly string[];
   readonly origins: NameOrigins;
-  /** How many files were there to be looked at. */
+  /** The number of files of a kind that can contain a name. */
   readonly looked: number;
+  /** The work of the scan. See `ScanLimits`. */
+  readonly steps: number;
 }
 
 export interface ScanOptions {
-  /** Only these, relative to the folder, whatever its ignore files say. */
-  readonly paths?: readonly string[];
+  /** Limits the scan to these files, relative to the folder, even if an ignore file excludes them. */
+  readonly paths?: readonly string[] | undefined;
+  /** Files that are reported as incomplete without being read. */
+  readonly excluded?: readonly string[];
   readonly signal?: AbortSignal;
-  /** Told now and then how many files have been looked at. */
-  readonly progress?: (looked: number) => void;
+  readonly progress?: (progress: ScanProgress) => void;
 }
 
-/** What a file held when it was last looked at; `stamp` changes with the file. */
-interface Known extends Sayings, Placed {
-  readonly stamp: string;
-  readonly encoding?: TextEncoding;
-  readonly topicProperties: readonly string[];
+export interface ScanProgress {
+  /** The number of files that have been analysed at least once, or need no analysis. */
+  readonly finished: number;
+  /** Unknown while the files are being listed. */
+  readonly total?: number;
+  /** The file whose analysis starts now. */
+  readonly path?: string;
 }
 
-/** Constants of constants and functions around functions are followed over so many files. */
-const mostRounds = 4;
+export interface FolderScanOptions {
+  readonly cache?: ScanCache | undefined;
+  /** Parses in another thread. */
+  readonly backgroundParser?: Parser | undefined;
+  readonly limits?: ScanLimits;
+}
+
+interface Listing {
+  readonly files: readonly SourceFile[];
+  readonly paths: readonly string[];
+  readonly projects: readonly string[];
+  readonly skipped: readonly Skipped[];
+  /** The number of files that had to be read. */
+  readonly readCount: number;
+}
 
 export class FolderScan {
   readonly #folder: string;
-  readonly #parser: Parser;
-  readonly #programs: FolderPrograms;
-  readonly #hearsay: Hearsay;
-  #known = new Map<string, Known>();
-  #stamps: ReadonlyMap<string, string> = new Map();
-  #topicProperties: ReadonlySet<string> = new Set();
-  #projects: readonly string[] = [];
-  #lastScan: Promise<unknown> | undefined;
+  readonly #grammars: Grammars;
+  readonly #options: FolderScanOptions;
+  #records: Map<string, FileRecord> | undefined;
+  /** The last completed scan. Unsaved texts are analysed in its context. */
+  #last: { readonly analysis: FolderAnalysis; readonly links: FolderLinks };
+  #running: Promise<unknown> | undefined;
 
-  constructor(folder: string, parser: Parser) {
+  constructor(folder: string, grammars: Grammars, options: FolderScanOptions = {}) {
     this.#folder = folder;
-    this.#parser = parser;
-    this.#programs = new FolderPrograms(folder, parser);
-    this.#hearsay = new Hearsay(this.#programs);
+    this.#grammars = grammars;
+    this.#options = options;
+    this.#last = {
+      analysis: this.#newAnalysis([], async () => undefined),
+      links: new FolderLinks([], [], []),
+    };
   }
 
-  /** The names in a text that may not be saved yet. */
+  /** Finds the names in a text that may not be saved yet. */
   async namesIn(path: string, text: string): Promise<TextNames> {
-    const found = await this.#find(path, text);
-    const { names, uses } = placedIn(path, text, found, this.#topicProperties);
-    const settings = this.#settings();
-    return { names: settings.compared(path, names), uses: settings.named(uses), passedBy: found.passedBy };
+    const { links } = this.#last;
+    const recogniser = recogniserOf(path);
+    const analysis = toFileAnalysis(path, text, await this.#findInText(path, text));
+    return {
+      names: links.namesOf(path, analysis.names, recogniser ? labelledIn(recogniser, text) : []),
+      uses: links.usesOf(analysis.uses),
+      passedBy: analysis.passedBy ?? (analysis.isIncomplete ? 'incomplete' : undefined),
+    };
   }
 
-  /** Looks through the folder. Throws the signal's reason when that is aborted; what it has seen by then is kept. */
+  /** Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were finished. */
   scan(options: ScanOptions = {}): Promise<FolderNames> {
-    // One after the other: each forgets files that it is about to look at again.
-    const names = Promise.allSettled([this.#lastScan]).then(() => this.#scan(options));
-    this.#lastScan = names;
+    // Scans share the file records, so they run one after the other.
+    const names = Promise.allSettled([this.#running]).then(() => this.#scan(options));
+    this.#running = names;
     return names;
   }
 
   async #scan(options: ScanOptions): Promise<FolderNames> {
-    const { signal } = options;
-    const skipped: Skipped[] = [];
-    const before = this.#known;
-    const paths: string[] = [];
-    const projects = new Set<string>();
-    for await (const path of options.paths ?? filesBelow(this.#folder, (one) => skipped.push(one))) {
+    const { signal, progress } = options;
+    const { files, paths, projects, skipped, readCount } = await this.#list(options);
+    const unfinished = new Set(files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])));
+    const analysis = this.#newAnalysis(files, async (path) => {
+      await setImmediate();
       signal?.throwIfAborted();
-      if (recogniserOf(path) !== undefined) paths.push(path);
-      if (isManifest(path)) projects.add(posix.dirname(path));
-    }
-    this.#known = new Map(paths.flatMap((path) => [[path, before.get(path)] as const]).filter(isKnown));
-    for (const path of this.#programs.begin(paths, this.#changedAmong(paths))) this.#known.delete(path);
-    await this.#lookAt(paths, skipped, options);
-    for (let round = 0; round < mostRounds; round += 1) {
-      const again = await this.#saidOtherwise(paths);
-      if (again.length === 0) break;
-      for (const path of again) this.#known.delete(path);
-      await this.#lookAt(again, [], signal === undefined ? {} : { signal });
-    }
-    this.#projects = [...projects];
-    const settings = this.#settings();
-    const files = paths.flatMap((path): readonly FileNames[] => {
-      const { names = [], encoding } = this.#known.get(path) ?? {};
-      if (names.length === 0) return [];
-      return [{ path, names: settings.compared(path, names), ...(encoding && { encoding }) }];
+      progress?.({ finished: paths.length - unfinished.size, total: paths.length, path });
+      unfinished.delete(path);
     });
+    await analysis.run();
+    progress?.({ finished: paths.length, total: paths.length });
+    if (paths.length >= minCachedFiles && (readCount >= minCachedFiles || analysis.steps >= minStepsToSave))
+      this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
+    const origins = readNameOrigins(this.#folder, { projects, paths });
+    const links = new FolderLinks([...analysis.results.values()], projects, origins.connectorRules);
+    this.#last = { analysis, links };
     return {
-      files,
-      uses: settings.named(withoutCalled(paths.flatMap((path) => this.#known.get(path)?.uses ?? []))),
-      projects: this.#projects,
-      origins: readNameOrigins(this.#folder, { projects: this.#projects, paths }),
-      skipped,
+      files: files.flatMap((file) => {
+        const { path, record } = file;
+        const names = links.namesOf(path, analysis.results.get(file)?.names ?? [], record.labelled);
+        return names.length === 0
+          ? []
+          : [{ path, names, ...(record.encoding && { encoding: record.encoding }) }];
+      }),
+      uses: files.flatMap((file) => links.usesOf(analysis.results.get(file)?.uses ?? [])),
+      projects,
+      origins,
+      skipped: [...skipped, ...files.flatMap((file) => analysis.problemOf(file) ?? [])],
       looked: paths.length,
+      steps: analysis.steps,
     };
   }
 
-  #settings(): Settings {
-    return new Settings(
-      [...this.#known.values()].flatMap(({ settings }) => settings),
-      this.#projects,
-    );
-  }
-
-  /** Files that are new, gone, or not as they were at the last scan. */
-  #changedAmong(paths: readonly string[]): readonly string[] {
-    const before = this.#stamps;
-    this.#stamps = new Map(paths.map((path) => [path, stampOf(join(this.#folder, path))]));
-    const changed = paths.filter((path) => before.get(path) !== this.#stamps.get(path));
-    return [...changed, ...[...before.keys()].filter((path) => !this.#stamps.has(path))];
-  }
-
-  /** Files about which others say something else than when they were looked at. */
-  async #saidOtherwise(paths: readonly string[]): Promise<readonly string[]> {
-    const again = await this.#hearsay.listen(this.#known);
-    const keys = new Set([...this.#known.values()].flatMap(({ topicProperties }) => topicProperties));
-    const isSame =
-      keys.size === this.#topicProperties.size && [...keys].every((key) => this.#topicProperties.has(key));
-    this.#topicProperties = keys;
-    const texts = isSame ? [] : paths.filter((path) => recogniserOf(path)?.grammar === undefined);
-    return paths.filter((path) => again.has(path)).concat(texts);
-  }
-
-  async #lookAt(
-    paths: readonly string[],
-    skipped: Skipped[],
-    { signal, progress }: ScanOptions,
-  ): Promise<void> {
-    // Several files are under way, so that a parser in another thread has work; they are noted in their order.
-    const noted: Promise<void>[] = [];
-    for (const [index, path] of paths.entries()) {
-      if (index % atAStretch === 0) {
-        if (index > 0) progress?.(index);
-        await setImmediate();
-        if (signal?.aborted) break;
-      }
-      const looking = this.#look(path).catch((error: unknown): Skipped => {
-        return { path, reason: 'failed', detail: messageOf(error) };
-      });
-      noted.push(
-        Promise.all([looking, noted.at(-1)]).then(([look]) => {
-          if ('reason' in look) skipped.push(look);
-          else this.#known.set(path, look);
-        }),
-      );
-      if (noted.length > atAStretch) await noted.shift();
-    }
-    await noted.at(-1);
+  async #list({ paths: only, excluded = [], signal, progress }: ScanOptions): Promise<Listing> {
     signal?.throwIfAborted();
-    progress?.(paths.length);
-  }
-
-  /** Looks at a file unless it is as it was; tells why not, where it may not be looked at. */
-  async #look(path: string): Promise<Known | Skipped> {
-    const file = join(this.#folder, path);
-    const stamp = this.#stamps.get(path) ?? '';
-    const known = this.#known.get(path);
-    if (known?.stamp === stamp) return known;
-    let bytes: Buffer;
-    try {
-      if (statSync(file).size > largestFile) return { path, reason: 'large' };
-      bytes = readFileSync(file);
-    } catch (error) {
-      return { path, reason: 'unreadable', detail: messageOf(error) };
+    this.#records ??= new Map(this.#options.cache?.load());
+    const records = this.#records;
+    const listing = {
+      files: [] as SourceFile[],
+      paths: [] as string[],
+      skipped: [] as Skipped[],
+      readCount: 0,
+    };
+    const projects = new Set<string>();
+    const indexedFamilies = new Set<Family | undefined>();
+    let finished = 0;
+    for await (const path of only ?? filesBelow(this.#folder, (skipped) => listing.skipped.push(skipped))) {
+      if (isManifest(path)) projects.add(posix.dirname(path));
+      const recogniser = recogniserOf(path);
+      if (recogniser === undefined) continue;
+      if (listing.paths.push(path) % filesPerSlice === 0) {
+        progress?.({ finished });
+        await setImmediate();
+        signal?.throwIfAborted();
+      }
+      const previous = records.get(path);
+      const file: SourceFile | Skipped = excluded.includes(path)
+        ? { path, reason: 'incomplete' }
+        : SourceFile.open(join(this.#folder, path), path, recogniser, previous, indexedFamilies);
+      if (!(file instanceof SourceFile)) {
+        listing.skipped.push(file);
+        continue;
+      }
+      listing.files.push(file);
+      records.set(path, file.record);
+      if (file.record !== previous) listing.readCount += 1;
+      if (file.record.mayNameTopics) indexedFamilies.add(file.family);
+      else finished += 1;
     }
-    const decoded = decodeText(bytes);
-    if (decoded === undefined) return { path, reason: 'binary' };
-    const { text, encoding, isGuessed } = decoded;
-    const said = await this.#find(path, text);
-    const { topicProperties = [], elsewhere = [], wrappers = [], shared = [], passedBy } = said;
-    if (passedBy !== undefined) return { path, reason: passedBy };
-    const placed = placedIn(path, text, said, this.#topicProperties);
-    const sayings = { elsewhere, wrappers, shared, ...(isGuessed ? { encoding } : {}) };
-    return { stamp, topicProperties, ...placed, ...sayings };
+    this.#records = new Map(listing.files.map(({ path, record }) => [path, record]));
+    return { ...listing, projects: [...projects] };
   }
 
-  #find(path: string, text: string): Promise<FoundInFile> {
-    const source = { path, text, topicProperties: this.#topicProperties };
-    return namesInFile(this.#parser, source, {
-      programs: this.#programs,
-      said: this.#hearsay.of(path, text),
+  #newAnalysis(files: readonly SourceFile[], beforeFile: (path: string) => Promise<void>): FolderAnalysis {
+    const { backgroundParser, limits = defaultLimits } = this.#options;
+    return new FolderAnalysis(files, { grammars: this.#grammars, backgroundParser, limits, beforeFile });
+  }
+
+  async #findInText(path: string, text: string): Promise<FoundInFile> {
+    const { index, programs, topicProperties } = this.#last.analysis;
+    const grammars = this.#grammars;
+    const recogniser = recogniserOf(path);
+    const language = recogniser?.language;
+    if (recogniser === undefined || language === undefined)
+      return namesInFile(grammars, { path, text, topicProperties });
+    const context = index.contextOf({
+      path,
+      words: () => wordSetOf(text),
+      projectWide: projectWideFacts(recogniser, text),
     });
+    if (context.key === '' && !mayNameTopics(recogniser, text)) return { names: [] };
+    const passedBy = whyPassedBy(recogniser, text);
+    if (passedBy !== undefined) return { names: [], passedBy };
+    const excerpt = language.excerpt(text, context);
+    const parsed = parsedFileOf(
+      path,
+      await grammars.parse(language.grammar, excerpt?.text ?? text),
+      language,
+      excerpt,
+    );
+    // The resolutions of the scan may contain offsets in the saved version of this text.
+    const project = {
+      outlines: programs.outlines,
+      read: (other: string) => programs.read(other),
+      resolutions: new Map(),
+    };
+    const { maxStepsPerFile } = this.#options.limits ?? defaultLimits;
+    return findInProgram(parsed, language, context, { project, grammars, maxSteps: maxStepsPerFile });
   }
-}
-
-function isKnown(entry: readonly [string, Known | undefined]): entry is readonly [string, Known] {
-  return entry[1] !== undefined;
 }

@@ -1,79 +1,111 @@
-/**
- * The door to tree-sitter: loads a grammar when a file of its language is first met, and parses. The only importer of
- * the parser; what a tree means is `naming/`'s matter.
- */
+/** Parses with tree-sitter. A grammar is loaded when the first file of its language is parsed. No other file imports the parser. */
 import { join } from 'node:path';
-import type { Language, TreeCursor } from '@vscode/tree-sitter-wasm';
+import { setFlagsFromString } from 'node:v8';
+import type { TreeCursor, Parser as TreeSitterParser } from '@vscode/tree-sitter-wasm';
 import type { GrammarName } from '../naming/source/recogniser.ts';
 import { column, type NodeKind, rowLength, type SyntaxTree } from '../naming/source/syntaxTree.ts';
+
+/** Tree-sitter copies a chunk each time it moves backwards. Its default of 5,000 characters doubles the time for Scala. */
+const chunkLength = 256;
 
 export interface Parser {
   parse(grammar: GrammarName, text: string): Promise<SyntaxTree>;
 }
 
+export class GrammarNotLoaded extends Error {
+  readonly grammar: GrammarName;
+
+  constructor(grammar: GrammarName) {
+    super(`the ${grammar} grammar is not loaded`);
+    this.grammar = grammar;
+  }
+}
+
 export class Grammars implements Parser {
   readonly #fileOf: (name: string) => string;
-  readonly #languages = new Map<GrammarName, Promise<Language>>();
+  readonly #loading = new Map<GrammarName, Promise<void>>();
+  /** The error is that of a grammar which could not be loaded. */
+  readonly #parsers = new Map<GrammarName, TreeSitterParser | Error>();
   #library: Promise<typeof import('@vscode/tree-sitter-wasm')> | undefined;
 
-  /** `fileOf` tells where `tree-sitter.wasm` and `tree-sitter-java.wasm` lie. */
+  /** `fileOf` returns the path of `tree-sitter.wasm`, `tree-sitter-java.wasm` and so on. */
   constructor(fileOf: (name: string) => string) {
     this.#fileOf = fileOf;
   }
 
   async parse(grammar: GrammarName, source: string): Promise<SyntaxTree> {
-    const library = await this.#start();
-    const language = await this.#language(grammar);
-    const parser = new library.Parser();
+    await this.load(grammar);
+    return this.parseLoaded(grammar, source);
+  }
+
+  /** Never rejects. If loading fails, `parseLoaded` throws the error. */
+  load(grammar: GrammarName): Promise<void> {
+    const loading =
+      this.#loading.get(grammar) ??
+      this.#newParser(grammar)
+        .catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))))
+        .then((parser) => void this.#parsers.set(grammar, parser));
+    this.#loading.set(grammar, loading);
+    return loading;
+  }
+
+  /** @throws GrammarNotLoaded before `load` has finished */
+  parseLoaded(grammar: GrammarName, source: string): SyntaxTree {
+    const parser = this.#parsers.get(grammar) ?? new GrammarNotLoaded(grammar);
+    if (parser instanceof Error) throw parser;
+    // The Kotlin grammar never returns from a text that ends in an annotation. The newline prevents that.
+    const text = `${source}\n`;
+    const tree = parser.parse((index) => chunkAt(text, index));
+    if (tree === null) throw new Error(`the ${grammar} grammar returned no tree`);
+    const cursor = tree.walk();
     try {
-      parser.setLanguage(language);
-      // The Kotlin grammar never returns from a text that ends in an annotation: none ends so with a newline added.
-      const text = `${source}\n`;
-      const tree = parser.parse(text);
-      if (tree === null) throw new Error(`the ${grammar} grammar gave no tree`);
-      const cursor = tree.walk();
-      try {
-        return { text, fields: language.fields, ...copyNodes(cursor, tree.rootNode.descendantCount) };
-      } finally {
-        cursor.delete();
-        tree.delete();
-      }
+      return {
+        text: source,
+        fields: tree.language.fields,
+        ...copyNodes(cursor, tree.rootNode.descendantCount),
+      };
     } finally {
-      parser.delete();
+      cursor.delete();
+      tree.delete();
     }
   }
 
-  #start(): Promise<typeof import('@vscode/tree-sitter-wasm')> {
+  async #newParser(grammar: GrammarName): Promise<TreeSitterParser> {
     this.#library ??= import('@vscode/tree-sitter-wasm').then(async ({ default: library }) => {
       await library.Parser.init({ locateFile: (file) => this.#fileOf(file) });
       return library;
     });
-    return this.#library;
-  }
-
-  async #language(grammar: GrammarName): Promise<Language> {
-    const { Language } = await this.#start();
-    const loaded = this.#languages.get(grammar) ?? Language.load(this.#fileOf(`tree-sitter-${grammar}.wasm`));
-    this.#languages.set(grammar, loaded);
-    return loaded;
+    const library = await this.#library;
+    const language = await library.Language.load(this.#fileOf(`tree-sitter-${grammar}.wasm`));
+    return new library.Parser().setLanguage(language);
   }
 }
 
-/** The grammars as they lie in a bundle's folder. */
-export function bundledGrammars(): Grammars {
-  return new Grammars((file) => join(__dirname, 'grammars', file));
+/** A chunk must not end in the middle of a surrogate pair. */
+function chunkAt(text: string, index: number): string {
+  const end = index + chunkLength;
+  return text.slice(index, (text.codePointAt(end - 1) ?? 0) > 0xffff ? end + 1 : end);
+}
+
+/** The grammars in the folder of the bundle. `ownsProcess` allows changing V8's flags, which apply to the whole process. */
+export function bundledGrammars(ownsProcess: boolean): Grammars {
+  return new Grammars((file) => {
+    // V8 needs half a gigabyte to optimise the one huge function of this grammar, and that saves no time.
+    if (ownsProcess && file.includes('kotlin'))
+      setFlagsFromString('--no-wasm-dynamic-tiering --no-wasm-tier-up');
+    return join(__dirname, 'grammars', file);
+  });
 }
 
 /** In one walk: the parser's own nodes are made anew for every question, which costs more than parsing. */
 function copyNodes(cursor: TreeCursor, count: number): Pick<SyntaxTree, 'nodes' | 'kinds'> {
   const nodes = new Int32Array(count * rowLength);
-  const kinds = new Map<number, NodeKind>();
+  const kinds: Record<number, NodeKind | undefined> = {};
   const parents: number[] = [];
   for (let next = 0; ; ) {
     const id = cursor.nodeTypeId;
-    const kind = kinds.get(id) ?? { type: cursor.nodeType, isNamed: cursor.nodeIsNamed };
-    kinds.set(id, kind);
-    if (!kind.type.includes('comment')) {
+    kinds[id] ??= { type: cursor.nodeType, isNamed: cursor.nodeIsNamed };
+    if (!kinds[id].type.includes('comment')) {
       const row = next;
       next += rowLength;
       nodes[row + column.kind] = id;

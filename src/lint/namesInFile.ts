@@ -1,52 +1,30 @@
-/** The topic names of one file: chooses the recogniser, and parses for it if it needs a tree. */
-import type { TopicUse } from '../naming/source/code/findNames.ts';
+/** Finds the topic names of one file on its own. It selects the recogniser, and parses the text if that needs a tree. */
+import type { FoundInProgram } from '../naming/source/code/findNames.ts';
 import { isGenerated } from '../naming/source/generated.ts';
 import type { Example, Found, Occurrence, Recogniser, Source } from '../naming/source/recogniser.ts';
 import { recogniserOf } from '../naming/source/recognisers.ts';
 import { moved } from '../naming/source/text/names.ts';
-import type { FolderPrograms, SaidByOthers } from './folderPrograms.ts';
 import type { Parser } from './grammars.ts';
-import type { Sayings } from './hearsay.ts';
-
-const nothing: Found = { names: [] };
-const always = (): boolean => true;
-const unsaid: SaidByOthers = { questions: [], modules: [] };
 
 /** In UTF-16 units, for kinds of files that have no smaller limit of their own. */
-const largestText = 2 * 1024 * 1024;
+const maxTextLength = 2 * 1024 * 1024;
 
-/** Why a text that may hold names is not looked at. */
+/** The reason why a text that may contain names is not analysed. */
 export type PassedBy = 'generated' | 'large';
 
-export interface FoundInFile extends Found, Partial<Sayings> {
-  readonly uses?: readonly TopicUse[];
-  readonly passedBy?: PassedBy;
+export interface FoundInFile extends Found, Partial<Omit<FoundInProgram, keyof Found>> {
+  readonly passedBy?: PassedBy | undefined;
 }
 
-/** The folder that a program is read in. */
-export interface Neighbours {
-  readonly programs: FolderPrograms;
-  /** Undefined where others say nothing of the file: then it names topics only where it says so itself. */
-  readonly said: SaidByOthers | undefined;
-}
-
-/** `path` is relative to the folder that is looked through; a file of no kind that can hold a name has none. */
-export async function namesInFile(
-  parser: Parser,
-  source: Omit<Source, 'tree'>,
-  neighbours?: Neighbours,
-): Promise<FoundInFile> {
+/** `source.path` is relative to the scanned folder. */
+export async function namesInFile(parser: Parser, source: Omit<Source, 'tree'>): Promise<FoundInFile> {
   const recogniser = recogniserOf(source.path);
-  if (recogniser === undefined) return nothing;
-  const { grammar, find, gate, language, mayName = always, readsProperties = false } = recogniser;
-  const isAskedFor = (readsProperties && source.topicProperties.size > 0) || neighbours?.said !== undefined;
-  if (!isAskedFor && !(gate.test(source.text) && mayName(source.text))) return nothing;
+  if (recogniser === undefined) return { names: [] };
+  const { grammar, find, readsProperties = false } = recogniser;
+  const maySetProperties = readsProperties && source.topicProperties.size > 0;
+  if (!maySetProperties && !mayNameTopics(recogniser, source.text)) return { names: [] };
   const passedBy = whyPassedBy(recogniser, source.text);
   if (passedBy !== undefined) return { names: [], passedBy };
-  if (language !== undefined && neighbours !== undefined) {
-    const { programs, said = unsaid } = neighbours;
-    return programs.find(source.path, source.text, language, said);
-  }
   const found = find(
     grammar === undefined ? source : { ...source, tree: await parser.parse(grammar, source.text) },
   );
@@ -54,7 +32,15 @@ export async function namesInFile(
   return { ...found, names: [...found.names, ...examples.flat()].sort((a, b) => a.start - b.start) };
 }
 
-function whyPassedBy({ grammar, largest = largestText }: Recogniser, text: string): PassedBy | undefined {
+/** A cheap test. If it fails, only another file can make a name in the text a topic. */
+export function mayNameTopics({ gate, mayName }: Recogniser, text: string): boolean {
+  return gate.test(text) && (mayName?.(text) ?? true);
+}
+
+export function whyPassedBy(
+  { grammar, largest = maxTextLength }: Recogniser,
+  text: string,
+): PassedBy | undefined {
   if (text.length > largest) return 'large';
   return grammar !== undefined && isGenerated(text) ? 'generated' : undefined;
 }

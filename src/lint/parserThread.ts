@@ -1,4 +1,4 @@
-/** Parses in a thread of its own, so that a second processor works while names are looked for. It starts with the first text. */
+/** Parses in a thread of its own, which uses a second processor. The thread starts with the first text and ends with its parent. */
 import { Worker } from 'node:worker_threads';
 import type { GrammarName } from '../naming/source/recogniser.ts';
 import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
@@ -10,14 +10,14 @@ export interface ParseRequest {
   readonly text: string;
 }
 
-export interface ParseAnswer {
+export interface ParseResponse {
   readonly id: number;
-  readonly result: SyntaxTree | Error;
+  readonly result: Omit<SyntaxTree, 'text'> | Error;
 }
 
 export class ParserThread implements Parser {
   readonly #file: string;
-  readonly #waiting = new Map<number, (result: ParseAnswer['result']) => void>();
+  readonly #waiting = new Map<number, (result: ParseResponse['result']) => void>();
   #worker: Worker | undefined;
   #lastId = 0;
 
@@ -32,25 +32,25 @@ export class ParserThread implements Parser {
     this.#worker ??= this.#start();
     this.#worker.postMessage(request);
     return new Promise((resolve, reject) => {
-      this.#waiting.set(request.id, (result) => (result instanceof Error ? reject(result) : resolve(result)));
+      this.#waiting.set(request.id, (result) =>
+        result instanceof Error ? reject(result) : resolve({ ...result, text }),
+      );
     });
   }
 
-  async close(): Promise<void> {
-    await this.#worker?.terminate();
-  }
-
   #start(): Worker {
-    // Nothing that it makes lives long.
-    return new Worker(this.#file, { resourceLimits: { maxYoungGenerationSizeMb: 4 } })
-      .on('message', (answer: ParseAnswer) => this.#settle(answer))
+    // Trees are stored outside the heap, and no object lives long.
+    return new Worker(this.#file, {
+      resourceLimits: { maxYoungGenerationSizeMb: 4, maxOldGenerationSizeMb: 64 },
+    })
+      .on('message', (response: ParseResponse) => this.#settle(response))
       .on('error', (error) => {
         this.#worker = undefined;
         for (const id of this.#waiting.keys()) this.#settle({ id, result: error });
       });
   }
 
-  #settle({ id, result }: ParseAnswer): void {
+  #settle({ id, result }: ParseResponse): void {
     this.#waiting.get(id)?.(result);
     this.#waiting.delete(id);
   }

@@ -1,6 +1,7 @@
 /** A name by line and column, as editors and reports count: offsets mean nothing without the text. */
-import type { TopicUse } from '../naming/source/code/findNames.ts';
-import type { Occurrence } from '../naming/source/recogniser.ts';
+import type { Role } from '../naming/source/code/roles.ts';
+import { partitionPoint } from '../naming/source/partitionPoint.ts';
+import type { Occurrence, Tentative } from '../naming/source/recogniser.ts';
 
 export interface PlacedName {
   readonly name: string;
@@ -13,6 +14,7 @@ export interface PlacedName {
   readonly isVerbatim: boolean;
   readonly mention: boolean;
   readonly through?: Occurrence['through'];
+  readonly tentative?: Tentative;
   /** The key of the setting that it is the default of. */
   readonly defaultOf?: string;
   /** What the configuration has in place of that default, and where. */
@@ -24,7 +26,7 @@ export function placedNames(text: string, names: readonly Occurrence[]): readonl
   let lineStart = 0;
   let lineEnd = text.indexOf('\n');
   const byPlace = [...names].sort((a, b) => a.start - b.start);
-  return byPlace.map(({ name, start, end, mention = false, through }) => {
+  return byPlace.map(({ name, start, end, mention = false, through, tentative }) => {
     while (lineEnd !== -1 && lineEnd < start) {
       line += 1;
       lineStart = lineEnd + 1;
@@ -32,21 +34,21 @@ export function placedNames(text: string, names: readonly Occurrence[]): readonl
     }
     const isVerbatim = text.slice(start, end) === name;
     const placed = { name, line, start: start - lineStart, end: end - lineStart, isVerbatim, mention };
-    return through === undefined ? placed : { ...placed, through };
+    return { ...placed, ...(through && { through }), ...(tentative && { tentative }) };
   });
 }
 
-/** What a file does with a topic; the name is '' where only the running program knows it. */
-export interface PlacedUse extends Omit<TopicUse, 'at'> {
+/** What a file does with a topic. */
+export interface PlacedUse {
+  /** Empty if only the running program knows it. */
+  readonly name: string;
+  readonly role: Role | undefined;
+  /** The call creates, describes or deletes the topic. */
+  readonly isAdministrative?: true;
   /** Relative to the folder, with `/`. */
   readonly path: string;
   /** From 0 on. */
   readonly line: number;
-}
-
-export function placedUses(path: string, text: string, uses: readonly TopicUse[]): readonly PlacedUse[] {
-  const lineAt = lineFinder(text);
-  return uses.map(({ at, ...use }) => ({ ...use, path, line: lineAt(at) }));
 }
 
 /** The line of an offset, from 0 on. The text is read once, when the first is asked for. */
@@ -54,12 +56,6 @@ export function lineFinder(text: string): (offset: number) => number {
   let ends: readonly number[] | undefined;
   return (offset) => {
     ends ??= Array.from(text.matchAll(/\n/g), ({ index }) => index);
-    let [low, high] = [0, ends.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((ends[middle] ?? 0) < offset) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(ends, (end) => end < offset);
   };
 }

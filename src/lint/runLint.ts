@@ -1,16 +1,29 @@
-/** The entry of the bundle that `eddy lint` loads: the command on the process's own streams. */
-
+/** The entry point of the bundle that `eddy lint` loads. It connects the command to the process and to the linter's thread. */
+import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { LintThread } from '../host/lintThread.ts';
 import { lintCommand } from './command.ts';
-import { ParserThread } from './parserThread.ts';
 import type { Terminal } from './report/terminalReport.ts';
 
-/** The exit code. */
+/** Returns the exit code. */
 export function runLint(args: readonly string[], terminal: Terminal | undefined): Promise<number> {
-  const parser = new ParserThread(join(__dirname, 'parserWorker.cjs'));
-  return lintCommand(args, parser, process.env.EDDY_VERSION ?? '0.0.0', {
+  const openScanner = (usesCache: boolean) =>
+    new LintThread(join(__dirname, 'lintWorker.cjs'), {
+      ownsProcess: true,
+      cacheDirectory: usesCache ? join(cacheRoot(), 'lint') : undefined,
+    });
+  return lintCommand(args, openScanner, process.env.EDDY_VERSION ?? '0.0.0', {
     terminal,
+    showsProgress: process.stderr.isTTY && process.env.TERM !== 'dumb',
     out: (text) => process.stdout.write(text),
     complain: (text) => process.stderr.write(text),
-  }).finally(() => parser.close());
+  });
+}
+
+function cacheRoot(): string {
+  const { EDDY_CACHE_DIR, XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
+  if (EDDY_CACHE_DIR) return EDDY_CACHE_DIR;
+  if (XDG_CACHE_HOME) return join(XDG_CACHE_HOME, 'eddy');
+  if (process.platform === 'win32' && LOCALAPPDATA) return join(LOCALAPPDATA, 'eddy', 'cache');
+  return join(homedir(), process.platform === 'darwin' ? 'Library/Caches' : '.cache', 'eddy');
 }

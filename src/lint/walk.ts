@@ -8,7 +8,14 @@ import { join } from 'node:path';
 import { type FolderRules, isIgnored, rulesAbove, rulesBelow, withFilesOf } from './ignoreRules.ts';
 
 /** Why something is not looked at. */
-export type SkipReason = 'binary' | 'failed' | 'generated' | 'large' | 'unreadable' | 'vendored';
+export type SkipReason =
+  | 'binary'
+  | 'failed'
+  | 'generated'
+  | 'incomplete'
+  | 'large'
+  | 'unreadable'
+  | 'vendored';
 
 export interface Skipped {
   /** Relative, with `/`. */

@@ -1,12 +1,19 @@
-/** The linter's thread: finds names for the editor, so that parsing never makes anybody wait who types. */
-import { parentPort } from 'node:worker_threads';
-import type { LintAnswer, LintRequest } from './control.ts';
+/** The linter's thread. It finds names for the editor and for the command line. See `host/lintThread.ts` for the other end. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parentPort, workerData } from 'node:worker_threads';
+import type { LintRequest, LintResponse, LintSetup, ScanProgress } from './control.ts';
 import { FolderScan } from './folderScan.ts';
 import { bundledGrammars } from './grammars.ts';
+import { ParserThread } from './parserThread.ts';
+import { ScanCache } from './scanCache.ts';
+import { hashOf } from './sourceFile.ts';
 import { messageOf } from './walk.ts';
 
-const grammars = bundledGrammars();
-const folders = new Map<string, FolderScan>();
+const { cacheDirectory, ownsProcess = false }: LintSetup = workerData;
+const grammars = bundledGrammars(ownsProcess);
+const backgroundParser = ownsProcess ? new ParserThread(join(__dirname, 'parserWorker.cjs')) : undefined;
+const scans = new Map<string, FolderScan>();
 const running = new Map<number, AbortController>();
 
 parentPort?.on('message', (request: LintRequest) => {
@@ -14,28 +21,48 @@ parentPort?.on('message', (request: LintRequest) => {
     running.get(request.id)?.abort(new Error('cancelled'));
     return;
   }
-  answer(request).then(send, (error: unknown) => {
+  handle(request).then(send, (error: unknown) => {
     send({ kind: 'failed', id: request.id, reason: messageOf(error) });
   });
 });
 
-async function answer(request: Exclude<LintRequest, { kind: 'cancel' }>): Promise<LintAnswer> {
-  const { id } = request;
-  const folder = folders.get(request.folder) ?? new FolderScan(request.folder, grammars);
-  folders.set(request.folder, folder);
+async function handle(request: Exclude<LintRequest, { kind: 'cancel' }>): Promise<LintResponse> {
+  const { id, folder } = request;
+  const progress = (state: ScanProgress) => send({ kind: 'progress', id, folder, progress: state });
   if (request.kind === 'text') {
-    return { kind: 'found', id, result: await folder.namesIn(request.path, request.text) };
+    progress({ finished: 0, path: request.path });
+    return { kind: 'found', id, result: await scanOf(folder).namesIn(request.path, request.text) };
   }
+  const { paths, excluded } = request;
   const controller = new AbortController();
   running.set(id, controller);
   try {
-    const progress = (looked: number) => send({ kind: 'progress', id, looked });
-    return { kind: 'scanned', id, result: await folder.scan({ signal: controller.signal, progress }) };
+    // A scan of single files must not replace the results for their folder.
+    const scan = paths === undefined ? scanOf(folder) : new FolderScan(folder, grammars);
+    return {
+      kind: 'scanned',
+      id,
+      result: await scan.scan({ paths, excluded, signal: controller.signal, progress }),
+    };
   } finally {
     running.delete(id);
   }
 }
 
-function send(message: LintAnswer): void {
-  parentPort?.postMessage(message);
+function scanOf(folder: string): FolderScan {
+  const scan =
+    scans.get(folder) ?? new FolderScan(folder, grammars, { cache: cacheOf(folder), backgroundParser });
+  // The command line scans each folder once.
+  if (!ownsProcess) scans.set(folder, scan);
+  return scan;
+}
+
+function cacheOf(folder: string): ScanCache | undefined {
+  return cacheDirectory === undefined
+    ? undefined
+    : new ScanCache(cacheDirectory, folder, hashOf(readFileSync(__filename)));
+}
+
+function send(response: LintResponse): void {
+  parentPort?.postMessage(response);
 }

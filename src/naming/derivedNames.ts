@@ -10,6 +10,9 @@ export interface ConnectorRule {
   readonly path: string;
 }
 
+/** Stands in a pattern for a value that the connector takes from a row. */
+export const routedValue = '[\\w-]+';
+
 const connectorPath =
   /connect|debezium|dbz|cdc|outbox|(?<!re)source|regist|compose|postgres|mysql|mongo|mirror/i;
 const configFile = /\.(?:json|ya?ml|properties|sh|k?sql|tf)(?:\.\w+)?$/;
@@ -34,7 +37,7 @@ function patternOf(setting: string, value: string, text: string): string | undef
   const literals = value.split(/\$+\{[^}]*\}/);
   // Without literal text, the pattern would match every name.
   if (!/[a-z]/i.test(literals.join(''))) return undefined;
-  const pattern = literals.map((literal) => literal.replace(/[.${}]/g, '\\$&')).join('[\\w-]+');
+  const pattern = literals.map((literal) => literal.replace(/[.${}]/g, '\\$&')).join(routedValue);
   if (setting === 'route.topic.replacement') return literals.length > 1 ? pattern : undefined;
   if (setting === 'source.cluster.alias') return `${pattern}\\..+`;
   // The JDBC source connector appends the table name without a separator.

@@ -19,6 +19,8 @@ export interface WrittenName {
 export interface UsedTopic extends Omit<WrittenName, 'mention'> {
   /** Undefined where nobody can tell. */
   readonly role: 'writes' | 'reads' | undefined;
+  /** The use creates, describes or deletes the topic. */
+  readonly isAdministrative?: true;
 }
 
 /** What a file has to do with a topic: configuration, scripts and tests only name it. */
@@ -55,7 +57,7 @@ export function topicPlaces(
   names: readonly WrittenName[],
   uses: readonly UsedTopic[],
 ): readonly TopicPlace[] {
-  const acts = uses.flatMap(({ role, ...use }) =>
+  const acts = uses.flatMap(({ role, isAdministrative: _, ...use }) =>
     role === undefined || use.name === '' || isTest(use.path) ? [] : [{ ...use, act: role }],
   );
   const acting = new Set(acts.map(keyOf));

@@ -15,7 +15,7 @@ export function unresolvedPlaces(uses: readonly UsedTopic[]): readonly TopicPlac
     .filter(({ name, role, path }) =>
       name === '' ? role !== undefined : role === undefined && !isManagement(path),
     )
-    .filter(({ path }) => !isTest(path))
+    .filter(({ role, path, isAdministrative }) => !isTest(path) && !(isAdministrative && role === undefined))
     .map(({ name, role, path, line }) => ({ name, path, line, act: role ?? 'unknown' }) as const);
   return [...new Map(places.map((place) => [JSON.stringify(place), place])).values()];
 }

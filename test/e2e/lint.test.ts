@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { LintThread } from '../../src/ui/naming/lintThread.ts';
+import { LintThread } from '../../src/host/lintThread.ts';
 import { projects } from '../corpus/projects.ts';
 import { producerOf, TestFolder } from '../unit/lint/files.ts';
 
@@ -35,7 +35,11 @@ describe('the built linter', function () {
 
   function lint(...args: readonly string[]) {
     const cli = [join(dist, 'cli.cjs'), 'lint', ...args];
-    return spawnSync(process.execPath, cli, { cwd: folder.root, encoding: 'utf8' });
+    return spawnSync(process.execPath, cli, {
+      cwd: folder.root,
+      encoding: 'utf8',
+      env: { ...process.env, EDDY_CACHE_DIR: join(folder.root, 'cache') },
+    });
   }
 
   it('finds names, judges them and exits with 1', () => {
@@ -90,6 +94,36 @@ describe('the built linter', function () {
     }
   });
 
+  it('caches a large folder in EDDY_CACHE_DIR, unless --no-cache is given', () => {
+    folder.write(
+      Object.fromEntries(
+        Array.from({ length: 200 }, (_, index) => [`src/${index}.ts`, producerOf(`t${index}`)]),
+      ),
+    );
+    const cache = join(folder.root, 'cache', 'lint');
+    const fresh = lint('--no-cache', '--format=json', 'src').stdout;
+    assert.equal(existsSync(cache), false);
+    assert.equal(lint('--format=json', 'src').stdout, fresh);
+    assert.equal(readdirSync(cache).length, 1);
+    assert.equal(lint('--format=json', 'src').stdout, fresh);
+  });
+
+  it('survives a file that exhausts the heap of its thread, and reports that file', async () => {
+    const calls = Array.from({ length: 150_000 }, () => 'f(g(a.b));\n').join('');
+    folder.write({
+      'a.ts': producerOf('before'),
+      'huge.ts': producerOf('lost') + calls,
+      'z.ts': producerOf('after'),
+    });
+    const thread = new LintThread(join(dist, 'lintWorker.cjs'), { maxHeapMb: 48 });
+    const { files, skipped } = await thread.scan(folder.root).finally(() => thread.close());
+    assert.deepEqual(
+      files.map(({ path }) => path),
+      ['a.ts', 'z.ts'],
+    );
+    assert.deepEqual(skipped, [{ path: 'huge.ts', reason: 'incomplete' }]);
+  });
+
   describe('as a thread', () => {
     let thread: LintThread;
     beforeEach(() => {
@@ -100,14 +134,12 @@ describe('the built linter', function () {
     it('finds the names in a folder and in a text that is being typed, and tells how far it is', async () => {
       folder.write({ 'a.ts': producerOf('saved') });
       const told: number[] = [];
-      const result = await thread.scan(folder.root, new AbortController().signal, (looked) =>
-        told.push(looked),
-      );
+      const result = await thread.scan(folder.root, { progress: ({ finished }) => told.push(finished) });
       assert.deepEqual(
-        result?.files.map(({ path, names }) => [path, names[0]?.name]),
+        result.files.map(({ path, names }) => [path, names[0]?.name]),
         [['a.ts', 'saved']],
       );
-      assert.deepEqual(told, [1]);
+      assert.deepEqual(told, [0, 1]);
       const typed = await thread.namesIn(folder.root, 'a.ts', producerOf('typed'));
       assert.deepEqual(
         typed.names.map(({ name }) => name),
@@ -123,13 +155,14 @@ describe('the built linter', function () {
       folder.write(Object.fromEntries(many));
       const controller = new AbortController();
       let typed: Promise<unknown> | undefined;
-      const scan = thread.scan(folder.root, controller.signal, () => {
+      const progress = () => {
         typed ??= thread.namesIn(folder.root, 'a.ts', producerOf('typed')).then(() => controller.abort());
-      });
+      };
+      const scan = thread.scan(folder.root, { signal: controller.signal, progress });
       await assert.rejects(scan, /cancelled/);
       await typed;
-      const again = await thread.scan(folder.root, new AbortController().signal, () => {});
-      assert.equal(again?.files.length, 400);
+      const again = await thread.scan(folder.root);
+      assert.equal(again.files.length, 400);
     });
 
     it('tells of a file that cannot be read as a program, and reads the others', async () => {
@@ -138,13 +171,13 @@ describe('the built linter', function () {
         'a.ts': producerOf('a'),
         'b.py': "from kafka import KafkaProducer\nKafkaProducer().send('b')\n",
       });
-      const result = await thread.scan(folder.root, new AbortController().signal, () => {});
+      const result = await thread.scan(folder.root);
       assert.deepEqual(
-        result?.files.map(({ path }) => path),
+        result.files.map(({ path }) => path),
         ['a.ts'],
       );
       assert.deepEqual(
-        result?.skipped.map(({ path, reason }) => [path, reason]),
+        result.skipped.map(({ path, reason }) => [path, reason]),
         [['b.py', 'failed']],
       );
       await assert.rejects(

@@ -23,7 +23,7 @@ interface JsonPlace {
 }
 
 /** `{"names": […], "topics": […]}`: all names, or those that depart from something, and who uses which topic. */
-export function jsonReport({ names, topics }: Report, all: boolean): string {
+export function jsonReport({ names, topics, skipped }: Report, all: boolean): string {
   const shown = all ? names : names.filter(isDeparture);
   const mapped = topicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
     name,
@@ -33,10 +33,12 @@ export function jsonReport({ names, topics }: Report, all: boolean): string {
     unknownDirection: unknown.length === 0 ? undefined : unknown.map(jsonPlace),
   }));
   const unnamed = unknownTopics(topics);
+  const incomplete = skipped.filter(({ reason }) => reason === 'incomplete').map(({ path }) => path);
   const report = {
     names: shown.map(jsonName),
     topics: mapped,
     unknownTopics: unnamed && { writes: unnamed.writes.map(jsonPlace), reads: unnamed.reads.map(jsonPlace) },
+    incomplete: incomplete.length === 0 ? undefined : incomplete,
   };
   return `${JSON.stringify(report, undefined, 2)}\n`;
 }

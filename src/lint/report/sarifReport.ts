@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { isComplete } from '../../naming/check.ts';
 import type { Finding, FindingCode, Severity } from '../../naming/convention.ts';
 import type { JudgedName, Report } from './judgedName.ts';
+import { incompleteWarning } from './textReport.ts';
 
 interface Rule {
   readonly name: string;
@@ -122,9 +123,12 @@ export function sarifReport(report: Report, { version, directory, root }: SarifC
             toolExecutionNotifications: [
               ...(leftOut === undefined ? [] : [{ level: 'warning', message: messageOf(leftOut) }]),
               ...[...unread, ...skipped].map(({ path, reason, detail }) => ({
-                level: reason === 'failed' || reason === 'unreadable' ? 'warning' : 'note',
+                level:
+                  reason === 'failed' || reason === 'unreadable' || reason === 'incomplete'
+                    ? 'warning'
+                    : 'note',
                 message: messageOf(
-                  `skipped, ${reason}: ${path}${detail === undefined ? '' : ` (${detail})`}`,
+                  `${reason === 'incomplete' ? incompleteWarning : `skipped, ${reason}`}: ${path}${detail === undefined ? '' : ` (${detail})`}`,
                 ),
               })),
             ],

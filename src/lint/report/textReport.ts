@@ -1,9 +1,9 @@
 /** The report for people: a line a finding, as compilers write them, and a summary. */
 import type { Severity } from '../../naming/convention.ts';
-import type { SkipReason } from '../walk.ts';
+import type { Skipped, SkipReason } from '../walk.ts';
 import type { JudgedName, Report } from './judgedName.ts';
 
-const reasons: Readonly<Record<SkipReason, string>> = {
+const reasons: Readonly<Record<Exclude<SkipReason, 'incomplete'>, string>> = {
   binary: 'binary',
   failed: 'could not be parsed',
   generated: 'minified, bundled or compiled',
@@ -11,6 +11,7 @@ const reasons: Readonly<Record<SkipReason, string>> = {
   unreadable: 'unreadable',
   vendored: 'third-party code',
 };
+export const incompleteWarning = 'topic names may be missing, because the analysis reached a limit';
 const plurals: Readonly<Record<Severity, readonly [one: string, many: string]>> = {
   error: ['error', 'errors'],
   warning: ['warning', 'warnings'],
@@ -28,12 +29,22 @@ export function textReport(report: Report, all: boolean): string {
 export function skippedLines({ skipped }: Report): readonly string[] {
   return Object.entries(reasons).flatMap(([reason, words]) => {
     const of = skipped.filter((one) => one.reason === reason);
-    const shown = of
-      .slice(0, 5)
-      .map(({ path, detail }) => (detail === undefined ? path : `${path} (${detail})`));
-    const more = of.length > shown.length ? `, and ${of.length - shown.length} more` : '';
-    return of.length === 0 ? [] : [`skipped, ${words}: ${shown.join(', ')}${more}`];
+    return of.length === 0 ? [] : [`skipped, ${words}: ${fileList(of)}`];
   });
+}
+
+/** The warning about files whose analysis reached a limit, if there are any. */
+export function incompleteLines({ skipped }: Report): readonly string[] {
+  const files = skipped.filter(({ reason }) => reason === 'incomplete');
+  return files.length === 0 ? [] : [`${incompleteWarning}: ${fileList(files)}`];
+}
+
+function fileList(files: readonly Skipped[]): string {
+  const shown = files
+    .slice(0, 5)
+    .map(({ path, detail }) => (detail === undefined ? path : `${path} (${detail})`));
+  const more = files.length > shown.length ? `, and ${files.length - shown.length} more` : '';
+  return shown.join(', ') + more;
 }
 
 function linesOf({ file, place, findings, verdict }: JudgedName, all: boolean): readonly string[] {

@@ -20,9 +20,18 @@ export interface Occurrence {
   readonly mention?: true;
   /** Set by configuration that declares the direction itself, such as a Spring Cloud Stream binding. */
   readonly role?: Role | undefined;
+  readonly tentative?: Tentative;
   /** What makes a topic of it in another file: `Topics.ORDERS` in the one that sends to it, `Bus.publish` in the one that has it. */
   readonly through?: { readonly name: string; readonly path: string } | undefined;
 }
+
+/**
+ * The reason why a name counts only if the same topic is known from another place:
+ * - `binding`: it names a Spring Cloud Stream binding, and is a topic itself only if the configuration has no such binding.
+ * - `outbox`: it is stored in an outbox row that a connector may route by.
+ * - `label`: only the name of its variable or key shows that it is a topic.
+ */
+export type Tentative = 'binding' | 'label' | 'outbox';
 
 /** The grammars of the tree-sitter parsers that `lint/grammars.ts` can load. */
 export type GrammarName =
@@ -54,6 +63,8 @@ export interface Source {
 
 export interface Found {
   readonly names: readonly Occurrence[];
+  /** A limit ended the analysis early, so names may be missing. */
+  readonly isIncomplete?: true;
   /** Programs within the text, such as the examples of a documentation; names in them are mentions. */
   readonly examples?: readonly Example[];
   /** Keys that stand where a topic belongs, as `${key}` or `${key:default}`: see `Source.topicProperties`. */

@@ -29,6 +29,8 @@ const jvm = {
   libraries: jvmLibraries,
   neutral: jvmNeutral,
   expand: expandPlaceholders,
+  clientTypes: /^KafkaTemplate$/,
+  hasNoOptionObjects: true,
   gate: /kafka|\.reactive\.messaging|cloud\.stream/i,
 };
 
@@ -42,6 +44,7 @@ const typescript = {
     gate: /@(?:Event|Message)Pattern\(|\bClientProxy\b/,
     others: /\bTransport\.(?!KAFKA\b)[A-Z]+\b/,
   },
+  clientTypes: /^(?:ClientKafka\w*|Producer)$/,
   gate: /kafka/i,
   syntax: typescriptSyntax,
 };

@@ -4,7 +4,7 @@ export interface SyntaxTree {
   /** A row of `column`s for each node, in the order of the text: a node's children follow it. */
   readonly nodes: Int32Array;
   /** By the numbers in the rows. */
-  readonly kinds: ReadonlyMap<number, NodeKind>;
+  readonly kinds: Readonly<Record<number, NodeKind | undefined>>;
   readonly fields: readonly (string | null)[];
 }
 

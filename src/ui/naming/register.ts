@@ -2,6 +2,7 @@
 import * as vscode from 'vscode';
 import { adoptConvention, ignoreName } from './adopt.ts';
 import { NamingDiagnostics } from './diagnostics.ts';
+import { IncompleteStatus } from './incompleteStatus.ts';
 import type { NameSources } from './places.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
@@ -17,6 +18,7 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
   context.subscriptions.push(
     new NamingDiagnostics(sources),
     new UncheckedStatus(sources.names),
+    new IncompleteStatus(sources.names),
     vscode.languages.registerCodeActionsProvider({ pattern: '**' }, new NamingQuickFixes(sources), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),

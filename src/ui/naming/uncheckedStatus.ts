@@ -29,6 +29,11 @@ export class UncheckedStatus implements vscode.Disposable {
     if (reason === undefined) return;
     this.#item = vscode.languages.createLanguageStatusItem('eddy.naming.unchecked', '*');
     this.#item.name = vscode.l10n.t('Topic names');
+    if (reason === 'incomplete') {
+      this.#item.text = vscode.l10n.t('Topic names in this file may be missing');
+      this.#item.detail = vscode.l10n.t('Its analysis reached a limit.');
+      return;
+    }
     this.#item.text = vscode.l10n.t('Topic names are not checked in this file');
     this.#item.detail =
       reason === 'large'

@@ -3,6 +3,7 @@
  * files. A folder is looked through once something in it names a topic, a team config says so, or somebody asks.
  */
 import * as vscode from 'vscode';
+import type { LintThread } from '../../host/lintThread.ts';
 import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
 import { Judge, type Judgement } from '../../naming/judge.ts';
 import { Services } from '../../naming/services.ts';
@@ -13,8 +14,8 @@ import { oneSidedTopics } from '../../naming/usage.ts';
 import { DocumentWatch } from '../documents/documentWatch.ts';
 import { inSlices } from '../slices.ts';
 import type { Conventions } from './conventions.ts';
-import type { LintThread } from './lintThread.ts';
 import { scannedFolder } from './scannedFolder.ts';
+import { ScanReport } from './scanReport.ts';
 
 /** After a file has changed on disk; a checkout changes many. */
 const rescanPause = 2_000;
@@ -52,8 +53,7 @@ interface KnownFolder {
   lastScan?: ScannedFolder;
   /** Open documents that were not looked at, by their URI, and why. */
   readonly unchecked: Map<string, TextNames['passedBy']>;
-  /** Files of which the log has said that they were passed by. */
-  readonly told: Set<string>;
+  readonly report: ScanReport;
   /** Knows the names of the last scan; one that is being typed is judged beside them, and not remembered half-typed. */
   judge: Judge | undefined;
   /** It has been looked through. */
@@ -123,6 +123,11 @@ export class WorkspaceNames implements vscode.Disposable {
     return [...(this.#folders.get(folder.uri.toString())?.files.values() ?? [])];
   }
 
+  /** What the last scan of each folder left out. */
+  get reports(): readonly ScanReport[] {
+    return [...this.#folders.values()].map(({ report }) => report);
+  }
+
   /** Some file, that is no documentation, names a topic. */
   get haveTopics(): boolean {
     const files = [...this.#folders.values()].flatMap((folder) => [...folder.files.values()]);
@@ -162,9 +167,8 @@ export class WorkspaceNames implements vscode.Disposable {
   ): Promise<void> {
     if (folder.uri.scheme !== 'file') return;
     const known = this.#knownOf(folder);
-    const result = await this.#thread.scan(folder.uri.fsPath, signal, progress);
-    if (result === undefined) return;
-    this.#tell(known, result.skipped);
+    const result = await this.#scanInThread(known, signal, progress);
+    known.report.succeeded(result.skipped);
     const before = [...known.files.values()].map(({ uri }) => uri);
     known.isScanned = true;
     const files = new Map(found(folder, result.files));
@@ -206,13 +210,20 @@ export class WorkspaceNames implements vscode.Disposable {
     return files.filter(({ names }) => names.some(({ name }) => changed.has(name))).map(({ uri }) => uri);
   }
 
-  /** What was passed by is said once a file: a folder is looked through again and again. */
-  #tell({ told }: KnownFolder, skipped: FolderNames['skipped']): void {
-    for (const { path, reason, detail } of skipped) {
-      if (reason === 'failed') this.#log.warn(`The linter could not read ${path}: ${detail ?? ''}`);
-      const isPassedBy = reason === 'generated' || reason === 'large';
-      if (isPassedBy && !told.has(path)) this.#log.info(`Topic names are not checked in ${path}: ${reason}`);
-      if (isPassedBy) told.add(path);
+  async #scanInThread(
+    { folder, report }: KnownFolder,
+    signal: AbortSignal,
+    progress: (looked: number) => void,
+  ): Promise<FolderNames> {
+    try {
+      return await this.#thread.scan(folder.uri.fsPath, {
+        signal,
+        progress: ({ finished }) => progress(finished),
+      });
+    } catch (error) {
+      if (!signal.aborted) report.failed(error);
+      this.#changed.fire([]);
+      throw error;
     }
   }
 
@@ -276,8 +287,8 @@ export class WorkspaceNames implements vscode.Disposable {
           progress: (looked) => progress.report({ message: vscode.l10n.t('{0} files', looked) }),
         }),
       );
-    } catch (error) {
-      this.#log.warn(`The linter could not look through ${folder.name}: ${String(error)}`);
+    } catch {
+      // The status bar and the log show the failure.
     }
   }
 
@@ -352,7 +363,7 @@ export class WorkspaceNames implements vscode.Disposable {
       uses: [],
       projects: [],
       unchecked: new Map(),
-      told: new Set(),
+      report: new ScanReport(folder.uri, this.#log),
       judge: undefined,
       isScanned: false,
       scanning: undefined,

@@ -41,7 +41,7 @@ const constants: Readonly<Record<string, readonly [Files, readonly string[]]>> =
       'src/names/topics.ts': "export const Topics = {\n  letters: 'letters',\n  parcels: 'parcels',\n};\n",
       'src/more.ts': "export const STAMPS = 'stamps';\n",
     },
-    ['src/more.ts:1 stamps', 'src/names/topics.ts:2 letters'],
+    ['src/more.ts:1 stamps', 'src/names/topics.ts:2 letters', 'src/names/topics.ts:3 parcels'],
   ],
   'JavaScript: what a module exports without a name': [
     {

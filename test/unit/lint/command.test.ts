@@ -5,7 +5,7 @@ import { basename, join, relative } from 'node:path';
 import { lintCommand } from '../../../src/lint/command.ts';
 import type { Terminal } from '../../../src/lint/report/terminalReport.ts';
 import { producerOf, TestFolder, whileClosed } from './files.ts';
-import { installedGrammars } from './installedGrammars.ts';
+import { scannerInThisThread } from './installedGrammars.ts';
 
 interface Outcome {
   readonly code: number;
@@ -18,7 +18,7 @@ const lint = (...args: readonly string[]): Promise<Outcome> => lintIn(undefined,
 async function lintIn(terminal: Terminal | undefined, args: readonly string[]): Promise<Outcome> {
   let out = '';
   let complaints = '';
-  const code = await lintCommand(args, installedGrammars, '1.2.3', {
+  const code = await lintCommand(args, scannerInThisThread, '1.2.3', {
     terminal,
     out: (text) => {
       out += text;
@@ -37,6 +37,17 @@ describe('lint on the command line', () => {
   const at = (path: string): string => join(folder.root, path);
   beforeEach(() => folder.make());
   afterEach(() => folder.remove());
+
+  it('reports a file that was not fully analysed on standard error and in JSON, and keeps its names', async () => {
+    const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');
+    folder.write({ 'a.ts': `${producerOf(good)}${chain}producer.send({ topic: t0, messages: [] });\n` });
+    const warning = `eddy: topic names may be missing, because the analysis reached a limit: ${at('a.ts')}\n`;
+    const text = await lint(folder.root);
+    assert.deepEqual([text.code, text.complaints], [0, warning]);
+    const json = await lint('--format=json', '--all', folder.root);
+    const { names, incomplete } = JSON.parse(json.out);
+    assert.deepEqual([names.length, incomplete, json.complaints], [1, [at('a.ts')], warning]);
+  });
 
   describe('as text', () => {
     it('has a line a finding, with place, severity, reason, better name and code, and a summary', async () => {

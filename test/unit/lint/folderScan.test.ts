@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { Grammars } from '../../../src/lint/grammars.ts';
 import { placedNames } from '../../../src/lint/placedName.ts';
 import type { GrammarName } from '../../../src/naming/source/recogniser.ts';
@@ -22,9 +22,9 @@ class WatchedGrammars extends Grammars {
     );
   }
 
-  override parse(grammar: GrammarName, text: string): Promise<SyntaxTree> {
+  override parseLoaded(grammar: GrammarName, text: string): SyntaxTree {
     this.texts.push(text);
-    return super.parse(grammar, text);
+    return super.parseLoaded(grammar, text);
   }
 
   /** How many texts have been read since this was last asked. */
@@ -204,17 +204,17 @@ describe('the scan of a folder', () => {
     assert.deepEqual([first.files.length, second.files.length, grammars.count], [2, 2, 2]);
   });
 
-  it('tells how far it is, ends when it is told to, and then goes on where it was', async () => {
+  it('reports its progress, stops when it is aborted, and continues in the next scan', async () => {
     const many = Array.from({ length: 50 }, (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const);
     folder.write(Object.fromEntries(many));
     const controller = new AbortController();
-    const told: number[] = [];
-    const progress = (looked: number): void => {
-      told.push(looked);
-      if (looked >= 32) controller.abort(new Error('enough'));
+    const reported: string[] = [];
+    const progress = ({ finished, total }: ScanProgress): void => {
+      reported.push(`${finished} of ${total}`);
+      if (finished === 31) controller.abort(new Error('enough'));
     };
     await assert.rejects(scan.scan({ signal: controller.signal, progress }), /enough/);
-    assert.deepEqual(told, [16, 32]);
+    assert.deepEqual([reported[0], reported.at(-1)], ['0 of 50', '31 of 50']);
     assert.equal(grammars.count, 32);
     assert.equal((await names()).length, 50);
     assert.equal(grammars.count, 18);

@@ -1,5 +1,7 @@
 /** The grammars as they lie in `node_modules`, for tests of the sources. */
 import { join } from 'node:path';
+import type { Scanner } from '../../../src/lint/command.ts';
+import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { Grammars } from '../../../src/lint/grammars.ts';
 
 const modules = join(import.meta.dirname, '..', '..', '..', 'node_modules');
@@ -18,3 +20,11 @@ export function installedGrammarFile(file: string): string {
 }
 
 export const installedGrammars = new Grammars(installedGrammarFile);
+
+/** A scanner for `lintCommand` that needs no bundle. */
+export function scannerInThisThread(): Scanner {
+  return {
+    scan: (folder, options) => new FolderScan(folder, installedGrammars).scan(options),
+    close: async () => undefined,
+  };
+}

@@ -154,6 +154,16 @@ describe('the SARIF report', () => {
     ]);
   });
 
+  it('warns about a file that was not fully analysed', () => {
+    const { invocations } = report([], [{ path: 'a.ts', reason: 'incomplete' }]);
+    assert.deepEqual(invocations[0]?.toolExecutionNotifications, [
+      {
+        level: 'warning',
+        message: { text: 'topic names may be missing, because the analysis reached a limit: a.ts' },
+      },
+    ]);
+  });
+
   it('tells what was skipped', () => {
     const { invocations } = report(
       [],

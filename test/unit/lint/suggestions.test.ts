@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { lintCommand } from '../../../src/lint/command.ts';
 import { producerOf, TestFolder } from './files.ts';
-import { installedGrammars } from './installedGrammars.ts';
+import { scannerInThisThread } from './installedGrammars.ts';
 
 function consumerOf(topic: string): string {
   return `import { Kafka } from 'kafkajs';\nawait new Kafka({}).consumer({}).subscribe({ topic: '${topic}' });\n`;
@@ -22,7 +22,7 @@ describe('suggested names in a project', () => {
       output += text;
     };
     const args = ['--format', format, join(folder.root, path)];
-    await lintCommand(args, installedGrammars, '1.2.3', { out, complain: assert.fail });
+    await lintCommand(args, scannerInThisThread, '1.2.3', { out, complain: assert.fail });
     return output;
   }
 

@@ -16,6 +16,20 @@ export const mapsEach = /^(?:map|flatMap|flat_map|collect|mapNotNull)$/;
 export const passesOn =
   /^(?:to_?(?:string|str|owned|vec|list|s|sym|array|set)|into|clone|as_str|c_str|as_ref|freeze|dup|trim|strip|value|name|get\w*|topic\w*|split\w*|iter|into_iter|collect|toArray|stream|parallelStream|distinct|sorted|filter\w*|asSequence|asIterable|toTypedArray|toMutable\w+|toSorted\w+|reversed|shuffled|limit|boxed|lines|use|parse|safeParse|parseAsync|validateSync|Split|ToString|ToList|ToArray|Trim|String|Value)$/i;
 
+/** The names in `passesOn` that read a property if the receiver is an object and not a text. */
+export const isGetter = /^(?:get\w+|topic\w*|name|value)$/i;
+
+/** Calls that return the object in an optional, a page or a list. */
+export const unwraps =
+  /^(?:orElse\w*|getOrElse|getOrThrow|getContent|first\w*|single\w*|last|findFirst|findAny|ToListAsync|AsNoTracking)$/i;
+
+/** Words in the names of objects and members that carry the topic of a message. */
+export const messageWord = /topic(?!Partition|Id|Metadata)|destination|channel|outbox|event|message|command/i;
+
+/** Types of Java, Kotlin and C# that can hold a topic name, alone or in a collection. */
+export const textType =
+  /[tT]opic(?!Partition|Id)|\b(?:[sS]tring|CharSequence|[oO]bject|Any|[A-Z])\b(?![^<>]*,\s*\w+>$)|(?:Map|Dictionary)</;
+
 /** Calls that give the elements of a list in another order, or some of them. */
 export const keepsList =
   /^(?:slice|reverse|toReversed|sort|toSorted|subList|take|drop|Take|Skip|Reverse|OrderBy|Where|Distinct)$/;
@@ -24,7 +38,8 @@ export const keepsList =
 export const iterates = /^(?:list|tuple|set|sorted|frozenset|iter)$/;
 
 /** Calls that find what a mapping has at a key. */
-export const looksUp = /^(?:get|fetch|dig|getOrDefault|getOrElse|getOrPut|getValue|computeIfAbsent)$/;
+export const looksUp =
+  /^(?:get|getString|getProperty|fetch|dig|getOrDefault|getOrElse|getOrPut|getValue|computeIfAbsent)$/;
 
 /** Calls that make a pair, and those that make a mapping of pairs. */
 export const pairs = /^(?:Pair|entry|Entry|SimpleEntry|pair)$/;

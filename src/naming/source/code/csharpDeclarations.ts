@@ -1,11 +1,12 @@
 /** What C# declares and imports, as the declarations of `program.ts`. */
 import { assignedTo, attributeClass, bodyOf, nameOf, places, returnedBy, typeOf } from './csharpNodes.ts';
 import { anyOf, keysAndValues } from './declarations.ts';
-import { choiceOf, type Note, type Table } from './forms.ts';
+import { choiceOf, memberOf, type Note, type Table } from './forms.ts';
 import { callWith, handedOver } from './handedOver.ts';
 import type { KnownNode } from './knownNode.ts';
 import { around, childOf, field, named, textAt } from './nodes.ts';
 import { extent, wholeFile } from './places.ts';
+import { simpleType } from './program.ts';
 import type { Notes, ReadExpression } from './readProgram.ts';
 
 export const notes: Table<Note> = {
@@ -33,6 +34,7 @@ export const notes: Table<Note> = {
     to.declare({
       name: nameOf(field(node, 'name')),
       ...places.scopeOf(node),
+      owner: extendedType(node) ?? places.scopeOf(node).owner,
       type: typeOf(field(node, 'returns') ?? field(node, 'type')),
       value: bodyOf(node) && choiceOf(returnedBy(node).map(of)),
       isFunction: true,
@@ -84,6 +86,11 @@ function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
   if (left === undefined || node.parent?.type === 'initializer_expression') return;
   if (left.type === 'member_access_expression' && textAt(left, 'expression') === 'this') {
     to.declare({ name: nameOf(field(left, 'name')), ...places.classOf(node), value });
+  } else if (left.type === 'member_access_expression') {
+    to.assignMember(
+      memberOf(of(field(left, 'expression')), nameOf(field(left, 'name')), left.startIndex),
+      value,
+    );
   } else if (left.type === 'identifier') {
     const place = isMember(node, left.text) ? places.classOf(node) : places.functionOf(node);
     to.declare({ name: left.text, ...place, value });
@@ -112,6 +119,12 @@ function loop(node: KnownNode, to: Notes, of: ReadExpression): void {
   if (isPair) to.declare({ name: textAt(left, 1), ...extent(node), value: values });
 }
 
+/** `IServiceCollection` for the extension method `AddBus(this IServiceCollection services)`. */
+function extendedType(method: KnownNode): string | undefined {
+  const first = named(field(method, 'parameters'))[0];
+  return first?.text.startsWith('this ') === true ? simpleType(textAt(first, 'type')) : undefined;
+}
+
 function parameters(
   all: readonly KnownNode[],
   function_: KnownNode | undefined,
@@ -121,6 +134,8 @@ function parameters(
   if (function_ === undefined) return;
   const isLambda = function_.type === 'lambda_expression';
   const called = nameOf(field(function_, 'name'));
+  // The receiver of an extension method is not among the arguments of its calls.
+  const shift = extendedType(function_) === undefined ? 0 : 1;
   for (const [index, one] of all.entries()) {
     const written = assignedTo(one);
     const declaration = {
@@ -128,7 +143,7 @@ function parameters(
       ...extent(function_),
       type: typeOf(field(one, 'type')),
       value: written === undefined ? handedOver(callWith(function_, of), index) : of(written),
-      parameter: isLambda ? undefined : { of: called, index },
+      parameter: isLambda ? undefined : { of: called, index: index - shift },
     };
     to.declare(declaration);
     // A record's parameters are its properties.

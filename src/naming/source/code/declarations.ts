@@ -20,6 +20,7 @@ export function assignment(places: Places): Note {
     const value = of(field(node, 'right'));
     if (target.kind === 'member' && isItself.test(lastName(target.of) ?? ''))
       to.declare({ name: target.name, ...places.classOf(node), value });
+    else if (target.kind === 'member') to.assignMember(target, value);
     else if (target.kind === 'reference' && value.kind !== 'other')
       to.declare({ name: target.name, ...places.functionOf(node), value, isAssignment: true });
   };

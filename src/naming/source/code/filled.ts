@@ -35,9 +35,7 @@ export function filled(
       const of = callee.kind === 'member' ? { ...callee, of: fill(callee.of) } : callee;
       return { ...expression, callee: of, arguments: expression.arguments.map(fillArgument) };
     }
-    case 'text':
-    case 'handedOver':
-    case 'other':
+    default:
       return expression;
   }
 }

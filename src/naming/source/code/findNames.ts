@@ -1,144 +1,188 @@
 /**
- * The topic names of a program: what stands where a topic belongs, followed to its literals. Some of them are in other files of
- * the folder; and a function that hands its parameter on to such a place makes one of each call of it, wherever that is.
+ * Finds the topic names of a program. It collects the places where a topic belongs, from the library rules and from the sinks of
+ * other files, and resolves each place to its literals. Some of those literals are in other files.
  */
-import type { Found, Occurrence } from '../recogniser.ts';
+import type { Found, Occurrence, Tentative } from '../recogniser.ts';
+import { formatPath } from './access.ts';
+import { messageWord } from './callWords.ts';
+import { anchorIn, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
+import { type ExternalLiteral, Findings, type TopicUse } from './findings.ts';
 import type { Viewpoint } from './imports.ts';
-import { type Folder, Outside } from './outside.ts';
-import type { Elsewhere, Expression, Program, Text } from './program.ts';
-import { type Dialect, type Place, topicPlaces, type Use } from './rules.ts';
+import { outboxProperties } from './outboxes.ts';
+import {
+  type Expression,
+  type HandedOver,
+  type Instance,
+  lastName,
+  type Program,
+  simpleType,
+} from './program.ts';
+import { fieldTypesOf, takesPayloadFirst } from './projectClasses.ts';
+import { type Dialect, type Place, topicPlaces } from './rules.ts';
 import { Scopes } from './scopes.ts';
-import { hasFormat, pieces } from './texts.ts';
+import { siblingConstants } from './siblingConstants.ts';
+import { type ClientField, type Sink, sinkId } from './sinks.ts';
+import { pieces } from './texts.ts';
+import { propertyValues } from './topicProperties.ts';
 import { Types } from './types.ts';
 import { Values } from './values.ts';
-import { placesInCalls, type Wrapper, wrapperId, wrappersAround } from './wrappers.ts';
+import { WorkBudget } from './workBudget.ts';
+import { wrapperArguments, wrapperFor } from './wrappers.ts';
 
-/** What another file uses of this one: see `Elsewhere.by`. */
-export interface Question {
+/** An expression of this file that another file uses as a topic. See `Elsewhere.by`. */
+export interface ExternalUse {
   readonly by: Expression;
   readonly through: NonNullable<Occurrence['through']>;
+  readonly tentative: Tentative | undefined;
 }
 
-/** The folder around a program. */
-export interface Surroundings {
+/** The facts from other files that the analysis of a file depends on. */
+export interface FileContext {
+  readonly sinks: readonly Sink[];
+  readonly externalUses: readonly ExternalUse[];
+  /** Modules that count as imported because they apply to the whole project. See `Dialect.projectWide`. */
+  readonly modules: readonly string[];
+}
+
+export interface Surroundings extends FileContext {
   readonly view: Viewpoint;
-  readonly folder: Folder;
-  readonly questions: readonly Question[];
+  readonly project: Project;
+  readonly budget: WorkBudget;
 }
 
-/** No topic's name begins like this: what a program uses by the key of a setting goes by it until the configuration says the name. */
-export const settingMark = '\0';
-
-/** A place where the program does something with a topic, wherever its name is written. */
-export interface TopicUse extends Use {
-  /** Empty where only the running program knows it. */
-  readonly name: string;
-}
-
-export interface FoundInProgram extends Found {
-  readonly uses: readonly TopicUse[];
-  readonly elsewhere: readonly Elsewhere[];
-  readonly wrappers: readonly Wrapper[];
-  /** Modules that hold for all of the project: see `Dialect.projectWide`. */
+/** The facts that a file contributes to the contexts of other files. */
+export interface FileExports {
+  readonly elsewhere: readonly ExternalLiteral[];
+  readonly sinks: readonly Sink[];
+  /** See `Dialect.projectWide`. */
   readonly shared: readonly string[];
 }
 
-export function findNames(program: Program, dialect: Dialect, around?: Surroundings): FoundInProgram {
+export interface FoundInProgram extends Found, FileExports {
+  readonly uses: readonly TopicUse[];
+  /** See `Outside.dependencies`. */
+  readonly dependencies: readonly string[];
+}
+
+/** Without `around`, the file is analysed on its own. */
+export function findNames(written: Program, dialect: Dialect, around?: Surroundings): FoundInProgram {
+  const budget = around?.budget ?? new WorkBudget();
+  const clients = around?.sinks.filter((sink) => sink.kind === 'client') ?? [];
+  const modules = [...(around?.modules ?? []), ...clients.flatMap((client) => client.modules)];
+  const program = { ...written, imports: [...written.imports, ...modules.map((module) => ({ module }))] };
   const scopes = new Scopes(program);
-  const outside = around && new Outside(around.view, scopes, around.folder);
-  const values = new Values(scopes, outside);
-  const types = new Types(program, scopes);
+  const file =
+    around &&
+    new CrossFileResolver(around.project, budget).add({
+      view: around.view,
+      program,
+      scopes,
+      parsedLength: 0,
+    });
+  const values = file?.values ?? new Values(scopes, budget);
+  const types = new Types(
+    program,
+    scopes,
+    file && {
+      fieldTypesOf: (field) =>
+        clients.some(({ name }) => name === lastName(field)) ? fieldTypesOf(file, field) : [],
+      takesPayloadFirst: (type, method) => takesPayloadFirst(file, type, method),
+    },
+  );
+  const byRules = topicPlaces(program, dialect, values, types);
   const places = [
-    ...topicPlaces(program, dialect, values, types),
+    ...byRules,
     ...(program.inStatements ?? []).map(
       (value): Place => ({ value, use: { at: value.start, role: undefined } }),
     ),
-    ...(around === undefined || outside === undefined
-      ? []
-      : placesInCalls(program, around.folder, types, outside)),
-    ...(around?.questions ?? []).map(({ by, through }): Place => ({ value: by, through })),
+    ...(around === undefined || file === undefined ? [] : placesFromContext(file, types, around, byRules)),
   ];
-  const wrappers = around === undefined ? [] : wrappersAround(places, around.view.path, scopes, values);
-  const found = new Gathered(dialect.expand ?? asItIs);
+  const findings = new Findings(dialect.expand);
+  const sinks = new Map<string, Sink>();
   for (const place of places) {
-    const { value, separator } = place;
-    const texts = values.texts(value);
-    for (const text of separator === undefined ? texts : texts.flatMap((one) => pieces(one, separator)))
-      found.add(text, place);
+    const { value, separator, use } = place;
+    for (const text of values.texts(value))
+      for (const piece of separator === undefined ? [text] : pieces(text, separator))
+        findings.add(piece, place);
+    if (use === undefined) continue;
+    const exported = file === undefined ? [] : sinksAt(place, file).filter((sink) => !hasRule(sink, dialect));
+    for (const sink of exported) sinks.set(sinkId(sink), sink);
+    // A record that is sent has its topic where it is created.
+    const records = values.resolve(value).flatMap((one) => (one.kind === 'call' ? [one.at] : []));
+    findings.addUnknownUse(use, exported.map(sinkId), records);
   }
-  for (const use of unknownUses(places, wrappers, values)) found.use('', use);
-  const shared = program.imports.filter(({ module }) => dialect.projectWide?.module.test(module) === true);
-  return { ...found.all(), wrappers, shared: shared.map(({ module }) => module) };
+  for (const text of siblingConstants(program, (start) => findings.hasNameAt(start)))
+    if (!findings.hasNameAt(text.start)) findings.add(text, {});
+  return {
+    ...findings.result(),
+    ...(budget.cutoffs > 0 ? { isIncomplete: true } : {}),
+    sinks: [
+      ...sinks.values(),
+      ...(file === undefined ? [] : [...clientFields(written, dialect, file), ...outboxProperties(file)]),
+    ],
+    shared: written.imports
+      .map(({ module }) => module)
+      .filter((module) => dialect.projectWide?.module.test(module)),
+    dependencies: [...(file?.outside.dependencies ?? [])],
+  };
 }
 
-/** Where something is done with a topic that no text of the folder says. */
-function unknownUses(places: readonly Place[], wrappers: readonly Wrapper[], values: Values): readonly Use[] {
-  const known = new Set(
-    places.flatMap(({ value, use }) => (values.texts(value).length > 0 ? [use?.at] : [])),
-  );
-  const unknown = new Map<number, Use>();
-  for (const { value, use } of places) {
-    // A record that is sent has its topic where it is made.
-    const isMade = values.resolve(value).some((one) => one.kind === 'call' && known.has(one.at));
-    if (use === undefined || known.has(use.at) || isMade) continue;
-    const parameters = new Set(values.parameters(value));
-    const within = wrappers.filter(({ parameter }) => parameters.has(parameter)).map(wrapperId);
-    unknown.set(use.at, { ...use, within: [...(unknown.get(use.at)?.within ?? []), ...within] });
-  }
-  return [...unknown.values()];
+function placesFromContext(
+  file: OpenFile,
+  types: Types,
+  { sinks, externalUses }: FileContext,
+  byRules: readonly Place[],
+): readonly Place[] {
+  return [
+    ...wrapperArguments(
+      file,
+      types,
+      sinks.filter((sink) => sink.kind === 'wrapper'),
+      new Set(byRules.map(({ use }) => use?.at)),
+    ),
+    ...sinks.flatMap((sink) => (sink.kind === 'property' ? propertyValues(file, sink) : [])),
+    ...externalUses.map(({ by, ...use }): Place => ({ value: anchorIn(file.scopes, by), ...use })),
+  ];
 }
 
-class Gathered {
-  readonly #expand: (text: Text) => Found;
-  readonly #names = new Map<number, Occurrence>();
-  readonly #topicProperties = new Set<string>();
-  readonly #uses = new Map<string, TopicUse>();
-  readonly #elsewhere = new Map<string, Elsewhere>();
-
-  constructor(expand: (text: Text) => Found) {
-    this.#expand = expand;
-  }
-
-  add(text: Text, { through, use }: Place): void {
-    if (text.setting !== undefined) {
-      this.#addSetting(text.setting, use);
-      return;
-    }
-    const found = this.#expand(text);
-    for (const key of found.topicProperties ?? []) this.#addSetting(key, use);
-    const names = found.names.filter(({ name }) => !isUnknown(name));
-    for (const { name } of names) this.use(name, use);
-    const { elsewhere } = text;
-    if (elsewhere === undefined)
-      for (const name of names)
-        this.#names.set(name.start, through === undefined ? name : { ...name, through });
-    else if (names.length > 0) this.#elsewhere.set(`${elsewhere.path}:${text.start}`, elsewhere);
-  }
-
-  use(name: string, use: Place['use']): void {
-    if (use !== undefined) this.#uses.set(`${use.at} ${name}`, { name, ...use });
-  }
-
-  #addSetting(key: string, use: Place['use']): void {
-    this.#topicProperties.add(key);
-    this.use(`${settingMark}${key}`, use);
-  }
-
-  all(): Omit<FoundInProgram, 'wrappers' | 'shared'> {
-    return {
-      names: [...this.#names.values()].sort((a, b) => a.start - b.start),
-      elsewhere: [...this.#elsewhere.values()],
-      uses: [...this.#uses.values()],
-      ...(this.#topicProperties.size === 0 ? {} : { topicProperties: [...this.#topicProperties] }),
-    };
-  }
+/** The parameters and properties through which other code supplies the topic of a place. */
+function sinksAt({ value, use }: Place, file: OpenFile): readonly Sink[] {
+  const purpose = { role: use?.role, tentative: use?.tentative, isAdministrative: use?.isAdministrative };
+  return file.values.elements(value).flatMap((element): readonly Sink[] => {
+    if (element.kind !== 'instance' && element.kind !== 'handedOver') return [];
+    if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
+    if (element.kind === 'handedOver') return [wrapperFor(file, element, purpose) ?? []].flat();
+    return element.access.length > 0 ? [{ ...element, kind: 'property', purpose }] : [];
+  });
 }
 
-function asItIs({ value, start, end }: Text): Found {
-  return { names: [{ name: value, start, end }] };
+/**
+ * Objects are followed only from calls that publish or subscribe, and only if the object or its first member is about messages. Tools and
+ * libraries pass partitions and nodes through hundreds of classes, and following all of those finds hardly any topic.
+ */
+function isAboutMessages(object: Instance | HandedOver): boolean {
+  const holder = object.kind === 'instance' ? object.owner : `${object.to.name} ${object.to.type}`;
+  return messageWord.test(holder + formatPath(object.access.slice(0, 1)));
 }
 
-/** Nothing, numbers, regular expressions and texts that are still to be filled in are no names. */
-function isUnknown(name: string): boolean {
-  return name.trim() === '' || hasFormat(name) || /^\d+$|^\^|[$#%]\{|\{\{|\n|^\{\d*\}|^\*$/.test(name);
+/** In the sources of a library, the rules already describe classes such as `ProducerRecord`. */
+function hasRule(sink: Sink, { rules }: Dialect): boolean {
+  const type = sink.kind === 'wrapper' ? (sink.owner ?? sink.name) : sink.owner;
+  return rules.some(({ form, name }) => form === 'new' && name.test(type));
+}
+
+function clientFields(
+  { imports, declarations }: Program,
+  { clientTypes, libraries }: Dialect,
+  { view }: OpenFile,
+): readonly ClientField[] {
+  const modules = imports.map(({ module }) => module).filter((module) => libraries.test(module));
+  if (clientTypes === undefined || modules.length === 0) return [];
+  return [...declarations.values()]
+    .flat()
+    .flatMap(({ name, owner, type }) =>
+      owner !== undefined && type !== undefined && clientTypes.test(simpleType(type))
+        ? [{ kind: 'client', path: view.path, owner, name, modules } as const]
+        : [],
+    );
 }

@@ -55,6 +55,7 @@ export const goSyntax = syntaxOf({
     field_declaration: structField,
     composite_literal: structFields,
     'function_declaration method_declaration': function_,
+    method_elem: interfaceMethod,
     func_literal: parameters,
     call_expression: flag,
   },
@@ -240,15 +241,33 @@ function structFields(node: KnownNode, to: Notes, of: ReadExpression): void {
 
 function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
   parameters(node, to);
-  const types = field(node, 'result')?.descendants(['type_identifier', 'qualified_type']);
   to.declare({
     name: textAt(node, 'name'),
     ...wholeFile,
     owner: field(node, 'receiver')?.descendants(['type_identifier'])[0]?.text,
-    type: types?.[0]?.text,
+    type: resultTypeOf(node),
     value: choiceOf(returned(node, 'return_statement', places, of)),
     isFunction: true,
   });
+}
+
+function interfaceMethod(node: KnownNode, to: Notes): void {
+  const owner = textAt(around(node, new Set(['type_spec'])), 'name');
+  parameters(node, to);
+  // The range is the interface's own, which tells its parameters apart from those of other methods with this name.
+  const range = extent(node.parent ?? node);
+  to.declare({
+    name: textAt(node, 'name'),
+    ...range,
+    owner,
+    type: resultTypeOf(node),
+    isFunction: true,
+    isAbstract: true,
+  });
+}
+
+function resultTypeOf(function_: KnownNode): string | undefined {
+  return field(function_, 'result')?.descendants(['type_identifier', 'qualified_type'])[0]?.text;
 }
 
 function listOf(node: KnownNode | undefined): readonly KnownNode[] {

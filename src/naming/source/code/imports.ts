@@ -41,6 +41,7 @@ export function meantBy(
   outlines: Outlines,
 ): readonly Meant[] {
   const meant = from.imports.flatMap(({ module, local }) => {
+    if (local === name && module === 'django.conf.settings') return djangoSettings(next, from, outlines);
     if (local === name) return importedBy(module, next, from, outlines);
     // A module whose names are all known here.
     return local === undefined ? declaredIn(partsOf(module, from), name, [name], from, outlines) : [];
@@ -48,6 +49,18 @@ export function meantBy(
   const all = meant.length > 0 ? meant : besides(name, from, outlines);
   const seen = new Set<string>([from.path]);
   return all.filter(({ path }) => !seen.has(path) && seen.add(path));
+}
+
+/** Django's `settings` object has the variables of the nearest `settings.py`, or of the files in the nearest `settings` folder. */
+function djangoSettings(name: string | undefined, from: Viewpoint, outlines: Outlines): readonly Meant[] {
+  const files = outlines
+    .declaring(name ?? '', from.family)
+    .filter(({ module }) => module.slice(-2).includes('settings'));
+  const folders = from.path.split('/');
+  const sharedDepth = ({ module }: Outline): number =>
+    module.findIndex((part, index) => part !== folders[index]);
+  const nearest = Math.max(...files.map(sharedDepth));
+  return files.filter((file) => sharedDepth(file) === nearest).map(({ path }) => ({ path, names: [] }));
 }
 
 /** Of the same package, or of a language whose names are known everywhere. */
@@ -147,7 +160,11 @@ function isFileOf(parts: readonly string[], { module: file, family, package: pac
   if (parts[0] === '') return parts.length === file.length + 1 && isEndOf(file, parts);
   if (family === 'go')
     return isEndOf(file.slice(0, -1), parts) && (file.length > 1 || package_ === parts.at(-1));
-  if (package_ !== undefined) return package_.split(/[.\\]/).join('.') === parts.join('.');
+  if (package_ !== undefined) {
+    const [wanted, own] = [parts.join('.'), package_.replaceAll('\\', '.')];
+    // A nested class is imported through the top-level class, which is named like the file.
+    return wanted === own || (family === 'jvm' && wanted === `${own}.${file.at(-1)}`);
+  }
   return isEndOf(parts, file) || (family === 'javascript' && isInPackage(parts, file));
 }
 

@@ -1,5 +1,5 @@
 /** How Java is read: its nodes as the expressions and declarations of `program.ts`. */
-import { findsAnnotation } from './callWords.ts';
+import { findsAnnotation, textType } from './callWords.ts';
 import { assignment, enumEntry, returned, written } from './declarations.ts';
 import {
   annotation,
@@ -28,9 +28,9 @@ import {
 import { callWith, handedOver } from './handedOver.ts';
 import { injected } from './injected.ts';
 import type { KnownNode } from './knownNode.ts';
-import { childOf, field, fields, named, textAt } from './nodes.ts';
+import { around, childOf, field, fields, named, part, textAt } from './nodes.ts';
 import { extent, Places } from './places.ts';
-import type { Expression } from './program.ts';
+import { type Expression, other } from './program.ts';
 import type { Notes, ReadExpression } from './readProgram.ts';
 
 const places = new Places({
@@ -62,6 +62,7 @@ export const javaSyntax = syntaxOf({
     assignment_expression: inner('right'),
     method_invocation: firstOf(annotationFound, method('object', 'name', argumentsOf)),
     object_creation_expression: construction('type', argumentsOf),
+    explicit_constructor_invocation: constructorCall,
     'annotation marker_annotation': annotation('name', argumentsOf),
     // An annotation is an object, too, of the type that the program may have for it.
     annotation_argument_list: (node, of) =>
@@ -95,7 +96,7 @@ export const javaSyntax = syntaxOf({
         name: textAt(node, 'name'),
         ...places.scopeOf(node),
         type: typeOf(node),
-        value: field(node, 'body') && choiceOf(returned(node, 'return_statement', places, of)),
+        value: field(node, 'body') && resultOf(node, of),
         isFunction: true,
         isAbstract: field(node, 'body') === undefined,
       }),
@@ -110,6 +111,13 @@ function imported(node: KnownNode, to: Notes): void {
 function typeOf(node: KnownNode): string | undefined {
   const type = textAt(node, 'type');
   return type === 'var' ? undefined : type;
+}
+
+/** Inlining a method for each call is expensive, so it is done only if the result can contain a topic name. */
+function resultOf(method_: KnownNode, of: ReadExpression): Expression {
+  const hasParameters = named(field(method_, 'parameters')).length > 0;
+  if (hasParameters && !textType.test(textAt(method_, 'type'))) return other;
+  return choiceOf(returned(method_, 'return_statement', places, of));
 }
 
 function variables(node: KnownNode, to: Notes, of: ReadExpression): void {
@@ -127,6 +135,7 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
   if (function_ === undefined) return;
   const owner = textAt(function_, 'name');
   const isMember = function_.type === 'record_declaration' || function_.type === 'constructor_declaration';
+  const count = childOf(node, 'spread_parameter') === undefined ? named(node).length : undefined;
   for (const [index, one] of named(node).entries())
     to.declare({
       // `String... topics` has its name a level below.
@@ -135,8 +144,16 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
       owner: isMember ? owner : undefined,
       type: textAt(one, 'type'),
       value: injected(one, of),
-      parameter: { of: owner, index },
+      parameter: { of: owner, index, count },
     });
+}
+
+/** `super("orders")` and `this("orders")` call a constructor of the superclass or of the class itself. */
+function constructorCall(node: KnownNode, of: ReadExpression): Expression {
+  const class_ = around(node, places.classes);
+  const type =
+    textAt(node, 'constructor') === 'this' ? part(class_, 'name') : part(part(class_, 'superclass'), 0);
+  return callOf(of(type), argumentsOf(node, of), node.startIndex, 'new');
 }
 
 /** `type.getAnnotation(SentTo.class)` is whichever annotation of that type the program has. */

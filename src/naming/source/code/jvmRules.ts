@@ -24,7 +24,7 @@ const offsetReset = /\b(?:AutoOffsetReset|EARLIEST|LATEST)\b|Reset$/;
 const notOffsetReset = /^(?!.*(?:\b(?:AutoOffsetReset|EARLIEST|LATEST)\b|Reset$))/;
 
 const template =
-  /^(?!.*(?:mail|sms|cache|rest|jdbc|jms|rabbit|amqp|redis|mongo|simp|sqs|sns|pulsar)).*(?:template|operations)|^ops$/i;
+  /^(?!.*(?:stream|mail|sms|cache|rest|jdbc|jms|rabbit|amqp|redis|mongo|simp|sqs|sns|pulsar)).*(?:template|operations)|^ops$/i;
 const consumer = /consumer$|^consumer|receiver|streamprocessor$/i;
 const builder = /builder|topology|^streams?$|^sb$/i;
 
@@ -73,6 +73,14 @@ const clients: readonly Rule[] = [
 ];
 
 const springRules: readonly Rule[] = [
+  {
+    form: 'call',
+    name: /^send$/,
+    on: /^Stream(?:Bridge|Operations)$/i,
+    places: ['0'],
+    library: /^org\.springframework\.cloud\.stream/,
+    tentative: 'binding',
+  },
   { form: 'call', name: /^(?:name)$/, on: /^TopicBuilder$/, places: ['0'], library: spring },
   {
     form: 'call',

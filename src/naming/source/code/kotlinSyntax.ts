@@ -292,6 +292,8 @@ function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
     name: name_?.text ?? '',
     ...place,
     owner: extended === undefined ? place.owner : simpleType(extended.text),
+    type: named(node).find(({ type, startIndex }) => types.has(type) && startIndex > (name_?.endIndex ?? 0))
+      ?.text,
     value: body && choiceOf(given),
     isFunction: true,
     isAbstract: body === undefined,

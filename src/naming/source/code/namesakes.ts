@@ -2,6 +2,7 @@
  * The declarations of one name in a file: which of them are meant in a place, and which belong to a class. The same question
  * gets the same list, so that what is found out of a list can be remembered by it.
  */
+import { partitionPoint } from '../partitionPoint.ts';
 import type { Declaration } from './program.ts';
 import { type Scope, ScopeTree } from './scopeTree.ts';
 
@@ -9,8 +10,8 @@ type Declarations = readonly Declaration[];
 type DeclarationScope = Scope<Declaration>;
 
 const none: Declarations = [];
-/** So many assignments are followed: nobody gives a topic's name more values. */
-const mostAssignments = 200;
+/** Above this number of assignments, a use gets only the last assignment before it, if that one has certainly run. */
+const maxMergedAssignments = 16;
 
 export class Namesakes {
   /** Those that are members of a class or the like. */
@@ -59,10 +60,13 @@ export class Namesakes {
   meantAt(at: number): Declarations {
     const declared = this.#declared.around(at);
     const assigned = this.#assigned.around(at);
+    const many = assigned !== undefined && assigned.own.length > maxMergedAssignments ? assigned.own : none;
+    const last = many[partitionPoint(many, ({ end = 0 }) => end <= at) - 1];
+    if (last !== undefined && at < (last.blockEnd ?? 0)) return [last];
     if (declared === undefined || assigned === undefined) return (declared ?? assigned)?.own ?? none;
     const known = this.#together.get(declared) ?? new Map<DeclarationScope, Declarations>();
     this.#together.set(declared, known);
-    const meant = known.get(assigned) ?? [...declared.own, ...outwards(assigned, mostAssignments)];
+    const meant = known.get(assigned) ?? [...declared.own, ...outwards(assigned)];
     known.set(assigned, meant);
     return meant;
   }
@@ -83,15 +87,10 @@ export class Namesakes {
   }
 }
 
-/** What is known in the scope and in those around it, so many at most; the scope's own list where there is no other. */
-function outwards(scope: DeclarationScope, most = Number.POSITIVE_INFINITY): Declarations {
-  if (scope.outer === undefined && scope.own.length <= most) return scope.own;
-  const all: Declaration[] = [];
-  for (let one: DeclarationScope | undefined = scope; one !== undefined; one = one.outer) {
-    for (const declaration of one.own) {
-      if (all.length === most) return all;
-      all.push(declaration);
-    }
-  }
-  return all;
+/** The declarations of the scope and of those around it. Returns the scope's own list if there is no outer scope. */
+function outwards(scope: DeclarationScope): Declarations {
+  if (scope.outer === undefined) return scope.own;
+  const lists: Declarations[] = [];
+  for (let one: DeclarationScope | undefined = scope; one !== undefined; one = one.outer) lists.push(one.own);
+  return lists.flat();
 }

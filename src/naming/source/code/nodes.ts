@@ -18,11 +18,11 @@ export function named(node: Maybe): readonly KnownNode[] {
 }
 
 export function field(node: Maybe, name: string): KnownNode | undefined {
-  return node?.fields(name)[0];
+  return node?.field(name);
 }
 
 export function fields(node: Maybe, name: string): readonly KnownNode[] {
-  return node?.fields(name).filter(({ isNamed }) => isNamed) ?? [];
+  return node?.fields(name) ?? [];
 }
 
 export function part(node: Maybe, which: Part): KnownNode | undefined {

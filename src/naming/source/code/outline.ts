@@ -78,14 +78,33 @@ export function mayExport(name: string, path: string, text: string): boolean {
   return Array.from(text.matchAll(/\bexport\s[^=({<:]*/g)).some(([head]) => head.includes(name));
 }
 
-/** The types that a class says it is made of or implements. It may name too many: what they are made of themselves. */
-export function typesAbove(type: string, text: string): readonly string[] {
-  const name = type.replaceAll('$', '\\$');
-  const declared = new RegExp(
-    `\\b(?:class|object|record)\\s+${name}\\b([^{;]*?)(?:[{;]|:[ \\t]*\\n|\\n[ \\t]*\\n)`,
-  ).exec(text);
-  const implemented = new RegExp(`\\bimpl(?:<[^>]*>)?\\s+(\\w+)(?:<[^>]*>)?\\s+for\\s+${name}\\b`).exec(text);
-  // What a constructor takes is no type above; in Python the types stand where it would be.
-  const head = (declared?.[1] ?? '').replace(/\([^()]*\)(?=\s*\S)/g, '');
-  return [...(head.match(/\b[A-Z]\w*/g) ?? []), ...(implemented?.slice(1) ?? [])];
+/** The types in the header of a class. */
+export interface ClassHeader {
+  readonly supertypes: readonly string[];
+  /** `Outbox` and `Long` for a class that extends `JpaRepository<Outbox, Long>`. */
+  readonly typeArguments: readonly string[];
+}
+
+const maxHeaderTypes = 8;
+const classHeaders =
+  /\b(?:class|interface|enum|object|record|trait)\s+([\w$]+)(?=([^{;]{0,2000}?)(?:[{;]|:[ \t]*\n|\n[ \t]*\n|$))/g;
+/** A line break that the header does not continue after. Ruby has no brace that ends it. */
+const endOfHeader =
+  /(?<![,:(<[\s]|extends|implements|with)\s*\n(?!\s*(?:[,:)]|extends\b|implements\b|with\b))/;
+const rustImplementations = /\bimpl(?:<[^>]*>)?\s+(\w+)(?:<[^>]*>)?\s+for\s+(\w+)/g;
+
+/** Reads the headers of all classes of a file, by class name. A header may name too many types. */
+export function classHeadersIn(text: string): ReadonlyMap<string, ClassHeader> {
+  const headers = new Map<string, ClassHeader>();
+  const typesIn = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
+  for (const [, name = '', written = ''] of text.matchAll(classHeaders)) {
+    // Parentheses hold the parameters of a constructor. Only in Python, where nothing follows them, they hold the supertypes.
+    const [header = ''] = written.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
+    const supertypes = typesIn(header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''));
+    const typeArguments = typesIn(header).filter((type) => !supertypes.includes(type));
+    if (!headers.get(name)?.supertypes.length) headers.set(name, { supertypes, typeArguments });
+  }
+  for (const [, trait = '', name = ''] of text.matchAll(rustImplementations))
+    headers.set(name, { supertypes: [...(headers.get(name)?.supertypes ?? []), trait], typeArguments: [] });
+  return headers;
 }

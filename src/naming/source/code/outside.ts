@@ -1,159 +1,172 @@
-/** What a file's names stand for that it does not declare: the same expression is asked in the file that does. */
+/** The rest of the project as one file sees it: which file declares a name that this file uses, and what its value is there. */
 import { isItself } from './callWords.ts';
-import type { Meant, Viewpoint } from './imports.ts';
-import type { Expression, Mapping, Program, Reference, Text } from './program.ts';
-import type { Scopes } from './scopes.ts';
-import type { Values } from './values.ts';
-import type { Wrapper } from './wrappers.ts';
+import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
+import { Dependencies } from './dependencies.ts';
+import { type Meant, meantBy, type Outlines } from './imports.ts';
+import {
+  type Argument,
+  type Call,
+  type Expression,
+  type Instance,
+  lastName,
+  other,
+  type Reference,
+  type Text,
+} from './program.ts';
 
-/** A file that has been read, with what its names stand for. */
-export interface ReadFile {
-  readonly path: string;
-  readonly program: Program;
-  readonly scopes: Scopes;
-  readonly values: Values;
-}
+/** Converts the arguments of a call for another file. */
+type TextsOf = (argument: Expression) => readonly Text[];
 
-export interface Folder {
-  /** The files that declare a name which a file uses; `next` follows it, as `ORDERS` in `Topics.ORDERS`. */
-  meantBy(name: string, next: string | undefined, from: Viewpoint): readonly Meant[];
-  /** What others hand topics to, by name. */
-  readonly wrappers: ReadonlyMap<string, readonly Wrapper[]>;
-  /** Undefined for a file that is still to be read; whoever asked is asked again when it has been. */
-  read(path: string): ReadFile | undefined;
-}
-
-/** Mappings of more entries are data. */
-const mostEntries = 200;
+/** A longer type has generic arguments that do not lead to a topic. */
+const maxNamesPerType = 6;
 
 export class Outside {
-  readonly #view: Viewpoint;
-  readonly #scopes: Scopes;
-  readonly #folder: Folder;
+  readonly #file: ParsedFile;
+  readonly #resolver: CrossFileResolver;
+  readonly #outlines: Outlines;
   readonly #meant = new Map<string, readonly Meant[]>();
+  readonly #dependencies = new Dependencies();
+  #importedNames: ReadonlySet<string | undefined> | undefined;
 
-  constructor(view: Viewpoint, scopes: Scopes, folder: Folder) {
-    this.#view = view;
-    this.#scopes = scopes;
-    this.#folder = folder;
+  constructor(file: ParsedFile, resolver: CrossFileResolver) {
+    this.#file = file;
+    this.#resolver = resolver;
+    this.#outlines = this.#dependencies.recording(resolver.project.outlines);
   }
 
-  /** What the expression stands for in other files, as far as texts go: nothing else means the same here. */
-  resolve(
-    expression: Expression,
-    textsOf: (argument: Expression) => readonly Text[],
-    depth: number,
-  ): readonly Expression[] {
+  get path(): string {
+    return this.#file.view.path;
+  }
+
+  /** Everything that was looked up through this object, directly or not. A result is valid until one of these changes. */
+  get dependencies(): ReadonlySet<string> {
+    return this.#dependencies.keys;
+  }
+
+  /** Resolves a chain of members and calls whose first name another file declares. */
+  resolve(expression: Expression, textsOf: TextsOf): readonly Expression[] {
     const root = rootOf(expression);
     if (root === undefined || isItself.test(root.name) || !this.#isOutside(root)) return [];
     return this.meantBy(root.name, nextOf(expression)).flatMap(({ path, names }) => {
-      const file = this.#folder.read(path);
-      if (file === undefined) return [];
-      const name = names[0] ?? nextOf(expression) ?? '';
-      const at = file.scopes.outermost(name);
-      // An outline may name what its file only uses. Such files would pass the question on to each other, in every order.
-      if (!file.scopes.knows({ kind: 'reference', name, at }) && !isImported(name, file.program)) return [];
-      const own = (argument: Expression): Expression => ({
-        kind: 'choice',
-        options: textsOf(argument).map((text) => ({
-          elsewhere: { path: this.#view.path, by: argument },
-          ...text,
-        })),
-      });
-      const there = inFile(expression, names, at, own);
-      if (there === undefined) return [];
-      const found = file.values.resolve(there, depth);
-      // A type says what it has only to who asks for all of it: `Object.values(Topics)`.
-      const all =
-        found.length === 0 && there.kind === 'reference' ? [file.values.constantsOf(there.name)] : found;
-      return all.flatMap((value) => this.#asTexts(value, file, there));
+      const there = translate(expression, names, (call) => this.exportArguments(path, call, textsOf));
+      return there === undefined ? [] : this.resolveIn(path, there);
     });
   }
 
-  #isOutside(root: Reference): boolean {
-    return !this.#scopes.knows(root) || isImported(root.name, this.#view);
+  /** Resolves an expression that is written with the top-level names of the file at `path`. */
+  resolveIn(path: string, expression: Expression): readonly Expression[] {
+    this.#dependencies.addFile(path);
+    const resolution = this.#resolver.resolve(path, expression);
+    if (resolution === undefined) return [];
+    this.#dependencies.addAll(resolution.dependencies);
+    return resolution.values.map((value) => this.#import(value));
   }
 
-  /** The files in which a name is declared that this one does not declare. */
+  /** Reads from another file, and records what the reader looks up there. */
+  inspect<T>(path: string, read: (file: OpenFile) => T): T | undefined {
+    this.#dependencies.addFile(path);
+    const file = this.#resolver.open(path);
+    if (file === undefined) return undefined;
+    const result = read(file);
+    this.#dependencies.addAll(file.outside.dependencies);
+    return result;
+  }
+
+  /** Replaces each argument by the literals that it may be, because names of this file mean nothing in another one. */
+  exportArguments(path: string, { callee, arguments: given }: Call, textsOf: TextsOf): readonly Argument[] {
+    const name = lastName(callee) ?? '';
+    // Resolving an argument may open many more files.
+    if (given.length === 0 || this.inspect(path, ({ scopes }) => scopes.ignoresArguments(name)) !== false)
+      return given.map(() => ({ value: other }));
+    const exported = (text: Text): Text => ({
+      ...text,
+      elsewhere: text.elsewhere ?? { path: this.path, by: text },
+    });
+    return given.map(({ name, value }) => ({
+      name,
+      value: { kind: 'choice', options: textsOf(value).map(exported) },
+    }));
+  }
+
+  /** The files that declare a name which this file does not declare. `next` follows it, as `ORDERS` in `Topics.ORDERS`. */
   meantBy(name: string, next?: string): readonly Meant[] {
     const key = `${name}.${next ?? ''}`;
-    const known = this.#meant.get(key) ?? this.#folder.meantBy(name, next, this.#view);
+    const known = this.#meant.get(key) ?? meantBy(name, next, this.#file.view, this.#outlines);
     this.#meant.set(key, known);
     return known;
   }
 
-  #asTexts(value: Expression, file: ReadFile, by: Expression): readonly Expression[] {
-    const textsOf = (one: Expression, way: Expression): readonly Text[] =>
-      file.values.texts(one).map((text) => this.#placed(text, file.path, way));
-    if (value.kind === 'text') return [this.#placed(value, file.path, by)];
-    if (value.kind === 'sequence') return [{ kind: 'sequence', items: textsOf(value, by) }];
-    if (value.kind !== 'mapping') return [];
-    const entries = value.entries.slice(0, mostEntries).map((entry) => {
-      const way: Expression = { kind: 'member', of: by, name: entry.key, at: value.at };
-      return {
-        ...entry,
-        text: undefined,
-        value: { kind: 'choice', options: textsOf(entry.value, way) } as const,
-      };
+  /** The project's classes in a written type: `Outbox` in `List<Outbox>`, `Config` in `*config.Config`. */
+  instancesOf(type: string): readonly Instance[] {
+    const names = type.match(/[\w$]+(?:\.[\w$]+)*/g) ?? [];
+    return names.slice(0, maxNamesPerType).flatMap((name) => {
+      const [first = '', ...rest] = name.split('.');
+      const owner = rest.at(-1) ?? first;
+      if (!/^[A-Z]/.test(owner) && this.#file.view.family !== 'go') return [];
+      const isDeclaredHere = rest.length === 0 && this.#file.scopes.membersIn(owner).length > 0;
+      const paths = isDeclaredHere ? [this.path] : this.meantBy(first, rest[0]).map(({ path }) => path);
+      return paths.map((path): Instance => ({ kind: 'instance', path, owner, access: [] }));
     });
-    return [{ kind: 'mapping', entries, at: 0 } satisfies Mapping];
   }
 
-  #placed(text: Text, path: string, by: Expression): Text {
-    const elsewhere = text.elsewhere ?? { path, by };
-    return { ...text, elsewhere: elsewhere.path === this.#view.path ? undefined : elsewhere };
+  isImported(name: string): boolean {
+    this.#importedNames ??= new Set(this.#file.view.imports.map(({ local }) => local));
+    return this.#importedNames.has(name);
+  }
+
+  #isOutside(root: Reference): boolean {
+    return !this.#file.scopes.knows(root) || this.isImported(root.name);
+  }
+
+  /** A literal of this file may come back from another one, for example as the result of a call. */
+  #import(value: Expression): Expression {
+    if (value.kind === 'sequence') return { ...value, items: value.items.map((item) => this.#import(item)) };
+    const isOwnText = value.kind === 'text' && value.elsewhere?.path === this.path;
+    return isOwnText ? { ...value, elsewhere: undefined } : value;
   }
 }
 
 /** The name that a chain of members and calls begins with. */
 export function rootOf(expression: Expression): Reference | undefined {
-  let one = expression;
-  while (one.kind === 'member' || one.kind === 'call') one = one.kind === 'member' ? one.of : one.callee;
-  return one.kind === 'reference' ? one : undefined;
+  let link = expression;
+  while (link.kind === 'member' || link.kind === 'call')
+    link = link.kind === 'member' ? link.of : link.callee;
+  return link.kind === 'reference' ? link : undefined;
 }
 
-function isImported(name: string, { imports }: Pick<Program, 'imports'>): boolean {
-  return imports.some(({ local }) => local === name);
-}
-
-/** What follows that name. */
+/** The member that follows the first name of a chain. */
 function nextOf(expression: Expression): string | undefined {
   let next: string | undefined;
-  for (let one = expression; one.kind === 'member' || one.kind === 'call'; ) {
-    if (one.kind === 'member') next = one.name;
-    one = one.kind === 'member' ? one.of : one.callee;
+  for (let link = expression; link.kind === 'member' || link.kind === 'call'; ) {
+    if (link.kind === 'member') next = link.name;
+    link = link.kind === 'member' ? link.of : link.callee;
   }
   return next;
 }
 
-/** The expression by the names of another file, said at a place there; undefined where it would be a file's own name. */
-function inFile(
+/** Replaces the first name of a chain by its `names` in another file. Returns undefined if the chain is only that file's module. */
+function translate(
   expression: Expression,
   names: readonly string[],
-  at: number,
-  own: (argument: Expression) => Expression,
+  exportArguments: (call: Call) => readonly Argument[],
 ): Expression | undefined {
+  const at = 0;
   switch (expression.kind) {
     case 'reference': {
       const [first, ...more] = names;
       if (first === undefined) return undefined;
-      return more.reduce<Expression>((of, name) => ({ kind: 'member', of, name, at }), {
-        kind: 'reference',
-        name: first,
-        at,
-      });
+      const root: Expression = { kind: 'reference', name: first, at };
+      return more.reduce<Expression>((of, name) => ({ kind: 'member', of, name, at }), root);
     }
     case 'member': {
-      const of = inFile(expression.of, names, at, own);
-      if (of !== undefined) return { kind: 'member', of, name: expression.name, at };
-      return expression.of.kind === 'reference'
-        ? { kind: 'reference', name: expression.name, at }
-        : undefined;
+      const { name } = expression;
+      const of = translate(expression.of, names, exportArguments);
+      if (of !== undefined) return { kind: 'member', of, name, at };
+      return expression.of.kind === 'reference' ? { kind: 'reference', name, at } : undefined;
     }
     case 'call': {
-      const callee = inFile(expression.callee, names, at, own);
-      const given = expression.arguments.map(({ name, value }) => ({ name, value: own(value) }));
-      return callee === undefined ? undefined : { ...expression, callee, arguments: given, at };
+      const callee = translate(expression.callee, names, exportArguments);
+      return callee && { ...expression, callee, arguments: exportArguments(expression), at };
     }
     default:
       return undefined;

@@ -13,6 +13,9 @@ export type Expression =
   | Joined
   | Choice
   | HandedOver
+  | Foreign
+  | Instance
+  | Section
   | Other;
 
 /** A string literal: `value` without quotes; offsets are those of what stands between the quotes. */
@@ -106,6 +109,39 @@ export interface Choice {
 export interface HandedOver {
   readonly kind: 'handedOver';
   readonly to: Declaration;
+  /** The members that the function reads from the argument. */
+  readonly access: readonly Access[];
+}
+
+/** One step of an access path: a field, or a method without arguments. */
+export interface Access {
+  readonly name: string;
+  readonly isCall: boolean;
+}
+
+/** A value of another file that is resolved only when it is read, such as an enum entry or the entry of a mapping. */
+export interface Foreign {
+  readonly kind: 'foreign';
+  readonly path: string;
+  /** Written with the top-level names of that file. */
+  readonly by: Expression;
+}
+
+/** Any instance of one of the project's classes, such as a row from a database, or a member of such an instance. */
+export interface Instance {
+  readonly kind: 'instance';
+  /** The file that declares the class. */
+  readonly path: string;
+  readonly owner: string;
+  readonly access: readonly Access[];
+}
+
+/** An object that a framework fills from the configuration, or a member of such an object. */
+export interface Section {
+  readonly kind: 'section';
+  /** The key of the object itself. See `unknownPrefix` in `sections.ts`. */
+  readonly prefix: string;
+  readonly keys: readonly string[];
 }
 
 /** Whatever holds no topic name. */
@@ -128,12 +164,24 @@ export interface Declaration {
   /** What it is given; for a function what it returns; for an enum entry what it is made of. */
   readonly value?: Expression | undefined;
   /** For a parameter: whose, and the how manieth. Its values are what the file's own calls hand over. */
-  readonly parameter?: { readonly of: string; readonly index: number } | undefined;
+  readonly parameter?: Parameter | undefined;
   readonly isFunction?: true | undefined;
   /** The classes made of its class say what it is. */
   readonly isAbstract?: boolean | undefined;
   /** It gives another value to what is declared elsewhere. */
   readonly isAssignment?: true | undefined;
+  /** The offset at which the declaring node ends. `readProgram` sets it. */
+  readonly end?: number;
+  /** The offset at which the block around an assignment ends. The assignment has run in all code from `end` to there. */
+  readonly blockEnd?: number | undefined;
+}
+
+export interface Parameter {
+  /** The name of the function. */
+  readonly of: string;
+  readonly index: number;
+  /** Set where every call of the function has exactly this many arguments. It tells overloads apart. */
+  readonly count?: number | undefined;
 }
 
 /** `import x as local from module`; `module` is the whole path of what is imported where a language has only that. */
@@ -144,6 +192,8 @@ export interface Import {
 }
 
 export interface Program {
+  /** The source, for the few facts that a pattern finds in all languages alike. */
+  readonly text: string;
   /** Where the file says that its declarations belong: `demo.shop` in Java; in Go only the last part of the path. */
   readonly package?: string | undefined;
   readonly imports: readonly Import[];
@@ -165,6 +215,11 @@ export function methodCall(of: Expression, name: string, given: readonly Express
 /** The last part of a dotted name: `Topics.ORDERS` → `ORDERS`; undefined where there is none. */
 export function lastName(expression: Expression): string | undefined {
   return expression.kind === 'reference' || expression.kind === 'member' ? expression.name : undefined;
+}
+
+/** The property that a getter returns: `getTopicName` → `topicName`. Any other name is returned as it is. */
+export function propertyOf(getter: string): string {
+  return getter.replace(/^[gG]et([A-Z])/, (_, letter: string) => letter.toLowerCase());
 }
 
 /** A literal's text, or a constant as it is said: `Topics.ORDERS`. */

@@ -145,6 +145,7 @@ function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
   };
   if (target.kind === 'member' && isItself.test(lastName(target.of) ?? ''))
     to.declare({ name: target.name, ...places.classOf(node), ...declared });
+  else if (target.kind === 'member') to.assignMember(target, declared.value ?? other);
   else if (isGlobal(node, left))
     bound(left, { ...places.functionOf(node), ...declared, isAssignment: true }, to);
   else bound(left, { ...places.scopeOf(node), ...declared }, to);
@@ -181,7 +182,13 @@ function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
   const decorators = decoratorsOf(node).map(({ text }) => text);
   const isProperty = decorators.some((text) => /^@\w*property\b/.test(text));
   const value = choiceOf(returned(node, 'return_statement', places, of));
-  to.declare({ name: said, ...place, value, isFunction: isProperty ? undefined : true });
+  to.declare({
+    name: said,
+    ...place,
+    type: field(node, 'return_type')?.text,
+    value,
+    isFunction: isProperty ? undefined : true,
+  });
   const isMethod = place.owner !== undefined && !decorators.includes('@staticmethod');
   const called_ = said === '__init__' && place.owner !== undefined ? place.owner : said;
   for (const [position, one] of named(field(node, 'parameters')).entries()) {

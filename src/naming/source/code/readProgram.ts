@@ -1,14 +1,15 @@
 /** Walks a syntax tree once and gathers a `Program`, by what a language's syntax says of each node. */
 import type { SyntaxTree } from '../syntaxTree.ts';
 import { callsByName } from './handedOver.ts';
-import { KnownNode } from './knownNode.ts';
-import { named } from './nodes.ts';
+import { KnownNode, pushReversed } from './knownNode.ts';
 import {
   type Call,
   type Declaration,
   type Expression,
   type Import,
   type Mapping,
+  type Member,
+  methodCall,
   other,
   type Program,
 } from './program.ts';
@@ -27,6 +28,8 @@ export type ReadExpression = (node: KnownNode | undefined) => Expression;
 export interface Notes {
   readonly declare: (declaration: Declaration) => void;
   readonly import: (what: Import) => void;
+  /** Records `object.name = value` as a call of the method `name=`. */
+  readonly assignMember: (target: Member, value: Expression) => void;
   /** The package or namespace of the file; where it has several, the first one counts. */
   readonly package: (name: string) => void;
 }
@@ -39,32 +42,53 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
   const declarations = new Map<string, Declaration[]>();
   const calls: Call[] = [];
   const structs: Mapping[] = [];
-  const known = new Map<number, Expression>();
   let package_: string | undefined;
   let depth = 0;
   const of: ReadExpression = (node) => {
     if (node === undefined || depth > deepestExpression) return other;
-    const before = known.get(node.id);
-    if (before !== undefined) return before;
+    if (node.expression !== undefined) return node.expression;
     depth += 1;
-    const read = expression(node, of) ?? other;
+    node.expression = expression(node, of) ?? other;
     depth -= 1;
-    known.set(node.id, read);
-    return read;
+    return node.expression;
   };
+  const file = new KnownNode(tree);
+  let current = file;
   const notes: Notes = {
-    declare: (declaration) => {
+    declare: ({ name, from, to, owner, type, value, parameter, isFunction, isAbstract, isAssignment }) => {
+      const [end, blockEnd] = [current.endIndex, isAssignment && blockEndOf(current)];
+      // One shape for all declarations keeps the analysis fast.
+      const declaration = {
+        name,
+        from,
+        to,
+        owner,
+        type,
+        value,
+        parameter,
+        isFunction,
+        isAbstract,
+        isAssignment,
+        end,
+        blockEnd,
+      };
       const same = declarations.get(declaration.name);
       if (same === undefined) declarations.set(declaration.name, [declaration]);
       else same.push(declaration);
+    },
+    assignMember: ({ of: object, name, at }, value) => {
+      if (value.kind !== 'other') calls.push(methodCall(object, `${name}=`, [value], at));
     },
     import: (what) => imports.push(what),
     package: (name) => {
       package_ ??= name;
     },
   };
-  const file = new KnownNode(tree);
-  for (const node of nodesBelow(file)) {
+  // Visits the named nodes in the order of the text, without recursion.
+  const pending = [file];
+  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
+    pushReversed(pending, node.named);
+    current = node;
     note(node, notes, of);
     const read = of(node);
     if (read.kind === 'call' && read.at === node.startIndex) calls.push(read);
@@ -72,6 +96,7 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
   }
   return {
     ...(package_ === undefined ? {} : { package: package_ }),
+    text: tree.text,
     imports,
     declarations,
     calls: [...new Set(calls)].flatMap((call) => [call, ...callsByName(call)]),
@@ -80,12 +105,7 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
   };
 }
 
-/** All named nodes in the order of the text, without recursion. */
-function* nodesBelow(root: KnownNode): Generator<KnownNode> {
-  const waiting: KnownNode[] = [root];
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-    yield node;
-    // One by one: a table of numbers has more children than a call may have arguments.
-    for (const child of named(node).toReversed()) waiting.push(child);
-  }
+function blockEndOf({ parent }: KnownNode): number | undefined {
+  const block = parent?.type === 'expression_statement' ? parent.parent : parent;
+  return /block|program|source_file|statement_list/.test(block?.type ?? '') ? block?.endIndex : undefined;
 }

@@ -1,35 +1,53 @@
 /**
- * Which words a text must have before a rule can find anything in it. A search through the text costs a hundredth of parsing it,
- * and in a repository of Kafka tools every file speaks of Kafka, but few name a topic.
+ * Finds out from a text alone which rules can apply to it. Searching a text costs a hundredth of parsing it, and in a repository
+ * of Kafka tools every file mentions Kafka, but few name a topic.
  */
 import type { Rule } from './rules.ts';
 
-/** What a called or made thing is followed by: arguments, type arguments, a block, a text; or `as`, where it gets another name. */
-const called = String.raw`\s*(?:[({<'":\[!?]|as\b)`;
+/** Follows the name in a call: arguments, type arguments, a block or a text. `as` follows an import that gets another name. */
+const afterCalledName = String.raw`\s*(?:\((?!\s*\))|[{<'":\[!?]|as\b)`;
 
-/** Whether some rule may hold somewhere in the text. */
-export function wordsOf(rules: readonly Rule[]): (text: string) => boolean {
-  const byReceiver = new Map<string, string[]>();
-  for (const { form, name, on, hint = on } of rules) {
-    const word = inText(name.source) + (form === 'struct' ? '' : called);
-    const receiver = hint === undefined ? '' : `${hint.flags} ${hint.source}`;
-    byReceiver.set(receiver, [...(byReceiver.get(receiver) ?? []), word]);
+interface RuleGroup {
+  readonly receiver: RegExp | undefined;
+  readonly library: RegExp | undefined;
+  readonly calls: RegExp;
+}
+
+export class RuleWords {
+  readonly #groups: readonly RuleGroup[];
+
+  constructor(rules: readonly Rule[]) {
+    const groups = new Map<string, Omit<RuleGroup, 'calls'> & { readonly words: string[] }>();
+    for (const { form, name, on, hint = on, library } of rules) {
+      const key = `${hint} ${library}`;
+      const group = groups.get(key) ?? { receiver: hint && wordPattern(hint), library, words: [] };
+      groups.set(key, group);
+      group.words.push(inText(name.source) + (form === 'struct' ? '' : afterCalledName));
+    }
+    this.#groups = Array.from(groups.values(), ({ words, ...group }) => ({
+      ...group,
+      calls: new RegExp(words.join('|')),
+    }));
   }
-  const words = [...byReceiver].map(([receiver, names]) => ({
-    receiver: receiver === '' ? undefined : receiverIn(receiver),
-    names: new RegExp(names.join('|')),
-  }));
-  return (text) => words.some(({ receiver, names }) => (receiver?.test(text) ?? true) && names.test(text));
+
+  /**
+   * Yields patterns for the calls in the text that a rule may match.
+   * @param modules the modules that the text imports, if they are known
+   */
+  *callsIn(text: string, modules?: readonly string[]): Generator<RegExp> {
+    for (const { receiver, library, calls } of this.#groups) {
+      if (library !== undefined && modules?.some((module) => library.test(module)) === false) continue;
+      if ((receiver?.test(text) ?? true) && calls.test(text)) yield calls;
+    }
+  }
 }
 
-/** The receiver's name or type is somewhere in the text, since it is told from there; undefined where that cannot be searched for. */
-function receiverIn(receiver: string): RegExp | undefined {
-  const at = receiver.indexOf(' ');
-  const source = receiver.slice(at + 1);
-  return source.includes('(?!') ? undefined : new RegExp(inText(source), receiver.slice(0, at));
+/** Finds a name or type anywhere in a text. Returns undefined for a pattern that cannot be searched for. */
+export function wordPattern({ source, flags }: RegExp): RegExp | undefined {
+  return source.includes('(?!') ? undefined : new RegExp(inText(source), flags);
 }
 
-/** A pattern for a whole word as one for a word in a text. */
+/** Converts a pattern for a whole name into a pattern for a word in a text. */
 function inText(source: string): string {
   return `(?:${source.replace(/(?<![[\\])\^/g, String.raw`(?<![\w$])`).replace(/(?<!\\)\$(?![\w\]])/g, String.raw`(?![\w$])`)})`;
 }

@@ -3,7 +3,7 @@
  * and structs take a topic name, and where in them. What a name stands for is `values.ts`'s matter.
  */
 import { illegality } from '../../legality.ts';
-import type { Found, Occurrence } from '../recogniser.ts';
+import type { Found, Occurrence, Tentative } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
 import {
   type Argument,
@@ -18,18 +18,26 @@ import {
   simpleType,
   type Text,
 } from './program.ts';
-import { type Role, roleOf } from './roles.ts';
+import { isAdministrative, type Role, roleOf } from './roles.ts';
 import type { Types } from './types.ts';
 import type { Values } from './values.ts';
 
-/** What is done with a topic, and where in the text. */
-export interface Use {
-  readonly at: number;
+/** What a call does with a topic. */
+export interface Purpose {
   readonly role: Role | undefined;
-  /** The wrapper that is called there: see `wrapperId`. */
-  readonly calls?: string;
-  /** The wrappers of which it is a parameter: who calls them says the topic. */
-  readonly within?: readonly string[];
+  /** Set if the value is a topic only with evidence from other files. */
+  readonly tentative?: Tentative | undefined;
+  /** The call creates, describes or deletes the topic. */
+  readonly isAdministrative?: true | undefined;
+}
+
+/** A call that does something with a topic. */
+export interface Use extends Purpose {
+  readonly at: number;
+  /** The sink that the call passes the topic to. See `sinkId`. */
+  readonly supplies?: string;
+  /** `nameOnly` uses are not on the map. `fallback` uses are on it only if the topic has no other use with the same role. */
+  readonly certainty?: 'fallback' | 'nameOnly' | undefined;
 }
 
 /** An expression where a topic belongs. */
@@ -38,6 +46,8 @@ export interface Place {
   /** Its texts hold several names with this between them. */
   readonly separator?: string | undefined;
   readonly through?: Occurrence['through'];
+  /** For a place without a use. See `Purpose.tentative`. */
+  readonly tentative?: Tentative | undefined;
   /** Undefined for what another file uses. */
   readonly use?: Use | undefined;
 }
@@ -80,6 +90,7 @@ export interface Rule {
   readonly hint?: RegExp;
   /** Where the name does not tell it. */
   readonly role?: Role;
+  readonly tentative?: Tentative;
 }
 
 /** What there is to say of a language beside its syntax. */
@@ -102,6 +113,10 @@ export interface Dialect {
     readonly gate: RegExp;
     readonly others: RegExp;
   };
+  /** The language's libraries take named arguments, but no objects of options. Other arguments need not be resolved then. */
+  readonly hasNoOptionObjects?: boolean;
+  /** The types of clients that other files may reach through a field. See `ClientField`. */
+  readonly clientTypes?: RegExp;
   /** Makes names of a literal; undefined for the literal itself. For texts with placeholders in them. */
   readonly expand?: (text: Text) => Found;
 }
@@ -117,27 +132,51 @@ export const comparison: Rule = {
 /** What stands where a topic belongs, by the rules of the libraries that the program uses. */
 export function topicPlaces(
   { imports, structs, calls }: Program,
-  { rules, libraries, neutral = own }: Dialect,
+  { rules, libraries, neutral = own, hasNoOptionObjects = false }: Dialect,
   values: Values,
   types: Types,
 ): readonly Place[] {
   const modules = imports.map(({ module }) => module);
   const usesKafka = modules.some((module) => libraries.test(module));
-  const matcher = new Matcher(values, types, [libraries, neutral]);
+  const matcher = new Matcher(values, types, [libraries, neutral], hasNoOptionObjects);
   const open = (usesKafka ? [...rules, comparison] : rules.filter(({ saysKafka }) => saysKafka)).filter(
     ({ library }) => library === undefined || modules.some((module) => library.test(module)),
   );
+  const callsByName = groupByName(calls, types);
   return open.flatMap((rule) => {
-    const places: readonly (Call | Mapping)[] = rule.form === 'struct' ? structs : calls;
+    const places: readonly (Call | Mapping)[] =
+      rule.form === 'struct'
+        ? structs
+        : [...callsByName].flatMap(([name, named]) => (rule.name.test(name) ? named : []));
     return places.flatMap((place) => {
       const found = matcher
         .expressionsAt(place, rule)
         .filter((value) => rule !== comparison || !isRefused(value));
       const isUse = found.length > 0 && rule !== comparison;
-      const use = isUse ? { at: place.at, role: rule.role ?? roleOf(place) } : undefined;
+      const use = isUse
+        ? {
+            at: place.at,
+            role: rule.role ?? roleOf(place),
+            tentative: rule.tentative,
+            isAdministrative: isAdministrative(place),
+          }
+        : undefined;
       return found.map((value) => ({ value, separator: rule.separator, use }));
     });
   });
+}
+
+/** A file has far fewer distinct names than calls, so each rule is tested against the names. */
+function groupByName(calls: readonly Call[], types: Types): ReadonlyMap<string, readonly Call[]> {
+  const byName = new Map<string, Call[]>();
+  for (const call of calls) {
+    for (const name of new Set(types.namesOf(call.callee))) {
+      const named = byName.get(name);
+      if (named === undefined) byName.set(name, [call]);
+      else named.push(call);
+    }
+  }
+  return byName;
 }
 
 /** `topic == "."` checks a name, and names no topic. */
@@ -149,9 +188,11 @@ class Matcher {
   readonly #values: Values;
   readonly #types: Types;
   readonly #welcome: readonly RegExp[];
+  readonly #hasNoOptionObjects: boolean;
   readonly #foreign = new Map<Expression, boolean>();
 
-  constructor(values: Values, types: Types, welcome: readonly RegExp[]) {
+  constructor(values: Values, types: Types, welcome: readonly RegExp[], hasNoOptionObjects: boolean) {
+    this.#hasNoOptionObjects = hasNoOptionObjects;
     this.#values = values;
     this.#types = types;
     this.#welcome = welcome;
@@ -169,16 +210,16 @@ class Matcher {
     return rule.pick?.(given, this.#values) ?? given;
   }
 
-  #isCallOf(call: Call, { form, name, on, bare, first, unless, saysKafka, arguments: count }: Rule): boolean {
-    if (call.form !== form || !this.#types.namesOf(call.callee).some((one) => name.test(one))) return false;
+  #isCallOf(call: Call, { form, on, bare, first, unless, saysKafka, arguments: count }: Rule): boolean {
+    if (call.form !== form) return false;
     if (first !== undefined && !first.test(said(call.arguments[0]?.value ?? other))) return false;
     if (unless !== undefined && call.arguments.some(({ value }) => unless.test(said(value)))) return false;
     if (count !== undefined && (call.arguments.length < count[0] || call.arguments.length > count[1]))
       return false;
     if (!saysKafka && this.#isForeign(call.callee)) return false;
-    if (this.#types.isOwn(call.callee)) return false;
-    if (on === undefined) return true;
-    return call.callee.kind === 'member' ? this.#is(call.callee.of, on) : bare === true;
+    const isOnReceiver =
+      on === undefined || (call.callee.kind === 'member' ? this.#is(call.callee.of, on) : bare === true);
+    return isOnReceiver && !this.#types.isOwn(call.callee);
   }
 
   #is(receiver: Expression, on: RegExp): boolean {
@@ -215,6 +256,7 @@ class Matcher {
       return ones.filter(({ name }) => name === undefined).map(({ value }) => value);
     }
     const named = given.filter(({ name }) => name === first).map(({ value }) => value);
+    if (this.#hasNoOptionObjects) return named;
     const positional = given.filter(({ name }) => name === undefined).map(({ value }) => value);
     return [...named, ...this.#follow(positional, [first], beside)];
   }
@@ -223,7 +265,7 @@ class Matcher {
     const [key, ...rest] = path;
     if (key === undefined) return values;
     const entries = values
-      .flatMap((value) => this.#mappings(value))
+      .flatMap((value) => this.#values.elements(value).filter((element) => element.kind === 'mapping'))
       .filter(({ entries }) => rest.length > 0 || beside === undefined || hasKey(entries, beside))
       .flatMap(({ entries }) => entries);
     const next =
@@ -231,14 +273,6 @@ class Matcher {
         ? entries.flatMap(({ text }) => (text === undefined ? [] : [text]))
         : entries.filter((entry) => key === '*' || entry.key === key).map(({ value }) => value);
     return this.#follow(next, rest, beside);
-  }
-
-  #mappings(value: Expression, depth = 0): readonly Mapping[] {
-    if (depth > 4) return [];
-    return this.#values.resolve(value).flatMap((one) => {
-      if (one.kind === 'mapping') return [one];
-      return one.kind === 'sequence' ? one.items.flatMap((item) => this.#mappings(item, depth + 1)) : [];
-    });
   }
 }
 

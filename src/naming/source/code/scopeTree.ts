@@ -2,6 +2,7 @@
  * What is known where. Scopes lie in each other or apart, so those around a place are found by halving and by climbing,
  * however many functions have a variable of the same name.
  */
+import { partitionPoint } from '../partitionPoint.ts';
 
 interface Range {
   readonly from: number;
@@ -50,14 +51,7 @@ export class ScopeTree<T extends Range> {
 
   /** How many scopes begin there or before. */
   #countUpTo(at: number): number {
-    let low = 0;
-    let high = this.#scopes.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((this.#scopes[middle]?.from ?? 0) <= at) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#scopes, ({ from }) => from <= at);
   }
 }
 

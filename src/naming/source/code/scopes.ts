@@ -1,6 +1,9 @@
 /** Which declarations a name means where it is said, and which calls hand something to a parameter. */
+
+import { propertyKey } from './access.ts';
 import { adds, isItself, isModule, putsIn } from './callWords.ts';
 import { Namesakes } from './namesakes.ts';
+import { type ClassHeader, classHeadersIn } from './outline.ts';
 import {
   type Argument,
   type Call,
@@ -13,16 +16,16 @@ import {
   simpleType,
 } from './program.ts';
 import { ScopeTree } from './scopeTree.ts';
+import { settingsPrefixes } from './sections.ts';
 
 const none: readonly Declaration[] = [];
-const nowhere = { from: 0, to: 0 };
 
 export class Scopes {
   readonly #declarations: Program['declarations'];
   readonly #namesakes = new Map<string, Namesakes>();
   readonly #callsOf = new Map<string, Call[]>();
   /** Calls that put something into what they are called on. */
-  readonly #puts: Call[] = [];
+  readonly insertions: Call[] = [];
   /** The same by what is declared; made when it is first asked for. */
   #growth: ReadonlyMap<Declaration, readonly Call[]> | undefined;
   /** What the file's calls give a parameter, once it is found. */
@@ -33,13 +36,20 @@ export class Scopes {
   readonly #parameterScopes = new Map<string, ScopeTree<Declaration>>();
   readonly #membersByOwner = new Map<string, Declaration[]>();
 
-  constructor({ declarations, calls }: Program) {
+  readonly #propertiesByOwner = new Map<string, Map<string, Declaration[]>>();
+  readonly #text: string;
+  #headers: ReadonlyMap<string, ClassHeader> | undefined;
+  #classes: ScopeTree<Declaration> | undefined;
+  #settingsPrefixes: ReadonlyMap<string, string> | undefined;
+
+  constructor({ declarations, calls, text }: Program) {
+    this.#text = text;
     this.#declarations = declarations;
     for (const call of calls) {
       const name = lastName(call.callee);
       if (name === undefined || call.form === 'annotation') continue;
       addTo(this.#callsOf, name, call);
-      if (call.callee.kind === 'member' && (putsIn.test(name) || adds.test(name))) this.#puts.push(call);
+      if (call.callee.kind === 'member' && (putsIn.test(name) || adds.test(name))) this.insertions.push(call);
     }
     for (const declaration of [...declarations.values()].flat()) {
       const { owner, parameter } = declaration;
@@ -60,9 +70,7 @@ export class Scopes {
 
   /** A place where the name means what other files may see of it. */
   outermost(name: string): number {
-    const all = this.#declarations.get(name) ?? none;
-    return all.reduce((widest, one) => (one.to - one.from > widest.to - widest.from ? one : widest), nowhere)
-      .from;
+    return widest(this.#declarations.get(name) ?? none)?.from ?? 0;
   }
 
   /** The declarations of `of.name`: of the class that `of` names, or of the one around for `this`. */
@@ -114,6 +122,72 @@ export class Scopes {
     return this.#named(name)?.membersOf(owner ?? '') ?? none;
   }
 
+  /** The fields, constructor parameters and getters of a class whose `propertyKey` is `key`. */
+  propertyIn(owner: string, key: string): readonly Declaration[] {
+    let byKey = this.#propertiesByOwner.get(owner);
+    if (byKey === undefined) {
+      byKey = new Map();
+      for (const member of this.membersIn(owner)) addTo(byKey, propertyKey(member.name), member);
+      this.#propertiesByOwner.set(owner, byKey);
+    }
+    return byKey.get(key) ?? none;
+  }
+
+  /** Whether the file has functions with this name, and none of them returns a value that its arguments could change. */
+  ignoresArguments(name: string): boolean {
+    const functions = this.#declarations.get(name)?.filter(({ isFunction }) => isFunction === true) ?? none;
+    return (
+      functions.length > 0 && functions.every(({ value }) => value === undefined || value.kind === 'other')
+    );
+  }
+
+  /** The position of the constructor argument that becomes the member. */
+  constructorIndexOf(owner: string, name: string): number | undefined {
+    for (const member of this.membersIn(owner, name)) {
+      const assigned = member.value?.kind === 'reference' ? this.declarationsOf(member.value) : [];
+      const parameter = member.parameter ?? assigned.find((one) => one.parameter?.of === owner)?.parameter;
+      if (parameter !== undefined) return parameter.index;
+    }
+    if (this.parametersOf(owner).length > 0) return undefined;
+    // Lombok and Python's dataclasses generate a constructor from the fields, in their order.
+    const fields = this.membersIn(owner)
+      .filter(
+        ({ isFunction, value, type }) => isFunction !== true && value === undefined && type !== undefined,
+      )
+      .sort((a, b) => (a.end ?? 0) - (b.end ?? 0));
+    const index = fields.findIndex((field) => field.name === name);
+    return index === -1 ? undefined : index;
+  }
+
+  /** The innermost class around an offset. */
+  classAt(at: number): string | undefined {
+    this.#classes ??= new ScopeTree(
+      [...this.#membersByOwner.values()].flatMap((members) => widest(members) ?? []),
+    );
+    return this.#classes.around(at)?.own[0]?.owner;
+  }
+
+  /** The names of the classes that have members. */
+  get classNames(): readonly string[] {
+    return [...this.#membersByOwner.keys()];
+  }
+
+  /** Returns undefined if the file does not declare the class. */
+  headerOf(owner: string): ClassHeader | undefined {
+    this.#headers ??= classHeadersIn(this.#text);
+    return this.#headers.get(owner);
+  }
+
+  supertypesOf(owner: string): readonly string[] {
+    return this.headerOf(owner)?.supertypes ?? [];
+  }
+
+  /** The key of the configuration section that an annotation binds to the class. */
+  settingsPrefixOf(owner: string): string | undefined {
+    this.#settingsPrefixes ??= settingsPrefixes(this.#text);
+    return this.#settingsPrefixes.get(owner);
+  }
+
   /** What the file's own calls give a parameter. */
   givenTo(declaration: Declaration): readonly Expression[] {
     const { parameter } = declaration;
@@ -136,7 +210,7 @@ export class Scopes {
 
   #grown(): ReadonlyMap<Declaration, readonly Call[]> {
     const growth = new Map<Declaration, Call[]>();
-    for (const call of this.#puts) {
+    for (const call of this.insertions) {
       const declared = call.callee.kind === 'member' ? this.declared(call.callee.of) : [];
       for (const one of declared) addTo(growth, one, call);
     }
@@ -214,16 +288,24 @@ function makersOf(call: Call): readonly string[] {
 
 /** What a call's arguments give a parameter: by its name, else by its place. */
 export function argumentFor(
-  { name, parameter }: Declaration,
+  { name, parameter }: Pick<Declaration, 'name' | 'parameter'>,
   given: readonly Argument[],
 ): Expression | undefined {
+  if (parameter?.count !== undefined && parameter.count !== given.length) return undefined;
   const byPlace = given[parameter?.index ?? -1];
   const argument =
     given.find((one) => one.name === name) ?? (byPlace?.name === undefined ? byPlace : undefined);
   return argument?.value;
 }
 
-function addTo<Key, T>(map: Map<Key, T[]>, key: Key, value: T): void {
+function widest(declarations: readonly Declaration[]): Declaration | undefined {
+  let found: Declaration | undefined;
+  for (const one of declarations)
+    if (found === undefined || one.to - one.from > found.to - found.from) found = one;
+  return found;
+}
+
+export function addTo<Key, T>(map: Map<Key, T[]>, key: Key, value: T): void {
   const same = map.get(key);
   if (same === undefined) map.set(key, [value]);
   else same.push(value);

@@ -4,12 +4,12 @@ import type { KnownNode } from './knownNode.ts';
 import { named } from './nodes.ts';
 import type { Text } from './program.ts';
 
-const creates = /\bCREATE\s+(?:\w+\s+){0,3}(?:TABLE|STREAM|SOURCE|SINK)\b/i;
+export const statementPattern = /\bCREATE\s+(?:\w+\s+){0,3}(?:TABLE|STREAM|SOURCE|SINK)\b/i;
 /** Literals, and what puts them together, in all grammars. */
 const strings = /string|^(?:binary|additive|infix)_|^heredoc/;
 
 export function hasStatement(text: string): boolean {
-  return creates.test(text);
+  return statementPattern.test(text);
 }
 
 /** The names that are written out in the statements of a file. */

@@ -1,5 +1,6 @@
 /** Literals put together and taken apart, each part with its place in the file. */
 import { type Argument, type Expression, other, type Text } from './program.ts';
+import type { WorkBudget } from './workBudget.ts';
 
 /** Two texts as one. It stands where its last written part stands: `"orders" + SUFFIX` at `"orders"`. */
 function joined(left: Text, right: Text, rightIsWritten: boolean): Text {
@@ -7,19 +8,26 @@ function joined(left: Text, right: Text, rightIsWritten: boolean): Text {
   return { kind: 'text', value: left.value + right.value, start, end, elsewhere };
 }
 
-/** A name has no more values than this that anybody wrote. */
-export const mostValues = 200;
+/** The values that are kept for one expression. */
+export const maxValues = 500;
 /** Nobody's topic is that long, and a machine's text doubles with every part. */
 const longest = 1_000;
 
 /** One text for every way the parts can be put together; none where a part is unknown. @param written parts that are literals */
-export function combined(parts: readonly (readonly Text[])[], written: readonly boolean[]): readonly Text[] {
+export function combined(
+  parts: readonly (readonly Text[])[],
+  written: readonly boolean[],
+  budget: WorkBudget,
+): readonly Text[] {
   let whole: readonly Text[] | undefined;
   for (const [index, texts] of parts.entries()) {
+    if (!budget.spend((whole?.length ?? 1) * texts.length)) return [];
     const longer = whole?.flatMap((left) =>
       texts.map((right) => joined(left, right, written[index] === true)),
     );
-    whole = (longer ?? texts).filter(({ value }) => value.length <= longest).slice(0, mostValues);
+    whole = (longer ?? texts).filter(({ value }) => value.length <= longest);
+    if (whole.length > maxValues) budget.cutOff();
+    whole = whole.slice(0, maxValues);
   }
   return whole ?? [];
 }

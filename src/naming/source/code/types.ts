@@ -5,14 +5,22 @@ import type { Scopes } from './scopes.ts';
 
 const deepest = 8;
 
+/** Facts about classes in other files. */
+interface OtherFiles {
+  fieldTypesOf(expression: Expression): readonly string[];
+  takesPayloadFirst(type: string, method: string): boolean;
+}
+
 export class Types {
+  readonly #otherFiles: OtherFiles | undefined;
   readonly #scopes: Scopes;
   /** Modules by the names that the file has for what it imports. */
   readonly #modules = new Map<string, string[]>();
   readonly #types = new Map<Expression, readonly string[]>();
   readonly #names = new Map<Expression, readonly string[]>();
 
-  constructor(program: Pick<Program, 'imports'>, scopes: Scopes) {
+  constructor(program: Pick<Program, 'imports'>, scopes: Scopes, otherFiles?: OtherFiles) {
+    this.#otherFiles = otherFiles;
     this.#scopes = scopes;
     for (const { local, module } of program.imports) {
       const same = this.#modules.get(local ?? '');
@@ -53,7 +61,9 @@ export class Types {
       return expression.type === undefined ? [] : [simpleType(expression.type)];
     if (expression.kind === 'choice')
       return expression.options.flatMap((one) => this.typesOf(one, depth + 1));
-    return this.#scopes.declared(expression).flatMap(({ type, value }) => {
+    const declared = this.#scopes.declared(expression);
+    if (declared.length === 0) return this.#otherFiles?.fieldTypesOf(expression) ?? [];
+    return declared.flatMap(({ type, value }) => {
       if (type !== undefined) return [simpleType(type)];
       return value === undefined ? [] : this.typesOf(value, depth + 1);
     });
@@ -89,7 +99,8 @@ export class Types {
     const own = this.#scopes.functionsOf(callee).filter(({ value }) => value !== undefined);
     const saysTopic = ({ name }: Declaration) =>
       this.#scopes.parametersOf(name).some((one) => /topic/i.test(one.name));
-    return own.length > 0 && !own.some(saysTopic);
+    if (own.length > 0 || callee.kind !== 'member') return own.length > 0 && !own.some(saysTopic);
+    return this.typesOf(callee.of).some((type) => this.#otherFiles?.takesPayloadFirst(type, callee.name));
   }
 
   /** The modules that the expression, or what made it, was imported from. */

@@ -5,7 +5,7 @@ import { choiceOf, elementOf, memberOf, type Note, reference, type Table } from 
 import { callWith, handedOver } from './handedOver.ts';
 import type { KnownNode } from './knownNode.ts';
 import { nestClientType } from './nestClients.ts';
-import { childOf, field, named, part, textAt } from './nodes.ts';
+import { around, childOf, field, named, part, textAt } from './nodes.ts';
 import { extent, Places } from './places.ts';
 import { type Declaration, type Expression, lastName, other } from './program.ts';
 import type { Notes, ReadExpression } from './readProgram.ts';
@@ -18,6 +18,8 @@ const places = new Places({
   blocks: 'statement_block for_statement for_in_statement program',
   nameOf: (class_) => field(class_, 'name')?.text ?? field(class_.parent, 'name')?.text,
 });
+
+const namedTypes = new Set(['interface_declaration', 'type_alias_declaration']);
 
 export const notes: Table<Note> = {
   import_statement: imported,
@@ -50,9 +52,22 @@ export const notes: Table<Note> = {
     to.declare({
       name: textAt(node, 'name'),
       ...places.scopeOf(node),
+      type: field(node, 'return_type')?.text.replace(/^:\s*/, ''),
       value: gives(node, of),
       isFunction: true,
     }),
+  // The members of an interface or an object type.
+  property_signature: (node, to) => {
+    const type = around(node, namedTypes);
+    if (type !== undefined)
+      to.declare({
+        name: textAt(node, 'name'),
+        from: node.startIndex,
+        to: node.startIndex,
+        owner: textAt(type, 'name'),
+        type: typeOf(node),
+      });
+  },
   formal_parameters: (node, to, of) => parameters(named(node), node.parent, to, of),
   arrow_function: (node, to, of) => {
     // `topic => …`
@@ -150,6 +165,8 @@ function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
   } else if (target.kind === 'member' && isItself.test(lastName(target.of) ?? '')) {
     const type = nestClientType(right?.text ?? '');
     to.declare({ name: target.name, ...places.classOf(node), type, value });
+  } else if (target.kind === 'member') {
+    to.assignMember(target, value);
   } else if (target.kind === 'reference' && value.kind !== 'other') {
     to.declare({ name: target.name, ...places.functionOf(node), value, isAssignment: true });
   }

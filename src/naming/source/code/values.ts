@@ -1,25 +1,14 @@
 /**
- * Which texts an expression may be, followed through the file: constants, fields, enum entries, functions, parameters,
- * defaults of environment variables. What other files declare is asked there, where they are known; the rest gives nothing.
+ * Resolves the values that an expression may have. It follows constants, fields, enum entries, functions, parameters and defaults
+ * through one file, and passes names that the file does not declare to `Outside`.
  */
-import {
-  collected,
-  collects,
-  flagDefault,
-  formats,
-  iterates,
-  keepsList,
-  looksUp,
-  mapsEach,
-  mapsPairs,
-  pairs,
-  passesOn,
-  wraps,
-} from './callWords.ts';
+import { resolveBuiltinCall } from './builtinCalls.ts';
+import { collected, isItself, pairs } from './callWords.ts';
+import { propertyArgument } from './constructions.ts';
 import { filled } from './filled.ts';
-import { joinedBy, joins, keysOf, sequence, viewsOf } from './lists.ts';
-import { defaultOf, keyOfMember, settingAt, settingsOf } from './lookups.ts';
-import { mapOf, mapOfPairs, pairOf, putBy, valuesAt } from './mappings.ts';
+import { keyOfMember, settingAt } from './lookups.ts';
+import { mapOfPairs, pairOf, putBy, valuesAt } from './mappings.ts';
+import { type MemberRead, Objects } from './objects.ts';
 import type { Outside } from './outside.ts';
 import {
   anyElement,
@@ -30,366 +19,371 @@ import {
   type Mapping,
   type Member,
   other,
+  propertyOf,
   type Reference,
   type Sequence,
   simpleType,
   type Text,
 } from './program.ts';
-import { argumentFor, type Scopes } from './scopes.ts';
-import { combined, mostValues, pieces, templateParts } from './texts.ts';
+import { addTo, argumentFor, type Scopes } from './scopes.ts';
+import { sectionOfDeclaration, sectionOfName, settingOfSection } from './sections.ts';
+import { combined, maxValues } from './texts.ts';
+import type { WorkBudget } from './workBudget.ts';
 
-/** Expressions that lead to each other end here. */
-const deepest = 16;
-/** So many calls of the file's own functions are looked into, one by one. */
-const mostCalls = 1000;
+/** The calls that are inlined for one outermost call. Functions that each call the next one twice double this work. */
+const maxInlinedCalls = 1_000;
 
 type Found = readonly Expression[];
 
-/** What a file's names stand for. One for a file: answers are remembered. */
+/** Resolves each expression and each declaration of a file once. */
 export class Values {
   readonly #scopes: Scopes;
+  readonly #budget: WorkBudget;
   readonly #outside: Outside | undefined;
-  readonly #known = new Map<Expression, Found>();
-  /** What lists of declarations stand for: thousands of places may mean the same one. */
-  readonly #knownLists = new Map<readonly Declaration[], Found>();
-  readonly #growth = new Map<Declaration, Found>();
-  readonly #entriesOfType = new Map<string, Found>();
-  /** Functions whose value is being found: one that calls itself is not entered again. */
+  readonly #objects: Objects;
+  readonly #byExpression = new Map<Expression, Found>();
+  /** By the identity of the list: thousands of references may mean the same declarations. */
+  readonly #byDeclarations = new Map<readonly Declaration[], Found>();
+  readonly #byDeclaration = new Map<Declaration, Found>();
+  /** The functions that are being inlined. A recursive call has no value. */
   readonly #entered = new Set<Declaration>();
-  #callsLeft = mostCalls;
+  #inlinedCalls = 0;
+  #stored: Map<string, Expression[]> | undefined;
 
-  constructor(scopes: Scopes, outside?: Outside) {
+  constructor(scopes: Scopes, budget: WorkBudget, outside?: Outside) {
     this.#scopes = scopes;
+    this.#budget = budget;
     this.#outside = outside;
+    this.#objects = new Objects(this, outside);
   }
 
-  /** The string literals that the expression may be, also those in lists. A joined text is a literal at its last part. */
-  texts(expression: Expression): readonly Text[] {
-    return this.#inLists(expression).filter((value) => value.kind === 'text');
-  }
+  /** Follows names to literals, lists, mappings, objects and calls whose result is unknown. */
+  readonly resolve = (expression: Expression): Found => {
+    const { kind } = expression;
+    if (kind === 'text' || kind === 'sequence' || kind === 'mapping') return [expression];
+    return this.#once(this.#byExpression, expression, () => this.#resolve(expression));
+  };
 
-  /** The parameters that the expression may be: then their function's callers say it. */
-  parameters(expression: Expression): readonly Declaration[] {
-    return this.#inLists(expression).flatMap((value) => (value.kind === 'handedOver' ? [value.to] : []));
-  }
-
-  #inLists(expression: Expression, seen = new Set<Sequence>()): Found {
-    return this.resolve(expression).flatMap((value) => {
-      if (value.kind !== 'sequence') return [value];
-      // `topics = topics + [more]` is a list that is in itself.
-      if (seen.has(value)) return [];
-      seen.add(value);
-      return value.items.flatMap((item) => this.#inLists(item, seen));
+  /** The string literals that the expression may be, including those in lists. A joined text is a literal at its last part. */
+  readonly texts = (expression: Expression): readonly Text[] =>
+    this.elements(expression).flatMap((value) => {
+      if (value.kind === 'section') return settingOfSection(value) ?? [];
+      return value.kind === 'text' ? [value] : [];
     });
+
+  /** Like `resolve`, with the elements of lists in place of the lists. */
+  elements(expression: Expression): Found {
+    const elements: Expression[] = [];
+    // `topics = topics + [more]` is a list that contains itself.
+    const seen = new Set<Sequence>();
+    const pending = [expression];
+    for (const next of pending) {
+      const values = this.resolve(next);
+      if (values.length > 1 && !this.#budget.spend(values.length)) continue;
+      for (const value of values) {
+        if (value.kind !== 'sequence') elements.push(value);
+        else if (!seen.has(value) && seen.add(value) && this.#budget.spend(value.items.length))
+          for (const item of value.items) pending.push(item);
+      }
+    }
+    return elements;
   }
 
-  /** What the expression may be after names are followed: literals, lists, mappings, calls nobody can look into. */
-  resolve(expression: Expression, depth = 0): Found {
-    if (depth > deepest) return [];
-    const known = this.#known.get(expression);
-    if (known !== undefined) return known;
-    // A name that leads back to itself has no value by that way.
-    this.#known.set(expression, []);
-    const values = this.#resolve(expression, depth + 1).slice(0, mostValues);
-    this.#known.set(expression, values);
+  argument(call: Call, index: number): Found {
+    const argument = call.arguments[index];
+    return argument === undefined ? [] : this.resolve(argument.value);
+  }
+
+  /** One text for each combination of the parts. */
+  join(parts: readonly Expression[]): Found {
+    const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
+    const areWritten = parts.map(({ kind }) => kind === 'text');
+    return combined(texts, areWritten, this.#budget);
+  }
+
+  /** The values that the file puts into any map or configuration under a key. */
+  storedAt(key: string): Found {
+    if (this.#stored === undefined) {
+      this.#stored = new Map();
+      for (const call of this.#scopes.insertions) {
+        const [name] = this.argument(call, 0);
+        const value = call.arguments[1]?.value;
+        if (name?.kind === 'text' && value !== undefined) addTo(this.#stored, name.value, value);
+      }
+    }
+    return (this.#stored.get(key) ?? []).flatMap(this.resolve);
+  }
+
+  /** The members of an enum or of a class of constants. */
+  constantsOf(type: string): Mapping {
+    const members = this.#scopes.membersIn(type);
+    const entries = members.flatMap(({ name, value, isFunction, parameter, type: written }) => {
+      const isConstant = value?.kind === 'text' || value?.kind === 'joined' || written === type;
+      return value !== undefined && isConstant && isFunction !== true && parameter === undefined
+        ? [{ key: name, value }]
+        : [];
+    });
+    return { kind: 'mapping', entries, at: 0 };
+  }
+
+  /** Caches a result. While it is being computed, the cache holds an empty one, which ends every cycle. */
+  #once<Key>(cache: Map<Key, Found>, key: Key, compute: () => Found): Found {
+    const cached = cache.get(key);
+    if (cached !== undefined) return cached;
+    cache.set(key, []);
+    const all = this.#budget.descend(compute);
+    if (all === undefined) {
+      cache.delete(key);
+      return [];
+    }
+    const values = all.length < 2 ? all : this.#limited(all);
+    cache.set(key, values);
     return values;
   }
 
-  #resolve(expression: Expression, depth: number): Found {
+  #limited(all: Found): Found {
+    this.#budget.spend(all.length);
+    const distinct = [...new Map(all.map((value) => [identityOf(value), value])).values()];
+    if (distinct.length <= maxValues) return distinct;
+    const texts = distinct.filter(({ kind }) => kind === 'text');
+    if (texts.length > maxValues) this.#budget.cutOff();
+    return [...texts, ...distinct.filter(({ kind }) => kind !== 'text')].slice(0, maxValues);
+  }
+
+  #resolve(expression: Expression): Found {
     switch (expression.kind) {
-      case 'reference': {
-        const own = this.#declared(this.#scopes.implemented(this.#scopes.declarationsOf(expression)), depth);
-        return own.length > 0 ? own : this.#elsewhere(expression, depth);
-      }
+      case 'reference':
+        return this.#reference(expression);
       case 'member':
-        return this.#member(expression, depth);
+        return this.#member(expression);
       case 'choice':
-        return expression.options.flatMap((option) => this.resolve(option, depth));
+        return expression.options.flatMap(this.resolve);
       case 'joined':
-        return this.#joined(expression.parts, depth);
+        return this.join(expression.parts);
       case 'call':
-        return this.#call(expression, depth);
-      case 'text':
-      case 'sequence':
-      case 'mapping':
-      case 'handedOver':
-        return [expression];
+        return this.#call(expression);
+      case 'foreign':
+        return this.#outside?.resolveIn(expression.path, expression.by) ?? [];
       case 'other':
         return [];
+      default:
+        return [expression];
     }
   }
 
-  /** What other files say of a name that this one does not declare. */
-  #elsewhere(expression: Expression, depth: number): Found {
-    return this.#outside?.resolve(expression, (argument) => this.texts(argument), depth) ?? [];
+  #reference(reference: Reference): Found {
+    const declarations = this.#scopes.declarationsOf(reference);
+    const own = this.#declared(this.#scopes.implemented(declarations));
+    if (own.some(isConcrete)) return own;
+    const others = this.#elsewhere(reference);
+    const isType = /^[A-Z].*[a-z]/.test(reference.name) && this.#outside?.isImported(reference.name) === true;
+    const inherited =
+      others.length > 0 || isType ? [] : this.#ofOwnClass({ ...reference, kind: 'member', of: other });
+    return [...own, ...others, ...inherited, ...(declarations.length > 0 ? [] : sectionOfName(reference))];
   }
 
-  #declared(declarations: readonly Declaration[], depth: number): Found {
-    const known = this.#knownLists.get(declarations) ?? this.#valuesOf(declarations, depth);
-    this.#knownLists.set(declarations, known);
-    return known;
+  #elsewhere(expression: Expression): Found {
+    return this.#outside?.resolve(expression, this.texts) ?? [];
   }
 
-  #valuesOf(declarations: readonly Declaration[], depth: number): Found {
-    return declarations.flatMap((declaration) => {
-      const written = declaration.value === undefined ? [] : [declaration.value];
-      const given = [...written, ...this.#scopes.givenTo(declaration)];
-      const values = given.flatMap((one) => this.resolve(one, depth));
-      const known = [...values, ...this.#grown(declaration, depth)];
-      const all = known.length > 0 ? known : this.#anyEntry(declaration, depth);
-      return declaration.parameter === undefined ? all : [...all, { kind: 'handedOver', to: declaration }];
-    });
+  /** Reads a member that the enclosing class leaves abstract, or inherits from a class in another file. */
+  #ofOwnClass(member: Member, call?: Call): Found {
+    const owner = this.#scopes.classAt(member.at);
+    const path = this.#outside?.path;
+    if (owner === undefined || path === undefined) return [];
+    const declared = this.#scopes.declarationsOf(member);
+    const access = [{ name: member.name, isCall: call !== undefined }];
+    if (declared.length > 0)
+      return declared.every(isOverridable) ? [{ kind: 'instance', path, owner, access }] : [];
+    const supertypes = this.#scopes.supertypesOf(owner).flatMap((type) => this.#instancesOf(type));
+    return supertypes.flatMap((supertype) =>
+      this.#objects.read(supertype, call ? { member, call } : { member }),
+    );
   }
 
-  /** What the file puts into a collection. */
-  #grown(declaration: Declaration, depth: number): Found {
-    const known = this.#growth.get(declaration);
-    if (known !== undefined) return known;
-    // What is put in may be made of what is there.
-    this.#growth.set(declaration, []);
-    const calls = this.#scopes.growthOf(declaration).slice(0, mostValues);
-    const grown = calls.flatMap((one) => putBy(one, (part) => this.resolve(part, depth)));
-    this.#growth.set(declaration, grown);
-    return grown;
+  #instancesOf(type: string | undefined): Found {
+    return type === undefined ? [] : (this.#outside?.instancesOf(type) ?? []);
   }
 
-  /** A value of an enum that comes from elsewhere is one of its entries. */
-  #anyEntry({ type }: Declaration, depth: number): Found {
-    if (type === undefined) return [];
-    const known =
-      this.#entriesOfType.get(type) ??
-      this.#scopes
-        .entriesOf(simpleType(type))
-        .flatMap(({ value }) => (value === undefined ? [] : this.resolve(value, depth)));
-    this.#entriesOfType.set(type, known);
-    return known;
+  #declared(declarations: readonly Declaration[]): Found {
+    if (declarations.length === 0) return [];
+    return this.#once(this.#byDeclarations, declarations, () =>
+      declarations.flatMap((one) => this.#once(this.#byDeclaration, one, () => this.#valuesOf(one))),
+    );
   }
 
-  #member(member: Member, depth: number): Found {
-    const others = this.#elsewhere(member, depth);
-    if (others.length > 0) return others;
-    const receivers = this.resolve(member.of, depth);
-    const made = receivers.flatMap((one) => (one.kind === 'call' ? this.#made(one, member.name, depth) : []));
-    if (made.length > 0) return made;
+  #valuesOf(declaration: Declaration): Found {
+    const { value, type, parameter } = declaration;
+    const assigned = [...(value === undefined ? [] : [value]), ...this.#scopes.givenTo(declaration)];
+    const inserted = this.#scopes.growthOf(declaration).flatMap((call) => putBy(call, this.resolve));
+    const known = [...assigned.flatMap(this.resolve), ...inserted];
+    const entries = known.length > 0 || type === undefined ? [] : this.#scopes.entriesOf(simpleType(type));
+    return [
+      ...known,
+      // A value of an enum whose origin is unknown may be any of its entries.
+      ...entries.flatMap((entry) => this.resolve(entry.value ?? other)),
+      ...(parameter === undefined ? [] : [{ kind: 'handedOver', to: declaration, access: [] } as const]),
+      ...(entries.length > 0 || known.some(isConcrete) ? [] : this.#instancesOf(type)),
+      ...sectionOfDeclaration(declaration, this.#scopes, known),
+    ];
+  }
+
+  #member(member: Member): Found {
+    const others = this.#elsewhere(member);
+    if (others.some(isConcrete)) return others;
+    const receivers = this.resolve(member.of);
+    const constructed = receivers.flatMap((one) =>
+      one.kind === 'call' ? this.#constructed(one, member.name) : [],
+    );
+    if (constructed.length > 0) return constructed;
     const declared = this.#scopes.membersOf(member);
     const isAbstract = declared.every(
       ({ value, parameter }) => value === undefined && parameter === undefined,
     );
-    if (declared.length > 0)
-      return this.#declared(isAbstract ? this.#scopes.namesakesOf(member) : declared, depth);
+    const namesakes = declared.length > 0 && isAbstract ? this.#scopes.namesakesOf(member) : [];
+    const own = this.#declared(namesakes.length > 0 ? namesakes : declared);
     const key = keyOfMember(member);
-    const inside = receivers.flatMap((value): Found => {
-      switch (value.kind) {
-        case 'mapping':
-          return valuesAt(value, member.name).flatMap((one) => this.resolve(one, depth));
-        case 'sequence':
-          return this.#elements(value, member.name).flatMap((one) => this.resolve(one, depth));
-        case 'text':
-          // `Topics.ORDERS.value`, `topic.name`: what an enum entry or a text is made of.
-          return [value];
-        default:
-          return [];
-      }
-    });
-    return key === undefined ? inside : [...inside, settingAt(key)];
+    return [
+      ...others,
+      ...own,
+      ...(own.length > 0 ? [] : receivers.flatMap((receiver) => this.#inLiteral(receiver, member.name))),
+      ...(key === undefined ? this.#inObjects(receivers, { member }) : [settingAt(key)]),
+    ];
   }
 
-  /** `topics[0]`, `topics[index]`. */
-  #elements({ items }: Sequence, name: string): Found {
-    return name === anyElement ? items : items.slice(Number.parseInt(name, 10)).slice(0, 1);
+  #inLiteral(literal: Expression, name: string): Found {
+    switch (literal.kind) {
+      case 'mapping':
+        return valuesAt(literal, name).flatMap(this.resolve);
+      case 'sequence':
+        return name === anyElement
+          ? literal.items.flatMap(this.resolve)
+          : this.resolve(literal.items[Number.parseInt(name, 10) || 0] ?? other);
+      case 'text':
+        // `Topics.ORDERS.value`, where the enum entry is its text.
+        return [literal];
+      default:
+        return [];
+    }
   }
 
-  /** A property of something constructed: the argument that bears its name, or that its constructor keeps there. */
-  #made(call: Call, name: string, depth: number): Found {
-    const byName = call.arguments.find((one) => one.name === name);
-    if (byName !== undefined) return this.resolve(byName.value, depth);
-    const type = lastName(call.callee);
-    const members = this.#scopes.membersIn(type, name);
-    const index = members.flatMap((member) => this.#parameterOf(member, type))[0];
-    return index === undefined ? [] : this.#argument(call, index, depth);
+  #inObjects(receivers: Found, read: MemberRead): Found {
+    const { member, call } = read;
+    if (member.of.kind === 'reference' && isItself.test(member.of.name))
+      return this.#ofOwnClass(member, call);
+    return receivers.flatMap((receiver) => this.#objects.read(receiver, read));
   }
 
-  /** The parameter of the constructor that is the member, or that is assigned to it. */
-  #parameterOf({ parameter, value }: Declaration, type: string | undefined): readonly number[] {
-    if (parameter !== undefined) return [parameter.index];
-    if (value?.kind !== 'reference') return [];
-    return this.#scopes
-      .declarationsOf(value)
-      .flatMap((one) => (one.parameter?.of === type ? [one.parameter?.index ?? 0] : []));
+  #constructed(call: Call, name: string): Found {
+    return this.resolve(propertyArgument(call, name, this.#scopes) ?? other);
   }
 
-  #call(call: Call, depth: number): Found {
+  #call(call: Call): Found {
     const { callee, form } = call;
-    const name = lastName(callee) ?? '';
     if (form === 'annotation') return [];
-    if (form === 'new') {
-      if (pairs.test(name) && call.arguments.length === 2) return [pairOf(call)];
-      if (name === 'Map') return [...mapOfPairs(call, (one) => this.resolve(one, depth)), call];
-      return collected.test(name) ? this.#argument(call, 0, depth) : [call];
-    }
-    const receivers = callee.kind === 'member' ? this.resolve(callee.of, depth) : [];
-    const own = [...this.#accessed(callee, receivers, depth)];
-    if (own.length === 0) own.push(...this.#returned(call, depth));
-    if (own.length === 0) own.push(...this.#elsewhere(call, depth));
-    return own.length > 0 ? own : this.#byName(call, name, receivers, depth);
+    if (form === 'new') return this.#created(call);
+    const receivers = callee.kind === 'member' ? this.resolve(callee.of) : [];
+    const inObjects = (): Found => {
+      if (callee.kind === 'member') return this.#inObjects(receivers, { member: callee, call });
+      return callee.kind === 'reference'
+        ? this.#ofOwnClass({ ...callee, kind: 'member', of: other }, call)
+        : [];
+    };
+    const gotten = this.#gotten(call, receivers);
+    if (gotten.length > 0) return [...gotten, ...this.#inObjects(receivers.filter(isSupplied), readOf(call))];
+    const returned = this.#returned(call);
+    const found = returned.some(isConcrete) ? returned : [...returned, ...this.#elsewhere(call)];
+    const builtin = found.some(isConcrete) ? [] : resolveBuiltinCall(call, receivers, this);
+    return [...found, ...inObjects(), ...builtin];
   }
 
-  /** What an accessor gives of something constructed. */
-  #accessed(callee: Expression, receivers: Found, depth: number): Found {
-    const property = this.#property(callee);
-    return receivers.flatMap((one) => {
-      if (one.kind === 'mapping')
-        return valuesAt(one, property).flatMap((value) => this.resolve(value, depth));
-      return one.kind === 'call' ? this.#made(one, property, depth) : [];
+  #created(call: Call): Found {
+    const name = lastName(call.callee) ?? '';
+    if (pairs.test(name) && call.arguments.length === 2) return [pairOf(call)];
+    if (name === 'Map') return [...mapOfPairs(call, this.resolve), call];
+    return collected.test(name) ? this.argument(call, 0) : [call];
+  }
+
+  /** The result of a getter on a mapping or on an object that this file creates. */
+  #gotten({ callee }: Call, receivers: Found): Found {
+    const returned = this.#scopes.functionsOf(callee).flatMap(({ value }) => {
+      const result = value?.kind === 'choice' ? value.options[0] : value;
+      return (result && lastName(result)) ?? [];
+    });
+    const property = returned[0] ?? propertyOf(lastName(callee) ?? '');
+    return receivers.flatMap((receiver) => {
+      if (receiver.kind === 'mapping') return valuesAt(receiver, property).flatMap(this.resolve);
+      return receiver.kind === 'call' ? this.#constructed(receiver, property) : [];
     });
   }
 
-  /** Calls that every language has, by their names. */
-  #byName(call: Call, name: string, receivers: Found, depth: number): Found {
-    const { arguments: given } = call;
-    const flag = flagDefault(name, given.length);
-    if (flag !== undefined) return this.#argument(call, flag, depth);
-    if (mapsEach.test(name) && given.length > 0) return [sequence(given.slice(-1).map(({ value }) => value))];
-    if (name === 'array_map') return [sequence(given.slice(0, 1).map(({ value }) => value))];
-    if (looksUp.test(name) && receivers.some(({ kind }) => kind === 'mapping'))
-      return this.#lookedUp(call, depth);
-    if (iterates.test(name) && given.length === 1) {
-      const keys = this.#argument(call, 0, depth).flatMap((one) =>
-        one.kind === 'mapping' ? [keysOf(one)] : [],
-      );
-      if (keys.length > 0) return keys;
-      if (name === 'iter') return this.#argument(call, 0, depth);
+  /** The result of a function of this file for the arguments of one call. */
+  #returned(call: Call): Found {
+    const { callee } = call;
+    const functions = this.#scopes.functionsOf(callee);
+    // A getter that Lombok, a record or Kotlin generates has no declaration.
+    if (functions.length === 0 && callee.kind === 'member' && call.arguments.length === 0)
+      return this.#declared(this.#scopes.membersOf({ ...callee, name: propertyOf(callee.name) }));
+    if (this.#entered.size === 0) this.#inlinedCalls = 0;
+    const values = this.#scopes.implemented(functions).flatMap((function_) => this.#inlined(function_, call));
+    const isText = values.some(({ kind }) => kind === 'text');
+    return isText ? values : [...values, ...this.#instancesOf(functions[0]?.type)];
+  }
+
+  #inlined(function_: Declaration, call: Call): Found {
+    const { name, value } = function_;
+    if (value === undefined || this.#entered.has(function_)) return [];
+    if (call.arguments.length === 0 && this.#scopes.parametersOf(name).length === 0)
+      return this.resolve(value);
+    if (this.#inlinedCalls === maxInlinedCalls) {
+      this.#budget.cutOff();
+      return [];
     }
-    if (keepsList.test(name)) return receivers.filter(({ kind }) => kind === 'sequence');
-    const known = receivers.filter((one) => one.kind !== 'call' && !isOpen(one));
-    if (known.length > 0 && passesOn.test(name))
-      return known.flatMap((one) => this.#partsOf(one, call, depth));
-    if (/^split$/i.test(name) && given.length === 2)
-      return this.#argument(call, 0, depth).flatMap((one) => this.#partsOf(one, call, depth, 1));
-    const view = viewsOf.get(name);
-    if (view !== undefined) return this.#contentOf(call, depth).map(view);
-    if (formats.test(name)) return this.#formatted(call, depth);
-    if (joins.test(name))
-      return this.#joined(
-        joinedBy(call, receivers, (one) => this.resolve(one, depth)),
-        depth,
-      );
-    if (pairs.test(name) && given.length === 2) return [pairOf(call)];
-    if (mapsPairs.test(name)) return mapOfPairs(call, (one) => this.resolve(one, depth));
-    if (name === 'of' && call.callee.kind === 'member' && /Map$/.test(lastName(call.callee.of) ?? ''))
-      return [mapOf(call, (one) => this.resolve(one, depth))];
-    if (collects.test(name)) return [sequence(given.map(({ value }) => value))];
-    if (wraps.test(name)) return this.#argument(call, 0, depth);
-    // `topic.trim()`, `getenv("TOPIC").getOrElse("orders")`
-    const open = passesOn.test(name) ? receivers.filter(isOpen) : [];
-    const resolve = (one: Expression) => this.resolve(one, depth);
-    return [...defaultOf(call, resolve), ...settingsOf(call, resolve), ...open, call];
+    this.#inlinedCalls += 1;
+    this.#entered.add(function_);
+    const values = this.resolve(this.#filled(value, name, call, 0));
+    this.#entered.delete(function_);
+    return values;
   }
 
-  #argument(call: Call, index: number, depth: number): Found {
-    const argument = call.arguments[index];
-    return argument === undefined ? [] : this.resolve(argument.value, depth);
-  }
-
-  /** What the file's own function gives back for the arguments of this call. */
-  #returned(call: Call, depth: number): Found {
-    return this.#scopes.implemented(this.#scopes.functionsOf(call.callee)).flatMap((function_) => {
-      const { name, value } = function_;
-      if (value === undefined || this.#callsLeft === 0 || this.#entered.has(function_)) return [];
-      this.#callsLeft -= 1;
-      this.#entered.add(function_);
-      const values = this.resolve(
-        filled(value, (reference) => this.#argumentFor(reference, name, call)),
-        depth,
-      );
-      this.#entered.delete(function_);
-      return values;
-    });
-  }
-
-  /** What a name in a function stands for in a call of it: an argument, or a variable that is made of some. */
-  #argumentFor(reference: Reference, function_: string, call: Call, depth = 0): Expression | undefined {
-    const declared = this.#scopes.declarationsOf(reference);
-    if (declared.some(({ parameter }) => parameter?.of === function_)) {
-      const options = declared.map((one) => argumentFor(one, call.arguments) ?? one.value ?? other);
+  /** Replaces the parameters in an expression by the arguments of a call, also where local variables lead to them. */
+  #filled(expression: Expression, function_: string, call: Call, depth: number): Expression {
+    return filled(expression, (reference) => {
+      if (!this.#budget.spend()) return other;
+      const declared = this.#scopes.declarationsOf(reference);
+      if (declared.some(({ parameter }) => parameter?.of === function_)) {
+        const options = declared.map((one) => argumentFor(one, call.arguments) ?? one.value ?? other);
+        return { kind: 'choice', options };
+      }
+      if (depth > 4 || !declared.some((one) => this.#scopes.isIn(function_, one))) return undefined;
+      const options = declared.map(({ value = other }) => this.#filled(value, function_, call, depth + 1));
       return { kind: 'choice', options };
-    }
-    if (depth > 4 || !declared.some((one) => this.#scopes.isIn(function_, one))) return undefined;
-    const fill = (one: Reference) => this.#argumentFor(one, function_, call, depth + 1);
-    const options = declared.flatMap(({ value }) => (value === undefined ? [] : [filled(value, fill)]));
-    return { kind: 'choice', options };
-  }
-
-  /** `topics.get("orders", …)`. */
-  #lookedUp(call: Call, depth: number): Found {
-    const { callee, arguments: given, at } = call;
-    const key = this.#argument(call, 0, depth).find((one) => one.kind === 'text');
-    const of = callee.kind === 'member' ? callee.of : other;
-    const found = this.#member({ kind: 'member', of, name: key?.value ?? anyElement, at }, depth);
-    return [...found, ...(given.length > 1 ? this.#argument(call, 1, depth) : [])];
-  }
-
-  /** `"orders.{}".format(x)`, `sprintf("orders.%s", x)`: what the template says, where all that fills it is known. */
-  #formatted({ callee, arguments: given }: Call, depth: number): Found {
-    const before = callee.kind === 'member' ? this.resolve(callee.of, depth) : [];
-    const isReceiver = before.some(({ kind }) => kind === 'text');
-    const first = given.slice(0, 1).flatMap(({ value }) => this.resolve(value, depth));
-    const fill = isReceiver ? given : given.slice(1);
-    return (isReceiver ? before : first).flatMap((template) =>
-      template.kind === 'text' ? this.#joined(templateParts(template, fill), depth) : [],
-    );
-  }
-
-  /** What `Object.values(topics)` and `topics.values()` look into: a mapping, a list, an enum, a class of constants. */
-  #contentOf({ callee, arguments: given }: Call, depth: number): readonly (Mapping | Sequence)[] {
-    const content = given[0]?.value ?? (callee.kind === 'member' ? callee.of : other);
-    const constants = this.constantsOf(lastName(content) ?? '');
-    if (constants.entries.length > 0) return [sequence(constants.entries.map(({ value }) => value))];
-    return this.resolve(content, depth).filter(
-      (value) => value.kind === 'mapping' || value.kind === 'sequence',
-    );
-  }
-
-  /** What an enum or a class of constants has. */
-  constantsOf(type: string): Mapping {
-    const members = this.#scopes.membersIn(type);
-    const constants = members.filter((one) => one.isFunction !== true && one.parameter === undefined);
-    const entries = constants.flatMap(({ name, value }) =>
-      value === undefined ? [] : [{ key: name, value }],
-    );
-    return { kind: 'mapping', entries, at: 0 };
-  }
-
-  /** What an accessor gives access to: `getTopicName()` to what it returns, else to `topicName`. */
-  #property(callee: Expression): string {
-    const name = lastName(callee) ?? '';
-    for (const { value } of this.#scopes.functionsOf(callee)) {
-      const returned = value?.kind === 'choice' ? value.options[0] : value;
-      const property = returned === undefined ? undefined : lastName(returned);
-      if (property !== undefined) return property;
-    }
-    const property = name.replace(/^get(?=[A-Z])/, '');
-    return property.slice(0, 1).toLowerCase() + property.slice(1);
-  }
-
-  /** The parts of a text that is split; `separator` is the place of the argument that says where. */
-  #partsOf(value: Expression, call: Call, depth: number, separator = 0): Found {
-    if (value.kind !== 'text' || !/^split/i.test(lastName(call.callee) ?? '')) return [value];
-    const separators = this.#argument(call, separator, depth);
-    return pieces(value, separators.find((one) => one.kind === 'text')?.value ?? ',');
-  }
-
-  /** One text for every way the parts can be put together. */
-  #joined(parts: readonly Expression[], depth: number): Found {
-    const texts = parts.map((part) => this.resolve(part, depth).filter((value) => value.kind === 'text'));
-    return combined(
-      texts,
-      parts.map(({ kind }) => kind === 'text'),
-    );
+    });
   }
 }
 
-/** What callers or settings say, and no text here. */
-function isOpen(value: Expression): boolean {
-  return value.kind === 'handedOver' || (value.kind === 'text' && value.setting !== undefined);
+/** Whether the value ends the search. The other kinds only describe an object whose content is still unknown. */
+function isConcrete({ kind }: Expression): boolean {
+  return kind !== 'call' && kind !== 'instance' && kind !== 'section' && kind !== 'foreign';
+}
+
+function isSupplied({ kind }: Expression): boolean {
+  return kind === 'handedOver' || kind === 'foreign';
+}
+
+function isOverridable({ isAbstract, owner }: Declaration): boolean {
+  return isAbstract === true && owner !== undefined;
+}
+
+function readOf(call: Call): MemberRead {
+  const { callee, at } = call;
+  return { member: callee.kind === 'member' ? callee : { kind: 'member', of: other, name: '', at }, call };
+}
+
+/** Values from other files are equal by content, because each way to them creates a new object. */
+function identityOf(value: Expression): unknown {
+  if (value.kind === 'text') return `${value.elsewhere?.path}:${value.start} ${value.value}`;
+  if (value.kind === 'section') return `${value.prefix} ${value.keys.join('.')}`;
+  if (value.kind !== 'instance') return value;
+  return `${value.path} ${value.owner} ${value.access.map(({ name }) => name).join('.')}`;
 }

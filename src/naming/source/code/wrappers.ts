@@ -1,101 +1,125 @@
-/**
- * Functions that hand a parameter on to where a topic belongs: `publish(topic, event)` around a producer, a class that subscribes
- * to what its constructor is given. Each call of one names a topic, also in files that know nothing of Kafka.
- */
-import type { TopicUse } from './findNames.ts';
-import type { Folder, Outside } from './outside.ts';
+/** Finds the wrappers that a file declares, and the calls that it makes to the wrappers of other files. See `Wrapper`. */
+import { applyPath } from './access.ts';
+import { isItself, textType } from './callWords.ts';
+import type { OpenFile } from './crossFileResolver.ts';
+import { mayExport } from './outline.ts';
 import { rootOf } from './outside.ts';
-import { type Call, type Declaration, lastName, type Program } from './program.ts';
-import type { Role } from './roles.ts';
-import type { Place } from './rules.ts';
-import { argumentFor, type Scopes } from './scopes.ts';
+import { type Call, type Expression, type HandedOver, type Instance, lastName } from './program.ts';
+import { classesOf } from './projectClasses.ts';
+import type { Place, Purpose } from './rules.ts';
+import { argumentFor } from './scopes.ts';
+import { sinkId, type Wrapper } from './sinks.ts';
 import type { Types } from './types.ts';
-import type { Values } from './values.ts';
 
-export interface Wrapper {
-  /** The file that has it. */
-  readonly path: string;
-  /** Of the function; of the class where it is a constructor. */
-  readonly name: string;
-  /** The class whose method it is. */
-  readonly owner: string | undefined;
-  /** What that class is made of or implements: callers may know no more than `EventPublisher`. */
-  readonly above?: readonly string[];
-  /** The one that is a topic. */
-  readonly parameter: Declaration;
-  /** What the function does with the topic. */
-  readonly role: Role | undefined;
+/** Names of untyped receivers that are taken for the project's Kafka wrapper. */
+const messagingName = /kafka|producer|publisher|bus$|broker/i;
+
+/** Returns undefined if no other file can call the function. */
+export function wrapperFor(
+  { view: { path, family }, program, scopes, outside }: OpenFile,
+  { to, access }: HandedOver,
+  purpose: Purpose,
+): Wrapper | undefined {
+  const name = to.parameter?.of;
+  const owner = scopes.homeOf(to) ?? undefined;
+  if (
+    name === undefined ||
+    isItself.test(name) ||
+    (owner === undefined && !mayExport(name, path, program.text))
+  )
+    return undefined;
+  const isTyped = family === 'jvm' || family === 'csharp';
+  if (isTyped && access.length === 0 && !textType.test(`${to.name} ${to.type || 'String'}`)) return undefined;
+  const supertypes = owner === undefined ? [] : scopes.supertypesOf(owner);
+  return {
+    kind: 'wrapper',
+    path,
+    name,
+    owner,
+    supertypes: supertypes.filter((type) => outside.instancesOf(type).length > 0),
+    isExtension: isTyped && owner !== undefined && scopes.headerOf(owner) === undefined,
+    parameter: { name: to.name, parameter: to.parameter },
+    parameterCount: scopes.parametersOf(name).filter(({ from }) => from === to.from).length,
+    access,
+    purpose,
+  };
 }
 
-export function wrapperId({ path, owner = '', name, parameter }: Wrapper): string {
-  return `${path} ${owner}.${name} ${parameter.parameter?.index}`;
-}
-
-/** Uses that only the running program knows, without those in wrappers whose callers say the topic. */
-export function withoutCalled<T extends Omit<TopicUse, 'at'>>(uses: readonly T[]): readonly T[] {
-  const called = new Set(uses.flatMap(({ name, calls }) => (name === '' ? [] : (calls ?? []))));
-  return uses.filter(({ within = [] }) => within.length === 0 || !within.every((id) => called.has(id)));
-}
-
-/** The wrappers that a file has for others, by what it has where topics belong. */
-export function wrappersAround(
-  places: readonly Place[],
-  path: string,
-  scopes: Scopes,
-  values: Values,
-): readonly Wrapper[] {
-  const parameters = new Map(
-    places.flatMap(({ value, use }) => values.parameters(value).map((one) => [one, use?.role] as const)),
-  );
-  return [...parameters].flatMap(([parameter, role]) => {
-    const name = parameter.parameter?.of;
-    return name === undefined
-      ? []
-      : [{ path, name, owner: scopes.homeOf(parameter) ?? undefined, parameter, role }];
-  });
-}
-
-/** What the program's calls hand to wrappers in other files. */
-export function placesInCalls(
-  { calls }: Program,
-  { wrappers }: Folder,
+/** The arguments that the file passes to wrappers of other files. `matchedByRules` has the offsets of calls. */
+export function wrapperArguments(
+  file: OpenFile,
   types: Types,
-  outside: Outside,
+  wrappers: readonly Wrapper[],
+  matchedByRules: ReadonlySet<number | undefined>,
 ): readonly Place[] {
-  return calls.flatMap((call) => {
-    const named = wrappers.get(lastName(call.callee) ?? '') ?? [];
-    return named.flatMap((wrapper) => {
-      const value = argumentFor(wrapper.parameter, call.arguments);
-      if (value === undefined || !isCallOf(call, wrapper, types, outside)) return [];
-      const name = wrapper.owner === undefined ? wrapper.name : `${wrapper.owner}.${wrapper.name}`;
+  const byName = new Map<string, Wrapper[]>();
+  for (const wrapper of wrappers) byName.set(wrapper.name, [...(byName.get(wrapper.name) ?? []), wrapper]);
+  return file.program.calls.flatMap((call) =>
+    (byName.get(lastName(call.callee) ?? '') ?? []).flatMap((wrapper): readonly Place[] => {
+      const argument = argumentFor(wrapper.parameter, call.arguments);
+      // A rule describes the overloads of a method better than the analysis of their code.
+      if (matchedByRules.has(call.at) && !/topic/i.test(wrapper.parameter.name)) return [];
+      if (argument === undefined || !isCallOf(call, wrapper, file, types)) return [];
+      const { name, owner, path, access, purpose } = wrapper;
       return [
         {
-          value,
-          through: { name, path: wrapper.path },
-          use: { at: call.at, role: wrapper.role, calls: wrapperId(wrapper) },
+          value: applyPath(argument, access, call.at),
+          through: { name: owner === undefined ? name : `${owner}.${name}`, path },
+          use: { at: call.at, ...purpose, supplies: sinkId(wrapper) },
         },
       ];
-    });
-  });
+    }),
+  );
 }
 
-function isCallOf(
-  { callee }: Call,
-  { path, owner, above = [] }: Wrapper,
-  types: Types,
-  outside: Outside,
-): boolean {
-  const comesFromThere = (name: string, next?: string): boolean =>
-    outside.meantBy(name, next).some((one) => one.path === path);
+function isCallOf(call: Call, wrapper: Wrapper, file: OpenFile, types: Types): boolean {
+  const { callee } = call;
+  const { owner, supertypes } = wrapper;
+  const { scopes, outside } = file;
+  const isDeclaredThere = (name: string, next?: string): boolean =>
+    outside.meantBy(name, next).some(({ path }) => path === wrapper.path);
   if (owner === undefined) {
     const root = rootOf(callee);
     return (
-      root !== undefined && comesFromThere(root.name, callee.kind === 'member' ? callee.name : undefined)
+      root !== undefined && isDeclaredThere(root.name, callee.kind === 'member' ? callee.name : undefined)
     );
   }
-  if (callee.kind !== 'member') return false;
-  const known = types.typesOf(callee.of);
-  return (known.length > 0 ? known : [lastName(callee.of) ?? '']).some((type) =>
-    type === owner ? comesFromThere(type) : above.includes(type) && outside.meantBy(type).length > 0,
-  );
+  const isOwnerType = (type: string): boolean =>
+    type === owner ? isDeclaredThere(type) : supertypes.includes(type) && outside.meantBy(type).length > 0;
+  if (callee.kind !== 'member' || isOwnObject(callee.of)) {
+    if (callee.kind === 'reference' && scopes.functionsOf(callee).length > 0) return false;
+    const isInherited = scopes.supertypesOf(scopes.classAt(call.at) ?? '').some(isOwnerType);
+    return isInherited || (callee.kind === 'reference' && isDeclaredThere(callee.name));
+  }
+  const written = types.typesOf(callee.of);
+  const receiverName = lastName(callee.of) ?? '';
+  if (wrapper.isExtension)
+    return written.length === 0 || written.includes(owner) || callee.of.kind === 'call';
+  if ((written.length > 0 ? written : [receiverName]).some(isOwnerType)) return true;
+  const classes = classesOf(file, callee.of);
+  if (classes.length > 0) return classes.some((instance) => hasMethod(instance, wrapper, file));
+  const isUnknown = written.length === 0 && !outside.isImported(receiverName);
+  return isUnknown && /topic/i.test(wrapper.parameter.name) && messagingName.test(receiverName);
+}
+
+function isOwnObject(receiver: Expression): boolean {
+  return receiver.kind === 'reference' && isItself.test(receiver.name);
+}
+
+/** Whether the class is the wrapper's own, extends it, or is an interface that the wrapper's class implements. */
+function hasMethod({ path, owner }: Instance, wrapper: Wrapper, { view, outside }: OpenFile): boolean {
+  if (owner === wrapper.owner && path === wrapper.path) return true;
+  if (wrapper.supertypes.includes(owner)) return true;
+  const isMatch = outside.inspect(path, ({ scopes }) => {
+    const methods = scopes.membersIn(owner, wrapper.name);
+    if (view.family !== 'go')
+      return methods.length === 0 && scopes.supertypesOf(owner).includes(wrapper.owner ?? '');
+    // Go declares the methods of a struct in any file of its package, and a type implements an interface without naming it.
+    if (methods.length === 0) return owner === wrapper.owner;
+    const parameters = scopes.parametersOf(wrapper.name).filter((one) => scopes.homeOf(one) === owner);
+    return (
+      methods.every(({ isAbstract }) => isAbstract === true) && parameters.length === wrapper.parameterCount
+    );
+  });
+  return isMatch === true;
 }

@@ -107,14 +107,6 @@ function isSetUpFor(node: ConfigNode): boolean {
   return node.entries.some(({ key, value }) => saysKafka(key) || isSetUpFor(value));
 }
 
-/** Spring's relaxed binding: `app.orderTopic`, `app.order-topic` and `APP_ORDERTOPIC` are one. */
-export function relaxed(key: string): string {
-  return key
-    .replace(/[-_]/g, '')
-    .replace(/\[\d+\]/g, '')
-    .toLowerCase();
-}
-
 function isTopic(
   path: string,
   setting: Setting,

@@ -17,7 +17,7 @@ export class TopicProperties {
 
   private constructor(keys: ReadonlySet<string>) {
     this.#size = keys.size;
-    this.#keys = new Set([...keys].map(withoutSeparators));
+    this.#keys = new Set([...keys].map(normaliseKey));
     const word = /[A-Z]?[a-z\d]+|[A-Z\d]+/;
     const words = new Set([...keys].flatMap((key) => word.exec(key.split(/[.:]/).at(-1) ?? '') ?? []));
     this.#firstWords = words.size === 0 ? undefined : new RegExp([...words].join('|'), 'i');
@@ -25,7 +25,7 @@ export class TopicProperties {
 
   /** Tests a whole key in any spelling: `app.order-topic`, `App:OrderTopic`, `APP_ORDER_TOPIC`. */
   has(key: string): boolean {
-    return this.#size > 0 && this.#keys.has(withoutSeparators(key));
+    return this.#size > 0 && this.#keys.has(normaliseKey(key));
   }
 
   /** Tests the name of an environment variable, which means the same at any depth of a file. */
@@ -39,6 +39,7 @@ export class TopicProperties {
   }
 }
 
-function withoutSeparators(key: string): string {
+/** The same for `app.orderTopic`, `app.order-topic[0]` and `APP_ORDER_TOPIC`, as in Spring's relaxed binding. */
+export function normaliseKey(key: string): string {
   return key.replace(/\[\d+\]|[-_.:]/g, '').toLowerCase();
 }

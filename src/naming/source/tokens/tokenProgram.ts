@@ -34,7 +34,7 @@ export function tokenProgram(text: string, notation: Notation): Omit<Program, 'i
   const reader = new Reader(notation);
   reader.read(tokensOf(text, notation));
   const { calls, structs, declarations } = reader;
-  return { calls, structs, declarations };
+  return { text, calls, structs, declarations };
 }
 
 class Reader {

@@ -45,7 +45,7 @@ describe('names in very large programs', () => {
   it('one variable that is given thousands of names, each sent to', async () => {
     const opening = ["import { Kafka } from 'kafkajs';", 'let topic = "t";'];
     const lines = times(2_000, (i) => `topic = 't${i}'; producer.send({ topic, messages: [] });`);
-    assert.ok((await count('a.ts', [...opening, ...lines])) > 100);
+    assert.equal(await count('a.ts', [...opening, ...lines]), 2_000);
   });
 
   it('functions that hand a name on thousands of times', async () => {

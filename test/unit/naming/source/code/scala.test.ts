@@ -145,14 +145,14 @@ class PostSpec extends AnyWordSpec with EmbeddedKafka {
   ],
   'constants of an object, an enum, and case objects': [
     `${producer}${send('Topics.Letters')}${send('Topic.Parcels.name')}${send('Stamps.name')}}
-object Topics { final val Letters = "letters"; val Other = "unused" }
+object Topics { final val Letters = "letters"; val GroupId = "post" }
 enum Topic(val name: String):
   case Parcels extends Topic("parcels")
-  case Returns extends Topic("unused-returns")
+  case Returns extends Topic("returns")
 sealed abstract class Kind(val name: String)
 case object Stamps extends Kind("stamps")
 `,
-    ['letters', 'parcels', 'stamps'],
+    ['letters', 'parcels', 'returns', 'stamps'],
   ],
   'parameters, defaults, settings and names put together': [
     `${producer}  def publish(topic: String = "fallback") = producer.send(new ProducerRecord(topic, "value"))

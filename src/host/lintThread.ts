@@ -1,0 +1,166 @@
+/**
+ * Runs the linter in a thread with limits on its memory and time, so that no workspace can harm the editor or the command line.
+ * The thread starts with the first request. If a file exceeds a limit, the scan is repeated in a new thread without that file.
+ */
+import { Worker } from 'node:worker_threads';
+import type {
+  FolderNames,
+  LintRequest,
+  LintResponse,
+  LintSetup,
+  ScanProgress,
+  TextNames,
+} from '../lint/control.ts';
+
+export interface LintThreadOptions extends LintSetup {
+  readonly maxHeapMb?: number;
+  /** The longest time without a message from the thread while a request is pending. */
+  readonly timeoutMs?: number;
+}
+
+export interface ThreadScanOptions {
+  /** Limits the scan to these files, relative to the folder. */
+  readonly paths?: readonly string[] | undefined;
+  readonly signal?: AbortSignal;
+  readonly progress?: (progress: ScanProgress) => void;
+}
+
+/** A scan of apache/kafka needs about a quarter of this. */
+const defaultMaxHeapMb = 512;
+const defaultTimeoutMs = 60_000;
+/** Each restart excludes one more file. */
+const maxRestarts = 3;
+
+interface PendingRequest {
+  resolve(response: LintResponse): void;
+  reject(error: Error): void;
+  readonly progress: ThreadScanOptions['progress'];
+}
+
+/** The thread was stopped because it exceeded a limit. */
+class LimitExceeded extends Error {}
+
+export class LintThread {
+  readonly #bundle: string;
+  readonly #options: LintThreadOptions;
+  readonly #pending = new Map<number, PendingRequest>();
+  /** The files that have stopped a thread, by folder. */
+  readonly #excluded = new Map<string, readonly string[]>();
+  #worker: Worker | undefined;
+  #current: { readonly folder: string; readonly path: string } | undefined;
+  #watchdog: NodeJS.Timeout | undefined;
+  #lastId = 0;
+
+  /** @param bundle the path of the bundle that the thread runs */
+  constructor(bundle: string, options: LintThreadOptions = {}) {
+    this.#bundle = bundle;
+    this.#options = options;
+  }
+
+  /** Finds the names in a text. `folder` is a path on disk, and `path` is relative to it. */
+  async namesIn(folder: string, path: string, text: string): Promise<TextNames> {
+    if (this.#excluded.get(folder)?.includes(path) !== true) {
+      const response = await this.#request({ kind: 'text', id: this.#nextId(), folder, path, text });
+      if (response.kind === 'found') return response.result;
+    }
+    return { names: [], uses: [], passedBy: 'incomplete' };
+  }
+
+  /** Finds the names in the files of a folder. Rejects if the signal is aborted or the thread keeps failing. */
+  async scan(folder: string, { paths, signal, progress }: ThreadScanOptions = {}): Promise<FolderNames> {
+    for (let restarts = 0; ; restarts += 1) {
+      signal?.throwIfAborted();
+      const id = this.#nextId();
+      const cancel = () => this.#worker?.postMessage({ kind: 'cancel', id } satisfies LintRequest);
+      signal?.addEventListener('abort', cancel, { once: true });
+      try {
+        const excluded = this.#excluded.get(folder) ?? [];
+        const response = await this.#request({ kind: 'scan', id, folder, paths, excluded }, progress);
+        if (response.kind === 'scanned') return response.result;
+        throw new Error(`the linter responded to a scan with "${response.kind}"`);
+      } catch (error) {
+        if (!(error instanceof LimitExceeded) || restarts === maxRestarts) throw error;
+      } finally {
+        signal?.removeEventListener('abort', cancel);
+      }
+    }
+  }
+
+  async close(): Promise<void> {
+    await this.#worker?.terminate();
+  }
+
+  #nextId(): number {
+    this.#lastId += 1;
+    return this.#lastId;
+  }
+
+  #request(request: LintRequest, progress?: PendingRequest['progress']): Promise<LintResponse> {
+    return new Promise((resolve, reject) => {
+      this.#pending.set(request.id, { resolve, reject, progress });
+      this.#worker ??= this.#start();
+      this.#worker.postMessage(request);
+      if (this.#pending.size === 1) this.#resetWatchdog();
+    });
+  }
+
+  #start(): Worker {
+    const { maxHeapMb = defaultMaxHeapMb, cacheDirectory, ownsProcess } = this.#options;
+    const worker = new Worker(this.#bundle, {
+      workerData: { cacheDirectory, ownsProcess } satisfies LintSetup,
+      resourceLimits: { maxOldGenerationSizeMb: maxHeapMb },
+    });
+    worker.on('message', (response: LintResponse) => this.#receive(worker, response));
+    worker.on('error', (error: NodeJS.ErrnoException) => {
+      const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+      this.#fail(
+        worker,
+        isOutOfMemory ? new LimitExceeded(`the linter needed more than ${maxHeapMb} MB of memory`) : error,
+      );
+    });
+    worker.on('exit', (code) => this.#fail(worker, new Error(`the linter's thread ended with code ${code}`)));
+    // While a request is pending, the watchdog keeps the process alive.
+    worker.unref();
+    return worker;
+  }
+
+  #receive(worker: Worker, response: LintResponse): void {
+    if (worker !== this.#worker) return;
+    const pending = this.#pending.get(response.id);
+    if (response.kind === 'progress') {
+      const { folder, progress } = response;
+      this.#current = progress.path === undefined ? undefined : { folder, path: progress.path };
+      pending?.progress?.(progress);
+    } else {
+      this.#pending.delete(response.id);
+      if (response.kind === 'failed') pending?.reject(new Error(response.reason));
+      else pending?.resolve(response);
+    }
+    this.#resetWatchdog();
+  }
+
+  #resetWatchdog(): void {
+    clearTimeout(this.#watchdog);
+    const worker = this.#worker;
+    if (worker === undefined || this.#pending.size === 0) return;
+    const { timeoutMs = defaultTimeoutMs } = this.#options;
+    this.#watchdog = setTimeout(() => {
+      this.#fail(worker, new LimitExceeded(`the linter made no progress for ${timeoutMs / 1000} s`));
+      void worker.terminate();
+    }, timeoutMs);
+  }
+
+  #fail(worker: Worker, error: Error): void {
+    if (worker !== this.#worker) return;
+    clearTimeout(this.#watchdog);
+    if (error instanceof LimitExceeded && this.#current !== undefined) {
+      const { folder, path } = this.#current;
+      this.#excluded.set(folder, [...(this.#excluded.get(folder) ?? []), path]);
+    }
+    this.#worker = undefined;
+    this.#current = undefined;
+    const pending = [...this.#pending.values()];
+    this.#pending.clear();
+    for (const { reject } of pending) reject(error);
+  }
+}

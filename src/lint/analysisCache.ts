@@ -1,0 +1,47 @@
+/**
+ * Caches the analyses of files. An analysis is a function of the file's content, its context and the files that it refers to,
+ * so it is reused exactly when all three are unchanged.
+ */
+import type { FileAnalysis } from './fileAnalysis.ts';
+import type { FolderPrograms } from './folderPrograms.ts';
+import type { SourceFile } from './sourceFile.ts';
+
+export interface CachedAnalysis {
+  readonly contextKey: string;
+  /** The fingerprint of `analysis.dependencies`. */
+  readonly fingerprint: string;
+  readonly analysis: FileAnalysis;
+}
+
+/** Lives for one scan. The entries are stored in each file's record, which is replaced when the content changes. */
+export class AnalysisCache {
+  readonly #programs: FolderPrograms;
+  /** A scan may analyse a file with several contexts as the index grows. The next scan repeats those steps from the cache. */
+  readonly #used = new Set<CachedAnalysis>();
+
+  constructor(programs: FolderPrograms) {
+    this.#programs = programs;
+  }
+
+  get({ record }: SourceFile, contextKey: string): FileAnalysis | undefined {
+    const cached = record.analyses.find(
+      (entry) =>
+        entry.contextKey === contextKey &&
+        entry.fingerprint === this.#programs.fingerprint(entry.analysis.dependencies),
+    );
+    if (cached !== undefined) this.#used.add(cached);
+    return cached?.analysis;
+  }
+
+  set({ record }: SourceFile, contextKey: string, analysis: FileAnalysis): void {
+    const entry = { contextKey, fingerprint: this.#programs.fingerprint(analysis.dependencies), analysis };
+    record.analyses = [...record.analyses, entry];
+    this.#used.add(entry);
+  }
+
+  /** Removes the entries that this scan did not use. */
+  prune(files: readonly SourceFile[]): void {
+    for (const { record } of files)
+      record.analyses = record.analyses.filter((entry) => this.#used.has(entry));
+  }
+}

@@ -1,0 +1,125 @@
+/** Collects what the analysed files export, and selects the part that concerns one file. The index only grows during a scan. */
+import { expressionKey } from '../naming/source/code/crossFileResolver.ts';
+import type { ExternalUse, FileContext, FileExports } from '../naming/source/code/findNames.ts';
+import { type Family, familyOf } from '../naming/source/code/outline.ts';
+import { said } from '../naming/source/code/program.ts';
+import { type Sink, sinkId, wordsOfSink } from '../naming/source/code/sinks.ts';
+import { hashWord, hasWord, type WordSet } from '../naming/source/code/wordSet.ts';
+import { type FileRecord, hashOf, type SourceFile } from './sourceFile.ts';
+
+/** A file whose context is requested. Its text may be unsaved. */
+export interface ContextRequest {
+  readonly path: string;
+  readonly words: () => WordSet;
+  readonly projectWide: FileRecord['projectWide'];
+}
+
+export interface KeyedContext extends FileContext {
+  /** Equal for equal contexts, also across scans. Empty for an empty context. */
+  readonly key: string;
+}
+
+interface IndexedSink {
+  readonly sink: Sink;
+  readonly key: string;
+  readonly alternatives: readonly (readonly number[])[];
+}
+
+export class CrossFileIndex {
+  /** By the hash of the word that a file must contain. */
+  readonly #sinks = new Map<Family | undefined, Map<number, IndexedSink[]>>();
+  /** By the low bits of the same hash. */
+  readonly #mayHaveSink = new Uint8Array(0x10000);
+  readonly #sinkIds = new Set<string>();
+  /** By the path of the declaring file, then by the key of the expression. */
+  readonly #externalUses = new Map<string, Map<string, ExternalUse>>();
+  /** The project-wide modules, by the folder that they apply to. */
+  readonly #modules = new Map<string, Set<string>>();
+  readonly #pathsWithOtherBroker: readonly string[];
+
+  constructor(files: readonly SourceFile[] = []) {
+    this.#pathsWithOtherBroker = files
+      .filter(({ record }) => record.projectWide?.namesOtherBroker)
+      .map(({ path }) => path);
+  }
+
+  add(path: string, { sinks, shared }: FileExports): void {
+    for (const sink of sinks) this.#addSink(sink);
+    const folder = applicationFolderOf(path);
+    // With a second broker in the application, the broker of a handler is unknown.
+    if (shared.length === 0 || this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))) return;
+    this.#modules.set(folder, new Set([...(this.#modules.get(folder) ?? []), ...shared]));
+  }
+
+  /** Separate from `add`, so that a file of constants is analysed once for all of its users. */
+  addExternalUses(path: string, { elsewhere }: FileExports): void {
+    for (const { path: declaring, by, tentative } of elsewhere) {
+      const uses = this.#externalUses.get(declaring) ?? new Map<string, ExternalUse>();
+      this.#externalUses.set(declaring, uses);
+      const key = `${expressionKey(by)} ${tentative}`;
+      uses.set(key, { by, tentative, through: { name: said(by), path } });
+    }
+  }
+
+  contextOf(request: ContextRequest): KeyedContext {
+    const { path, projectWide } = request;
+    const sinks = this.#sinksFor(request);
+    const externalUses = [...(this.#externalUses.get(path) ?? [])];
+    const folders = projectWide?.needsBroker === true ? [...this.#modules] : [];
+    const modules = folders.flatMap(([folder, names]) => (path.startsWith(folder) ? [...names] : []));
+    const keys = [
+      ...sinks.map(({ key }) => key),
+      ...externalUses.map(([key, { through }]) => `${key} ${through.path}`),
+      ...modules,
+    ];
+    return {
+      key: keys.length === 0 ? '' : hashOf(keys.join('\n')),
+      sinks: sinks.map(({ sink }) => sink),
+      externalUses: externalUses.map(([, use]) => use),
+      modules,
+    };
+  }
+
+  #addSink(sink: Sink): void {
+    const id = sinkId(sink);
+    if (this.#sinkIds.has(id)) return;
+    this.#sinkIds.add(id);
+    const family = familyOf(sink.path);
+    const byWord = this.#sinks.get(family) ?? new Map<number, IndexedSink[]>();
+    this.#sinks.set(family, byWord);
+    const { word, alternatives } = wordsOfSink(sink);
+    const sameWord = byWord.get(hashWord(word)) ?? [];
+    byWord.set(hashWord(word), sameWord);
+    this.#mayHaveSink[hashWord(word) & 0xffff] = 1;
+    sameWord.push({
+      sink,
+      key: hashOf(JSON.stringify(sink)),
+      alternatives: alternatives.map((all) => all.map(hashWord)),
+    });
+  }
+
+  #sinksFor({ path, words: readWords }: ContextRequest): readonly IndexedSink[] {
+    const byWord = this.#sinks.get(familyOf(path));
+    if (byWord === undefined) return [];
+    const words = readWords();
+    const found: IndexedSink[] = [];
+    for (const word of words) {
+      // Testing one bit is much faster than a lookup, and most words belong to no sink.
+      if (this.#mayHaveSink[word & 0xffff] === 0) continue;
+      for (const indexed of byWord.get(word) ?? none) {
+        const { sink, alternatives } = indexed;
+        // Calls within the declaring file are followed without the index.
+        if (sink.path === path && sink.kind !== 'property') continue;
+        if (alternatives.some((all) => all.every((hash) => hasWord(words, hash)))) found.push(indexed);
+      }
+    }
+    return found;
+  }
+}
+
+const none: readonly IndexedSink[] = [];
+
+/** The sources around a file that form one application, such as `apps/shop/src/`. Otherwise the file's folder. */
+function applicationFolderOf(path: string): string {
+  return /^.*\bsrc\//.exec(path)?.[0] ?? path.slice(0, path.lastIndexOf('/') + 1);
+}

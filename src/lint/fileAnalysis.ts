@@ -1,0 +1,91 @@
+/** Analyses one file in its context, and converts the offsets of the result to lines and columns. */
+import type { ParsedFile, Project } from '../naming/source/code/crossFileResolver.ts';
+import type { TopicUse } from '../naming/source/code/findings.ts';
+import { type FileContext, type FileExports, findNames } from '../naming/source/code/findNames.ts';
+import type { Dialect } from '../naming/source/code/rules.ts';
+import { WorkBudget } from '../naming/source/code/workBudget.ts';
+import { GrammarNotLoaded, type Grammars } from './grammars.ts';
+import type { FoundInFile, PassedBy } from './namesInFile.ts';
+import { lineFinder, type PlacedName, placedNames } from './placedName.ts';
+import { type TopicSetting, topicSettingsIn, withSettingKeys } from './topicSettings.ts';
+
+/** A use whose topic may still have to be looked up in the configuration. */
+export interface UnresolvedUse extends Omit<TopicUse, 'at'> {
+  readonly path: string;
+  /** Starts at 0. */
+  readonly line: number;
+  /** The name is written in configuration or in a script. */
+  readonly isConfiguration?: true;
+}
+
+/** Plain data, which the scan cache stores on disk. */
+export interface FileAnalysis extends FileExports {
+  readonly names: readonly PlacedName[];
+  readonly uses: readonly UnresolvedUse[];
+  readonly settings: readonly TopicSetting[];
+  readonly topicProperties: readonly string[];
+  readonly dependencies: readonly string[];
+  readonly passedBy: PassedBy | undefined;
+  readonly isIncomplete: boolean;
+}
+
+/** Also returns the steps that the analysis took. */
+export async function findInProgram(
+  { view, program }: ParsedFile,
+  dialect: Dialect,
+  context: FileContext,
+  {
+    project,
+    grammars,
+    maxSteps,
+  }: { readonly project: Project; readonly grammars: Grammars; readonly maxSteps: number },
+): Promise<FoundInFile & { readonly steps: number }> {
+  for (;;) {
+    const budget = new WorkBudget(maxSteps);
+    try {
+      return { ...findNames(program, dialect, { ...context, view, project, budget }), steps: budget.steps };
+    } catch (error) {
+      // The analysis is synchronous, and loading is not. This repeats at most once for each grammar.
+      if (!(error instanceof GrammarNotLoaded)) throw error;
+      await grammars.load(error.grammar);
+    }
+  }
+}
+
+export function toFileAnalysis(path: string, text: string, found: FoundInFile): FileAnalysis {
+  const {
+    names,
+    uses,
+    topicProperties = [],
+    dependencies = [],
+    elsewhere = [],
+    sinks = [],
+    shared = [],
+  } = found;
+  const lineAt = lineFinder(text);
+  const placed = placedNames(text, names);
+  const written = names.filter(({ mention }) => mention !== true);
+  // The clone releases the text, which its substrings would otherwise keep in memory.
+  return structuredClone({
+    names: topicProperties.length === 0 ? placed : withSettingKeys(text, placed),
+    uses:
+      uses?.map(({ at, ...use }): UnresolvedUse => ({ ...use, path, line: lineAt(at) })) ??
+      written.map(
+        ({ name, start, role }): UnresolvedUse => ({
+          name,
+          role,
+          path,
+          line: lineAt(start),
+          isConfiguration: true,
+        }),
+      ),
+    settings: uses === undefined ? topicSettingsIn(path, text, written) : [],
+    topicProperties,
+    dependencies,
+    elsewhere,
+    sinks,
+    shared,
+    passedBy: found.passedBy,
+    isIncomplete: found.isIncomplete === true,
+  });
+}

@@ -1,0 +1,202 @@
+/**
+ * Analyses the files of one scan until their results no longer change. Each result may add sinks to the index, which changes the
+ * context of other files. Every scan starts with an empty index and repeats the same steps, so the cache only saves time.
+ */
+import { getHeapStatistics } from 'node:v8';
+import { maxStepsPerFile } from '../naming/source/code/workBudget.ts';
+import { isTest } from '../naming/topicMap.ts';
+import { AnalysisCache } from './analysisCache.ts';
+import { CrossFileIndex, type KeyedContext } from './crossFileIndex.ts';
+import { type FileAnalysis, findInProgram, toFileAnalysis } from './fileAnalysis.ts';
+import { FolderPrograms, isWhole, parsedFileOf } from './folderPrograms.ts';
+import type { Grammars, Parser } from './grammars.ts';
+import { namesInFile, whyPassedBy } from './namesInFile.ts';
+import { ParseAhead } from './parseAhead.ts';
+import { hashOf, type ProgramFile, type SourceFile } from './sourceFile.ts';
+import { messageOf, type Skipped } from './walk.ts';
+
+export interface ScanLimits {
+  readonly maxStepsPerFile: number;
+  /** Parsing counts too. A scan of apache/kafka takes about a fifth of the default. */
+  readonly maxStepsPerScan: number;
+}
+
+export const defaultLimits: ScanLimits = { maxStepsPerFile, maxStepsPerScan: 100_000_000 };
+
+/** Parsing this many characters takes about as long as one step of the analysis. */
+const charactersPerStep = 4;
+/** A name is followed through at least this many wrappers in different files. */
+const maxRounds = 12;
+/** Above this share of the heap limit, the scan ends with what it has found. */
+const maxHeapShare = 0.85;
+
+export interface AnalysisOptions {
+  readonly grammars: Grammars;
+  /** Parses in another thread. */
+  readonly backgroundParser: Parser | undefined;
+  readonly limits: ScanLimits;
+  /** Called before each file that is not cached. It may throw to cancel the scan. */
+  readonly beforeFile: (path: string) => Promise<void>;
+}
+
+export class FolderAnalysis {
+  readonly programs: FolderPrograms;
+  readonly index: CrossFileIndex;
+  /** The latest result for each analysed file. */
+  readonly results = new Map<SourceFile, FileAnalysis>();
+  /** The keys of the settings that programs use as topics. */
+  readonly topicProperties = new Set<string>();
+  /** The files that failed, or that a limit of the scan left out. */
+  readonly #problems = new Map<SourceFile, Skipped>();
+  readonly #files: readonly SourceFile[];
+  readonly #options: AnalysisOptions;
+  readonly #cache: AnalysisCache;
+  readonly #contextKeys = new Map<SourceFile, string>();
+  /** The files without a cached analysis at the start. Only these are worth parsing ahead. */
+  readonly #uncached: ReadonlySet<SourceFile>;
+  #steps = 0;
+  #parsedLength = 0;
+
+  constructor(files: readonly SourceFile[], options: AnalysisOptions) {
+    this.#files = files;
+    this.#options = options;
+    this.programs = new FolderPrograms(files, options.grammars);
+    this.index = new CrossFileIndex(files);
+    this.#cache = new AnalysisCache(this.programs);
+    this.#uncached = new Set(files.filter(({ record }) => record.analyses.length === 0));
+  }
+
+  /** The work of this scan so far. Cached results cost nothing. */
+  get steps(): number {
+    return this.#steps + Math.ceil((this.#parsedLength + this.programs.parsedLength) / charactersPerStep);
+  }
+
+  /** The reason why a file was not analysed, or not completely. */
+  problemOf(file: SourceFile): Skipped | undefined {
+    const { passedBy, isIncomplete = false } = this.results.get(file) ?? {};
+    const reason = passedBy ?? (isIncomplete ? 'incomplete' : undefined);
+    return this.#problems.get(file) ?? (reason && { path: file.path, reason });
+  }
+
+  async run(): Promise<void> {
+    const programs = this.#files.filter((file) => file.isProgram());
+    // Callers mostly come after the files that they call, so that few files are parsed twice.
+    const ordered = programs.toSorted((a, b) => layerOf(a) - layerOf(b));
+    for (const layer of new Set(ordered.map(layerOf)))
+      await this.#settle(ordered.filter((file) => layerOf(file) <= layer));
+    await this.#settle(ordered, () => {
+      for (const [{ path }, analysis] of this.results) this.index.addExternalUses(path, analysis);
+    });
+    const others = this.#files.filter(({ family }) => family === undefined);
+    await this.#analyseTexts(others.filter(({ recogniser }) => recogniser.readsProperties !== true));
+    await this.#analyseTexts(others.filter(({ recogniser }) => recogniser.readsProperties === true));
+    this.#cache.prune(this.#files);
+  }
+
+  /** Analyses the programs whose context has changed, until there are none. */
+  async #settle(files: readonly ProgramFile[], beforeRound?: () => void): Promise<void> {
+    for (let round = 0; ; round += 1) {
+      beforeRound?.();
+      const outdated = files.filter((file) => this.#isOutdated(file));
+      if (outdated.length === 0) return;
+      if (round === maxRounds) {
+        for (const file of outdated) this.#problems.set(file, { path: file.path, reason: 'incomplete' });
+        return;
+      }
+      const { grammars, backgroundParser } = this.#options;
+      const toParse = outdated.filter(
+        (file) => this.#uncached.has(file) && !this.programs.retained(file.path),
+      );
+      const trees = new ParseAhead(toParse, (file) => this.#contextOf(file), grammars, backgroundParser);
+      for (const file of outdated) {
+        const context = this.#contextOf(file);
+        this.#contextKeys.set(file, context.key);
+        await this.#analyse(file, context.key, () => this.#analyseProgram(file, context, trees));
+      }
+    }
+  }
+
+  #isOutdated(file: SourceFile): boolean {
+    if (this.#problems.has(file)) return false;
+    const unanalysedKey = file.record.mayNameTopics ? undefined : '';
+    return this.#contextOf(file).key !== (this.#contextKeys.get(file) ?? unanalysedKey);
+  }
+
+  #contextOf(file: SourceFile): KeyedContext {
+    const { path, record } = file;
+    return this.index.contextOf({ path, words: () => file.index.words, projectWide: record.projectWide });
+  }
+
+  async #analyseTexts(files: readonly SourceFile[]): Promise<void> {
+    const topicProperties = new Set(this.topicProperties);
+    const propertiesKey = topicProperties.size === 0 ? '' : hashOf([...topicProperties].sort().join('\n'));
+    for (const file of files) {
+      const contextKey = file.recogniser.readsProperties === true ? propertiesKey : '';
+      if (contextKey === '' && !file.record.mayNameTopics) continue;
+      await this.#analyse(file, contextKey, async () => {
+        const { path } = file;
+        const text = file.readText();
+        this.#parsedLength += text.length;
+        return toFileAnalysis(
+          path,
+          text,
+          await namesInFile(this.#options.grammars, { path, text, topicProperties }),
+        );
+      });
+    }
+  }
+
+  async #analyse(file: SourceFile, contextKey: string, compute: () => Promise<FileAnalysis>): Promise<void> {
+    const { path } = file;
+    let analysis = this.#cache.get(file, contextKey);
+    if (analysis === undefined) {
+      if (this.#isOverBudget()) {
+        this.#problems.set(file, { path, reason: 'incomplete' });
+        return;
+      }
+      await this.#options.beforeFile(path);
+      try {
+        analysis = await compute();
+      } catch (error) {
+        this.#problems.set(file, { path, reason: 'failed', detail: messageOf(error) });
+        return;
+      }
+      this.#cache.set(file, contextKey, analysis);
+    }
+    this.results.set(file, analysis);
+    this.index.add(path, analysis);
+    for (const key of analysis.topicProperties) this.topicProperties.add(key);
+  }
+
+  async #analyseProgram(file: ProgramFile, context: KeyedContext, trees: ParseAhead): Promise<FileAnalysis> {
+    const { path, recogniser, language } = file;
+    let parsed = this.programs.retained(path);
+    if (parsed === undefined) {
+      const { text, excerpt, parse } = trees.take(file, context);
+      const passedBy = whyPassedBy(recogniser, text);
+      if (passedBy !== undefined) return toFileAnalysis(path, text, { names: [], passedBy });
+      parsed = parsedFileOf(path, await parse(), language, excerpt);
+      this.#parsedLength += parsed.parsedLength;
+      // Other files rarely refer to a test, so tests must not displace the programs that they all refer to.
+      if (isWhole(parsed) && layerOf(file) < testLayer) this.programs.retain(parsed);
+    }
+    const { grammars, limits } = this.#options;
+    const around = { project: this.programs, grammars, maxSteps: limits.maxStepsPerFile };
+    const found = await findInProgram(parsed, language, context, around);
+    this.#steps += found.steps;
+    return toFileAnalysis(path, parsed.program.text, found);
+  }
+
+  #isOverBudget(): boolean {
+    const { used_heap_size: usedBytes, heap_size_limit: limitBytes } = getHeapStatistics();
+    return this.steps >= this.#options.limits.maxStepsPerScan || usedBytes > limitBytes * maxHeapShare;
+  }
+}
+
+const testLayer = 2;
+
+/** 0 for the application, 1 for the helpers of tests, and 2 for tests. */
+function layerOf({ path }: SourceFile): number {
+  if (!isTest(path)) return 0;
+  return isTest(path.slice(path.lastIndexOf('/') + 1)) ? testLayer : 1;
+}

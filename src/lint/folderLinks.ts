@@ -1,0 +1,138 @@
+/** Completes the result of each file with the facts that only the whole folder has: settings, bindings and callers. */
+
+import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
+import { declaredTopic, unknownPrefix } from '../naming/source/code/sections.ts';
+import { isTest } from '../naming/topicMap.ts';
+import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
+import type { PlacedName, PlacedUse } from './placedName.ts';
+import { type TopicSetting, TopicSettings } from './topicSettings.ts';
+
+export class FolderLinks {
+  readonly #settings: TopicSettings;
+  /** The names that are certainly Kafka topics. */
+  readonly #topics = new Set<string>();
+  /** The topic names that Debezium's outbox router can produce, with `routedValue` for the value of the row. */
+  readonly #outboxRoutes: readonly string[];
+  /** The uses that create or manage a topic. */
+  readonly #declarations: readonly UnresolvedUse[];
+  /** The sinks that application code passes a topic to. */
+  readonly #suppliedSinks = new Set<string>();
+  /** The role and name of each use that is not a fallback. */
+  readonly #certainUses = new Set<string>();
+  /** The settings that programs use. They get their direction from those programs. */
+  readonly #usedSettings = new Set<string>();
+
+  /** @param projects the folders with a build file, relative with `/` */
+  constructor(
+    analyses: readonly FileAnalysis[],
+    projects: readonly string[],
+    connectors: readonly ConnectorRule[],
+  ) {
+    const routes = connectors.filter(({ setting }) => setting === 'route.topic.replacement');
+    this.#outboxRoutes = [
+      `outbox.event.${routedValue}`,
+      ...routes.map(({ pattern }) => pattern.replaceAll('\\.', '.')),
+    ];
+    this.#settings = new TopicSettings(
+      analyses.flatMap(({ settings }) => settings),
+      projects,
+    );
+    for (const { name, mention, tentative } of analyses.flatMap(({ names }) => names))
+      if (!mention && tentative === undefined) this.#topics.add(name);
+    const uses = analyses.flatMap((analysis) => analysis.uses).filter(({ path }) => !isTest(path));
+    this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
+    for (const use of uses) {
+      if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);
+      for (const setting of this.#settingsOf(use)) this.#usedSettings.add(placeKey(setting));
+      if (use.certainty === undefined)
+        for (const name of this.#topicsOf(use)) this.#certainUses.add(`${use.role} ${name}`);
+    }
+  }
+
+  /** Combines the names of a file's analysis with its labelled literals, and drops the tentative names that lack evidence. */
+  namesOf(
+    path: string,
+    analysed: readonly PlacedName[],
+    labelled: readonly PlacedName[],
+  ): readonly PlacedName[] {
+    if (analysed.length + labelled.length === 0) return [];
+    const confirmed = [...labelled, ...analysed].filter((name) => this.#isTopic(name, path));
+    const byPosition = new Map(
+      confirmed.map(({ tentative: _, ...name }) => [`${name.line} ${name.start}`, name]),
+    );
+    const names = [...byPosition.values()].sort((a, b) => a.line - b.line || a.start - b.start);
+    return this.#settings.compareDefaults(path, names);
+  }
+
+  /** The name of a use is empty if only the running program knows it. */
+  usesOf(uses: readonly UnresolvedUse[]): readonly PlacedUse[] {
+    const resolved = uses.map((use) => ({ use, topics: this.#topicsOf(use) }));
+    const linesWithTopic = new Set(
+      resolved.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
+    );
+    const placed = resolved.flatMap(({ use, topics }) => {
+      const { role, path, line, isAdministrative } = use;
+      const isUnknown = !linesWithTopic.has(line) && this.#isUnknown(use);
+      const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
+      return names.map((name) => ({ name, role, path, line, ...(isAdministrative && { isAdministrative }) }));
+    });
+    return [...new Map(placed.map((use) => [`${use.role} ${placeKey(use)}`, use])).values()];
+  }
+
+  #topicsOf(use: UnresolvedUse): readonly string[] {
+    if (isDeclaredTopic(use)) return this.#declaredTopic(use.path);
+    const configured = this.#settingsOf(use).map(({ name }) => name);
+    if (configured.length > 0 || use.name === '') return [...new Set(configured)];
+    if (use.tentative === undefined) return [use.name];
+    const routed =
+      use.tentative === 'outbox'
+        ? this.#outboxRoutes.map((route) => route.replace(routedValue, use.name))
+        : [];
+    return [use.name, ...routed].filter((name) => this.#topics.has(name));
+  }
+
+  /** An injected `NewTopic` is known if its service declares only one. */
+  #declaredTopic(path: string): readonly string[] {
+    const own = this.#declarations.filter(
+      (use) => !isDeclaredTopic(use) && this.#settings.isSameService(use.path, path),
+    );
+    const names = new Set(own.flatMap((use) => this.#topicsOf(use)));
+    return names.size === 1 ? [...names] : [];
+  }
+
+  #settingsOf({ setting, tentative, name, path }: UnresolvedUse): readonly TopicSetting[] {
+    const key = setting ?? (tentative === 'binding' && name !== '' ? destinationKey(name) : undefined);
+    return key === undefined ? [] : this.#settings.lookUp(key, path);
+  }
+
+  #isTopic({ name, tentative }: PlacedName, path: string): boolean {
+    if (tentative === undefined) return true;
+    const isBinding = tentative === 'binding' && this.#settings.lookUp(destinationKey(name), path).length > 0;
+    return this.#topics.has(name) && !isBinding;
+  }
+
+  #isUnknown({ tentative, certainty, setting, suppliedBy = [] }: UnresolvedUse): boolean {
+    // A tentative use may belong to another broker, and a guessed setting comes with a separate unknown use.
+    if (tentative !== undefined || certainty !== undefined || setting?.startsWith(unknownPrefix) === true)
+      return false;
+    // The callers of a sink have uses of their own.
+    return !suppliedBy.some((sink) => this.#suppliedSinks.has(sink));
+  }
+
+  #isRedundant(use: UnresolvedUse, name: string): boolean {
+    if (use.certainty === 'fallback') return this.#certainUses.has(`${use.role} ${name}`);
+    return use.isConfiguration === true && use.role === undefined && this.#usedSettings.has(placeKey(use));
+  }
+}
+
+function isDeclaredTopic({ setting }: UnresolvedUse): boolean {
+  return setting?.startsWith(`${declaredTopic}.`) === true;
+}
+
+function destinationKey(binding: string): string {
+  return `spring.cloud.stream.bindings.${binding}.destination`;
+}
+
+function placeKey({ path, line, name }: Pick<PlacedUse, 'path' | 'line' | 'name'>): string {
+  return `${path}:${line} ${name}`;
+}

@@ -1,0 +1,83 @@
+/** Parses the next files of a list in another thread, while this thread analyses the current one. */
+import type { Excerpt } from '../naming/source/code/excerpt.ts';
+import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
+import type { KeyedContext } from './crossFileIndex.ts';
+import type { Parser } from './grammars.ts';
+import { whyPassedBy } from './namesInFile.ts';
+import type { ProgramFile } from './sourceFile.ts';
+
+/** Starting a thread costs more than it saves on fewer files. */
+const minFiles = 100;
+/** The total length of the texts that wait for their analysis. A tree takes five bytes per character. */
+const maxQueuedLength = 1_000_000;
+
+export interface PendingTree {
+  readonly text: string;
+  readonly excerpt: Excerpt | undefined;
+  readonly parse: () => Promise<SyntaxTree>;
+}
+
+export class ParseAhead {
+  readonly #upcoming: Iterator<ProgramFile>;
+  readonly #contextOf: (file: ProgramFile) => KeyedContext;
+  readonly #parser: Parser;
+  readonly #background: Parser | undefined;
+  /** In the order of the list. */
+  readonly #queue = new Map<ProgramFile, PendingTree & { readonly contextKey: string }>();
+  #queuedLength = 0;
+
+  /** `files` are in the order in which they will be taken. */
+  constructor(
+    files: readonly ProgramFile[],
+    contextOf: (file: ProgramFile) => KeyedContext,
+    parser: Parser,
+    background: Parser | undefined,
+  ) {
+    this.#upcoming = (background === undefined || files.length < minFiles ? [] : files).values();
+    this.#contextOf = contextOf;
+    this.#parser = parser;
+    this.#background = background;
+    this.#fill();
+  }
+
+  /** Also accepts a file that is not in the list. */
+  take(file: ProgramFile, context: KeyedContext): PendingTree {
+    const queued = this.#queue.get(file);
+    if (queued === undefined) return pendingTree(file, context, this.#parser);
+    // The files before this one were not needed after all.
+    for (const [earlier, { text }] of this.#queue) {
+      this.#queue.delete(earlier);
+      this.#queuedLength -= text.length;
+      if (earlier === file) break;
+    }
+    this.#fill();
+    // The context may have grown since the file was queued, and then needs more of the file.
+    const { text, excerpt } = queued;
+    const isCurrent =
+      excerpt === undefined ||
+      queued.contextKey === context.key ||
+      file.language.excerpt(text, context)?.text === excerpt.text;
+    return isCurrent ? queued : pendingTree(file, context, this.#parser);
+  }
+
+  #fill(): void {
+    while (this.#background !== undefined && this.#queuedLength < maxQueuedLength) {
+      const { value: file, done } = this.#upcoming.next();
+      if (done === true) return;
+      const context = this.#contextOf(file);
+      const { text, excerpt, parse } = pendingTree(file, context, this.#background);
+      if (whyPassedBy(file.recogniser, text) !== undefined) continue;
+      const tree = parse();
+      // A failure is reported when the file is taken, and does not matter otherwise.
+      tree.catch(() => undefined);
+      this.#queue.set(file, { text, excerpt, parse: () => tree, contextKey: context.key });
+      this.#queuedLength += text.length;
+    }
+  }
+}
+
+function pendingTree(file: ProgramFile, context: KeyedContext, parser: Parser): PendingTree {
+  const text = file.readText();
+  const excerpt = file.language.excerpt(text, context);
+  return { text, excerpt, parse: () => parser.parse(file.language.grammar, excerpt?.text ?? text) };
+}

@@ -1,0 +1,67 @@
+/** Stores the file records of a folder on disk, so that the next process analyses only what has changed. */
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { deserialize, serialize } from 'node:v8';
+import { threadId } from 'node:worker_threads';
+import { type FileRecord, hashOf } from './sourceFile.ts';
+
+export type FileRecords = ReadonlyMap<string, FileRecord>;
+
+/** The caches of the folders that were scanned least recently are deleted above this number. */
+const maxCacheFiles = 20;
+const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
+
+/** The file starts with a line that holds a checksum of the build and the data. Any other content is ignored. */
+export class ScanCache {
+  readonly #directory: string;
+  readonly #file: string;
+  readonly #build: string;
+
+  /** @param build identifies the linter's code, because another build may find other names */
+  constructor(directory: string, scannedFolder: string, build: string) {
+    this.#directory = directory;
+    this.#file = join(directory, `${hashOf(scannedFolder)}.lint`);
+    this.#build = build;
+  }
+
+  /** Returns no records if the cache is missing, damaged or outdated. */
+  load(): FileRecords {
+    try {
+      const content = readFileSync(this.#file);
+      const data = content.subarray(content.indexOf('\n') + 1);
+      const header = content.subarray(0, content.length - data.length).toString();
+      return header === this.#headerOf(data) ? (deserialize(data) as FileRecords) : new Map();
+    } catch {
+      return new Map();
+    }
+  }
+
+  /** Does nothing if the directory is not writable. The next scan is then slower, but has the same result. */
+  save(records: FileRecords): void {
+    const temporary = `${this.#file}.${process.pid}-${threadId}`;
+    try {
+      const data = serialize(records);
+      // The records contain parts of the user's sources.
+      mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
+      writeFileSync(temporary, this.#headerOf(data), { mode: 0o600 });
+      writeFileSync(temporary, data, { flag: 'a' });
+      renameSync(temporary, this.#file);
+      this.#deleteOldFiles();
+    } catch {
+      // A later save deletes a temporary file that is left over.
+    }
+  }
+
+  #headerOf(data: Uint8Array): string {
+    return `${hashOf(`${this.#build} ${hashOf(data)}`)}\n`;
+  }
+
+  #deleteOldFiles(): void {
+    const files = readdirSync(this.#directory)
+      .filter((name) => cacheFileName.test(name))
+      .map((name) => join(this.#directory, name))
+      .map((file) => ({ file, modifiedMs: statSync(file).mtimeMs }))
+      .sort((a, b) => b.modifiedMs - a.modifiedMs);
+    for (const { file } of files.slice(maxCacheFiles)) rmSync(file, { force: true });
+  }
+}

@@ -1,0 +1,153 @@
+/** One file of a scan, with the facts that are known about it without parsing. Those facts are cached by the file's content. */
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import type { Language } from '../naming/source/code/codeRecogniser.ts';
+import { labelledLiterals } from '../naming/source/code/labelledLiterals.ts';
+import { type Family, familyOf, type Outline, outlineOf } from '../naming/source/code/outline.ts';
+import { type WordSet, wordSetOf } from '../naming/source/code/wordSet.ts';
+import { isGenerated } from '../naming/source/generated.ts';
+import type { Recogniser } from '../naming/source/recogniser.ts';
+import { type DecodedText, decodeText, type TextEncoding } from '../text/decodeText.ts';
+import type { CachedAnalysis } from './analysisCache.ts';
+import { mayNameTopics } from './namesInFile.ts';
+import { type PlacedName, placedNames } from './placedName.ts';
+import { messageOf, type Skipped } from './walk.ts';
+
+const maxFileBytes = 2 * 1024 * 1024;
+/** Some file systems store times this coarsely, so a file that is younger can change without a new time. */
+const timeResolutionMs = 2_000;
+
+/** Plain data, which the scan cache stores on disk. */
+export interface FileRecord {
+  /** The size and times of the file. While they stay the same, the file is not read again. Empty if they prove nothing. */
+  stamp: string;
+  readonly hash: string;
+  /** The text has the words without which it cannot name a topic on its own. */
+  readonly mayNameTopics: boolean;
+  /** See `Dialect.projectWide`. */
+  readonly projectWide: { readonly needsBroker: boolean; readonly namesOtherBroker: boolean } | undefined;
+  /** See `labelledLiterals`. */
+  readonly labelled: readonly PlacedName[];
+  /** Set if the encoding was guessed. */
+  readonly encoding: TextEncoding | undefined;
+  /** Built only when another file needs it. */
+  index?: FileIndex;
+  analyses: readonly CachedAnalysis[];
+}
+
+interface FileIndex {
+  readonly outline: Outline | undefined;
+  readonly words: WordSet;
+}
+
+export type ProgramFile = SourceFile & { readonly language: Language };
+
+export class SourceFile {
+  /** Relative to the scanned folder, with `/`. */
+  readonly path: string;
+  readonly recogniser: Recogniser;
+  /** Undefined for a file that is not a program. */
+  readonly language: Language | undefined;
+  readonly family: Family | undefined;
+  readonly record: FileRecord;
+  readonly #location: string;
+
+  private constructor(location: string, path: string, recogniser: Recogniser, record: FileRecord) {
+    this.#location = location;
+    this.path = path;
+    this.recogniser = recogniser;
+    this.language = recogniser.language;
+    this.family = recogniser.language && familyOf(path);
+    this.record = record;
+  }
+
+  /**
+   * Reuses `previous` if the content is unchanged. Returns the reason if the file cannot be used.
+   * @param indexedFamilies the languages whose index will probably be needed. Building it now saves a second read.
+   */
+  static open(
+    location: string,
+    path: string,
+    recogniser: Recogniser,
+    previous: FileRecord | undefined,
+    indexedFamilies: ReadonlySet<Family | undefined>,
+  ): SourceFile | Skipped {
+    let stamp: string;
+    let bytes: Buffer;
+    try {
+      const { size, mtimeMs, ctimeMs } = statSync(location);
+      if (size > maxFileBytes) return { path, reason: 'large' };
+      stamp = Date.now() - mtimeMs < timeResolutionMs ? '' : `${size} ${mtimeMs} ${ctimeMs}`;
+      if (stamp !== '' && previous?.stamp === stamp)
+        return new SourceFile(location, path, recogniser, previous);
+      bytes = readFileSync(location);
+    } catch (error) {
+      return { path, reason: 'unreadable', detail: messageOf(error) };
+    }
+    const hash = hashOf(bytes);
+    if (previous?.hash === hash) return new SourceFile(location, path, recogniser, { ...previous, stamp });
+    const decoded = decodeText(bytes);
+    if (decoded === undefined) return { path, reason: 'binary' };
+    const file = new SourceFile(location, path, recogniser, recordOf(decoded, recogniser, stamp, hash));
+    if (file.family !== undefined && indexedFamilies.has(file.family))
+      file.record.index = indexOf(path, decoded.text);
+    return file;
+  }
+
+  isProgram(): this is ProgramFile {
+    return this.language !== undefined;
+  }
+
+  get index(): FileIndex {
+    this.record.index ??= indexOf(this.path, this.readText());
+    return this.record.index;
+  }
+
+  /** Texts are not retained: those of a large repository would take more memory than everything else. */
+  readText(): string {
+    try {
+      return decodeText(readFileSync(this.#location))?.text ?? '';
+    } catch {
+      // The file was deleted during the scan. The next scan no longer lists it.
+      return '';
+    }
+  }
+}
+
+export function hashOf(content: string | Uint8Array): string {
+  return createHash('sha1').update(content).digest('base64url');
+}
+
+/** See `FileRecord.projectWide`. */
+export function projectWideFacts({ language }: Recogniser, text: string): FileRecord['projectWide'] {
+  const rule = language?.projectWide;
+  return rule && { needsBroker: rule.gate.test(text), namesOtherBroker: rule.others.test(text) };
+}
+
+/** See `FileRecord.labelled`. */
+export function labelledIn({ language }: Recogniser, text: string): readonly PlacedName[] {
+  const literals = language === undefined ? [] : labelledLiterals(text);
+  return literals.length === 0 || isGenerated(text) ? [] : structuredClone(placedNames(text, literals));
+}
+
+function recordOf(
+  { text, encoding, isGuessed }: DecodedText,
+  recogniser: Recogniser,
+  stamp: string,
+  hash: string,
+): FileRecord {
+  return {
+    stamp,
+    hash,
+    mayNameTopics: mayNameTopics(recogniser, text),
+    projectWide: projectWideFacts(recogniser, text),
+    labelled: labelledIn(recogniser, text),
+    encoding: isGuessed ? encoding : undefined,
+    analyses: [],
+  };
+}
+
+function indexOf(path: string, text: string): FileIndex {
+  // A substring keeps its whole text in memory. The clone does not.
+  return { outline: structuredClone(outlineOf(path, text)), words: wordSetOf(text) };
+}

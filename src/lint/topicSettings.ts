@@ -1,0 +1,175 @@
+/**
+ * Connects programs that refer to a topic by the key of a setting, such as `${app.topics.orders}`, with the configuration that has
+ * the name. A key applies within a service, because two services may use the same key for different topics.
+ */
+import { Services } from '../naming/services.ts';
+import { unknownPrefix } from '../naming/source/code/sections.ts';
+import type { Occurrence } from '../naming/source/recogniser.ts';
+import { type ConfigNode, settingsOf } from '../naming/source/text/configTree.ts';
+import { jsonTree } from '../naming/source/text/jsonTree.ts';
+import { environmentTree, propertiesTree } from '../naming/source/text/properties.ts';
+import { normaliseKey } from '../naming/source/text/topicProperties.ts';
+import { yamlTrees } from '../naming/source/text/yamlTree.ts';
+import { isTest } from '../naming/topicMap.ts';
+import { lineFinder, type PlacedName } from './placedName.ts';
+
+/** A setting whose value is a topic name. */
+export interface TopicSetting {
+  /** With dots between its parts. */
+  readonly key: string;
+  readonly name: string;
+  readonly path: string;
+  readonly line: number;
+}
+
+/** A key is also found by at most this many of its last parts. */
+const maxSuffixParts = 5;
+
+export class TopicSettings {
+  /** By the normalised form of each key and of its suffixes. */
+  readonly #bySuffix = new Map<string, TopicSetting[]>();
+  readonly #services: Services;
+
+  /** @param projects the folders with a build file, relative with `/` */
+  constructor(settings: readonly TopicSetting[], projects: readonly string[]) {
+    for (const setting of settings) {
+      const parts = setting.key.split(/\.|__|:/);
+      const suffixes = parts.slice(-maxSuffixParts).map((_, index, last) => last.slice(index).join(''));
+      for (const suffix of new Set([setting.key, ...suffixes].map(normaliseKey))) {
+        const sameSuffix = this.#bySuffix.get(suffix);
+        if (sameSuffix === undefined) this.#bySuffix.set(suffix, [setting]);
+        else sameSuffix.push(setting);
+      }
+    }
+    this.#services = new Services(['', ...projects.filter((one) => one !== '.').map((one) => `/${one}`)]);
+  }
+
+  /** The settings that a key means in the program at `path`. Returns none if they are ambiguous. */
+  lookUp(key: string, path: string): readonly TopicSetting[] {
+    if (key.startsWith(unknownPrefix)) return this.#lookUpSuffix(key, path);
+    const matches = this.#withKey(key);
+    const own = this.#inServiceOf(path, matches);
+    if (own.length > 0) return own;
+    // A configuration server has a file for each service.
+    const service = this.#serviceOf(path).replace(/.*\//, '');
+    const served = matches.filter((setting) => service !== '' && fileNameOf(setting).startsWith(service));
+    if (served.length > 0) return served;
+    // A module without configuration of its own belongs to the application next to it.
+    const nearest = nearestTo(path, matches);
+    const isOneApplication = isUniform(
+      nearest,
+      (setting) => `${this.#serviceOf(setting.path)} ${fileNameOf(setting).replace(/[-.].*/, '')}`,
+    );
+    return isOneApplication || isUniform(nearest, ({ name }) => name) ? nearest : [];
+  }
+
+  isSameService(path: string, otherPath: string): boolean {
+    return this.#serviceOf(path) === this.#serviceOf(otherPath);
+  }
+
+  /** Marks each default that the service's own configuration replaces by another name. */
+  compareDefaults(path: string, names: readonly PlacedName[]): readonly PlacedName[] {
+    return names.map((name) => {
+      if (name.defaultOf === undefined) return name;
+      const own = this.#inServiceOf(path, this.#withKey(name.defaultOf));
+      const [other] = own;
+      const isSame = other === undefined || own.some((setting) => setting.name === name.name);
+      return isSame ? name : { ...name, configured: { name: other.name, path: other.path } };
+    });
+  }
+
+  /** An environment variable matches wherever it is set, so the last part of a setting's key is enough. */
+  #withKey(key: string): readonly TopicSetting[] {
+    const wanted = normaliseKey(key);
+    const index = /\[\d+\]/.exec(key)?.[0] ?? '';
+    return (this.#bySuffix.get(wanted) ?? []).filter(
+      (setting) =>
+        setting.key.includes(index) &&
+        [setting.key, setting.key.slice(setting.key.lastIndexOf('.') + 1)].map(normaliseKey).includes(wanted),
+    );
+  }
+
+  /** See `unknownPrefix` for the form of the key. */
+  #lookUpSuffix(key: string, path: string): readonly TopicSetting[] {
+    const [section = '', ...parts] = key.slice(unknownPrefix.length).split('.');
+    const matches = this.#bySuffix.get(normaliseKey(parts.join(''))) ?? [];
+    const own = this.#inServiceOf(path, matches);
+    const nearest = nearestTo(path, own.length > 0 ? own : matches);
+    const inSection = nearest.filter((setting) => normaliseKey(setting.key).includes(normaliseKey(section)));
+    const best = inSection.length > 0 ? inSection : nearest;
+    const isOneSetting = isUniform(
+      best,
+      (setting) => `${this.#serviceOf(setting.path)} ${normaliseKey(setting.key)}`,
+    );
+    return isOneSetting || isUniform(best, ({ name }) => name) ? best : [];
+  }
+
+  #inServiceOf(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {
+    return settings.filter((setting) => this.isSameService(setting.path, path));
+  }
+
+  #serviceOf(path: string): string {
+    return this.#services.of(`/${path}`);
+  }
+}
+
+/** The settings of a configuration file whose values contain the given names. */
+export function topicSettingsIn(
+  path: string,
+  text: string,
+  names: readonly Occurrence[],
+): readonly TopicSetting[] {
+  if (names.length === 0 || isTest(path)) return [];
+  const settings = treesOf(path, text)
+    .flatMap((tree) => settingsOf(tree))
+    .sort((a, b) => a.text.start - b.text.start);
+  const lineAt = lineFinder(text);
+  let index = 0;
+  return names
+    .toSorted((a, b) => a.start - b.start)
+    .flatMap(({ name, start, end }) => {
+      while ((settings[index + 1]?.text.start ?? Number.POSITIVE_INFINITY) <= start) index += 1;
+      const setting = settings[index];
+      if (
+        setting === undefined ||
+        start < setting.text.start ||
+        end > setting.text.start + setting.text.value.length
+      )
+        return [];
+      return [{ key: setting.path.join('.'), name, path, line: lineAt(start) }];
+    });
+}
+
+/** Adds its key to each default, such as `orders` in `${app.topics.orders:orders}`. */
+export function withSettingKeys(text: string, names: readonly PlacedName[]): readonly PlacedName[] {
+  const lines = text.split('\n');
+  return names.map((name) => {
+    const defaultOf = /\$\{([^{}:]+):[^{}]*$/.exec(lines[name.line]?.slice(0, name.start) ?? '')?.[1]?.trim();
+    return defaultOf === undefined ? name : { ...name, defaultOf };
+  });
+}
+
+function treesOf(path: string, text: string): readonly ConfigNode[] {
+  if (/\.ya?ml/.test(path)) return yamlTrees(text);
+  if (/\.json/.test(path)) return [jsonTree(text) ?? []].flat();
+  if (/\.properties/.test(path)) return [propertiesTree(text)];
+  return /\.env|(?:^|\/)env\.\w+$/.test(path) ? [environmentTree(text)] : [];
+}
+
+/** The settings whose files share the most folders with `path`. */
+function nearestTo(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {
+  const folders = path.split('/');
+  const depths = settings.map((setting) =>
+    setting.path.split('/').findIndex((part, index) => part !== folders[index]),
+  );
+  const deepest = depths.reduce((a, b) => Math.max(a, b), 0);
+  return settings.filter((_, index) => depths[index] === deepest);
+}
+
+function fileNameOf({ path }: TopicSetting): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+function isUniform(settings: readonly TopicSetting[], keyOf: (setting: TopicSetting) => string): boolean {
+  return new Set(settings.map(keyOf)).size === 1;
+}

@@ -1,0 +1,58 @@
+/** Records which files and outline lookups a result was computed from, so that a cached result can be validated. */
+import type { Outlines } from './imports.ts';
+import type { Family } from './outline.ts';
+
+/** The prefix of a key for the content of a file. All other keys are those of `outlineKey`. */
+export const fileKeyPrefix = '/';
+/** The key for all programs of the project. It replaces a list that has grown too long. */
+export const wholeProjectKey = '*';
+const maxKeys = 1_000;
+
+/** The key for the files that declare a name. The empty name stands for the files that re-export other files. */
+export function outlineKey(family: Family, name: string): string {
+  return `${family} ${name}`;
+}
+
+export class Dependencies {
+  readonly #keys = new Set<string>();
+  /** The sets that were added, with their size at that time. */
+  readonly #merged = new Map<ReadonlySet<string>, number>();
+
+  /** A live view: it grows with later lookups. */
+  get keys(): ReadonlySet<string> {
+    return this.#keys;
+  }
+
+  addFile(path: string): void {
+    this.#add(fileKeyPrefix + path);
+  }
+
+  addAll(keys: ReadonlySet<string>): void {
+    if (keys === this.#keys || this.#keys.has(wholeProjectKey) || this.#merged.get(keys) === keys.size)
+      return;
+    this.#merged.set(keys, keys.size);
+    for (const key of keys) this.#add(key);
+  }
+
+  /** Wraps the outlines, so that each lookup is recorded. */
+  recording(outlines: Outlines): Outlines {
+    return {
+      declaring: (name, family) => {
+        this.#add(outlineKey(family, name));
+        return outlines.declaring(name, family);
+      },
+      passing: (family) => {
+        this.#add(outlineKey(family, ''));
+        return outlines.passing(family);
+      },
+    };
+  }
+
+  #add(key: string): void {
+    if (this.#keys.has(wholeProjectKey)) return;
+    this.#keys.add(key);
+    if (key !== wholeProjectKey && this.#keys.size <= maxKeys) return;
+    this.#keys.clear();
+    this.#keys.add(wholeProjectKey);
+  }
+}

@@ -1,0 +1,26 @@
+/**
+ * Finds literals that a program calls a topic, as in `TOPIC = "orders"` or `topic: 'orders'`, without parsing it. Other brokers
+ * have topics too, so such a literal counts only if the same name is a Kafka topic elsewhere in the project.
+ */
+import type { Occurrence } from '../recogniser.ts';
+import { saysOther } from '../text/brokers.ts';
+
+const labelled =
+  /topic(?:_?name|_[A-Z_]{1,60})?["']?\]?(?:\s*:\s*[sS]tr(?:ing)?)?\s*(?::=?|=>?|\()\s*(["'])([\w.-]{3,249})\1(?!\s*\+)/gi;
+const otherLabel = /_(?:GROUP|KEY|PREFIX|SUFFIX|CONFIG|HEADER)(?![A-Z])/;
+const commentStart = /(?:^|\s)(?:\/\/|#|\/?\*|--)/;
+/** A file with more labels is data, or a test of a Kafka tool that the rules cover anyway. */
+const maxLiterals = 100;
+
+export function labelledLiterals(text: string): readonly Occurrence[] {
+  const found: Occurrence[] = [];
+  for (const { 0: match, 2: name = '', index } of text.matchAll(labelled)) {
+    const before = text.slice(Math.max(0, index - 200), index);
+    // A quoted key in lower case usually belongs to the body of a message or a response.
+    if (/^topic["']/.test(match) || otherLabel.test(match.slice(0, -name.length))) continue;
+    if (commentStart.test(before.slice(before.lastIndexOf('\n') + 1))) continue;
+    const end = index + match.length - 1;
+    if (found.push({ name, start: end - name.length, end, tentative: 'label' }) === maxLiterals) break;
+  }
+  return found.length > 0 && saysOther(text) ? [] : found;
+}

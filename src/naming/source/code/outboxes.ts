@@ -1,0 +1,31 @@
+/**
+ * Outbox tables that a connector relays, so that no code of the project reads the topic from a row. A value in such a row counts
+ * as a topic only if another file uses the same topic. See `Purpose.tentative`.
+ */
+import { propertyKey } from './access.ts';
+import type { OpenFile } from './crossFileResolver.ts';
+import type { TopicProperty } from './sinks.ts';
+
+/** The columns that a relay routes by. Debezium's default is `aggregatetype`. */
+const routingColumn = /^(?:topic(?:name)?|destination|eventtype|aggregatetype)$/;
+
+export function declaresOutbox(text: string): boolean {
+  return text.includes('utbox') && /\b(?:class|record|type|interface)\s+\w*Outbox\w*/.test(text);
+}
+
+export function outboxProperties({ view: { path }, scopes }: OpenFile): readonly TopicProperty[] {
+  return scopes.classNames
+    .filter((owner) => owner.includes('Outbox'))
+    .flatMap((owner) =>
+      scopes
+        .membersIn(owner)
+        .filter(
+          ({ name, isFunction }) =>
+            isFunction !== true && routingColumn.test(propertyKey(name).replaceAll('_', '')),
+        )
+        .map(({ name }): TopicProperty => {
+          const access = [{ name, isCall: false }];
+          return { kind: 'property', path, owner, access, purpose: { role: 'writes', tentative: 'outbox' } };
+        }),
+    );
+}

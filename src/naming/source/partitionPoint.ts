@@ -1,0 +1,12 @@
+/** Binary search in a sorted list. */
+
+/** Returns the number of leading items that satisfy the predicate. No later item may satisfy it. */
+export function partitionPoint<T>(items: ArrayLike<T>, isBefore: (item: T) => boolean): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (isBefore(items[middle] as T)) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}

@@ -1,0 +1,80 @@
+/** Shows in the status bar that the search for topic names failed or left files out. It is hidden otherwise. */
+import * as vscode from 'vscode';
+import type { WorkspaceNames } from './workspaceNames.ts';
+
+const command = 'eddy.naming.showIncomplete';
+
+export class IncompleteStatus implements vscode.Disposable {
+  readonly #names: WorkspaceNames;
+  readonly #item = vscode.window.createStatusBarItem(
+    'eddy.naming.incomplete',
+    vscode.StatusBarAlignment.Left,
+  );
+  readonly #subscriptions: vscode.Disposable;
+
+  constructor(names: WorkspaceNames) {
+    this.#names = names;
+    this.#item.name = vscode.l10n.t('Topic names');
+    this.#item.command = command;
+    this.#subscriptions = vscode.Disposable.from(
+      this.#item,
+      names.onDidChange(() => this.#update()),
+      vscode.commands.registerCommand(command, () => this.#showDetails()),
+    );
+  }
+
+  dispose(): void {
+    this.#subscriptions.dispose();
+  }
+
+  #gaps(): { readonly files: readonly vscode.Uri[]; readonly failure: string | undefined } {
+    const { reports } = this.#names;
+    return {
+      files: reports.flatMap(({ incomplete }) => incomplete),
+      failure: reports.find(({ failure }) => failure)?.failure,
+    };
+  }
+
+  #update(): void {
+    const { files, failure } = this.#gaps();
+    if (failure === undefined && files.length === 0) {
+      this.#item.hide();
+      return;
+    }
+    this.#item.text = `$(warning) ${vscode.l10n.t('Topic names incomplete')}`;
+    this.#item.tooltip = failure === undefined ? limitReached(files.length) : searchFailed(failure);
+    this.#item.show();
+  }
+
+  async #showDetails(): Promise<void> {
+    const { files, failure } = this.#gaps();
+    if (failure !== undefined) {
+      const retry = vscode.l10n.t('Try Again');
+      if ((await vscode.window.showWarningMessage(searchFailed(failure), retry)) === retry)
+        await vscode.commands.executeCommand('eddy.naming.checkWorkspace');
+      return;
+    }
+    const items = files.map((uri) => ({ label: vscode.workspace.asRelativePath(uri), uri }));
+    const picked = await vscode.window.showQuickPick(items, {
+      title: vscode.l10n.t('Files that were not fully analyzed'),
+      placeHolder: vscode.l10n.t('Topic names in these files may be missing. Select a file to open it.'),
+    });
+    if (picked !== undefined) await vscode.window.showTextDocument(picked.uri);
+  }
+}
+
+function limitReached(fileCount: number): string {
+  return fileCount === 1
+    ? vscode.l10n.t('The analysis of 1 file reached a limit, so some topic names may be missing.')
+    : vscode.l10n.t(
+        'The analysis of {0} files reached a limit, so some topic names may be missing.',
+        fileCount,
+      );
+}
+
+function searchFailed(reason: string): string {
+  return vscode.l10n.t(
+    'The search for topic names failed: {0}. To skip large or generated folders, list them in a .ignore file.',
+    reason,
+  );
+}

@@ -1,0 +1,40 @@
+/** Records what the scans of one workspace folder left out, for the log and the status bar. */
+import * as vscode from 'vscode';
+import type { FolderNames } from '../../lint/control.ts';
+
+export class ScanReport {
+  /** The files whose analysis reached a limit in the last scan. */
+  incomplete: readonly vscode.Uri[] = [];
+  /** The reason why the last scan failed. */
+  failure: string | undefined;
+  readonly #folder: vscode.Uri;
+  readonly #log: vscode.LogOutputChannel;
+  /** A folder is scanned after every change, but each file is logged only once. */
+  readonly #logged = new Set<string>();
+
+  constructor(folder: vscode.Uri, log: vscode.LogOutputChannel) {
+    this.#folder = folder;
+    this.#log = log;
+  }
+
+  succeeded(skipped: FolderNames['skipped']): void {
+    this.failure = undefined;
+    this.incomplete = skipped
+      .filter(({ reason }) => reason === 'incomplete')
+      .map(({ path }) => vscode.Uri.joinPath(this.#folder, path));
+    for (const { path, reason, detail = '' } of skipped) {
+      if (this.#logged.has(`${reason} ${path}`)) continue;
+      this.#logged.add(`${reason} ${path}`);
+      if (reason === 'failed') this.#log.warn(`The linter could not read ${path}: ${detail}`);
+      else if (reason === 'incomplete')
+        this.#log.warn(`The analysis of ${path} reached a limit. Topic names may be missing.`);
+      else if (reason === 'generated' || reason === 'large')
+        this.#log.info(`Topic names are not checked in ${path}: ${reason}`);
+    }
+  }
+
+  failed(error: unknown): void {
+    this.failure = error instanceof Error ? error.message : String(error);
+    this.#log.warn(`The search for topic names in ${this.#folder.fsPath} failed: ${this.failure}`);
+  }
+}

@@ -1,0 +1,40 @@
+/** The supervision of the linter's thread, against a worker that hangs on every file whose name starts with `hang`. */
+import assert from 'node:assert/strict';
+import { join } from 'node:path';
+import { LintThread } from '../../../src/host/lintThread.ts';
+import { TestFolder } from '../lint/files.ts';
+
+const hangingWorker = `const { parentPort } = require('node:worker_threads');
+parentPort.on('message', ({ id, folder, paths, excluded }) => {
+  for (const path of paths.filter((path) => !excluded.includes(path))) {
+    parentPort.postMessage({ kind: 'progress', id, folder, progress: { finished: 0, path } });
+    if (path.startsWith('hang')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+  }
+  parentPort.postMessage({ kind: 'scanned', id, result: { skipped: excluded } });
+});`;
+
+describe('the thread of the linter', function () {
+  this.timeout(30_000);
+  const folder = new TestFolder();
+  let thread: LintThread;
+  beforeEach(() => {
+    folder.make();
+    folder.write({ 'worker.cjs': hangingWorker });
+    thread = new LintThread(join(folder.root, 'worker.cjs'), { timeoutMs: 700 });
+  });
+  afterEach(async () => {
+    await thread.close();
+    folder.remove();
+  });
+
+  it('repeats a scan without the file on which it hangs, and does not analyse that file again', async () => {
+    const { skipped } = await thread.scan('/project', { paths: ['a.ts', 'hang.ts', 'b.ts'] });
+    assert.deepEqual(skipped, ['hang.ts']);
+    assert.equal((await thread.namesIn('/project', 'hang.ts', '')).passedBy, 'incomplete');
+  });
+
+  it('gives up with the reason after three restarts', async () => {
+    const paths = ['hang1.ts', 'hang2.ts', 'hang3.ts', 'hang4.ts'];
+    await assert.rejects(thread.scan('/project', { paths }), /the linter made no progress for 0\.7 s/);
+  });
+});

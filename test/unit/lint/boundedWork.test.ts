@@ -1,0 +1,97 @@
+/** The work of a scan is linear in the size of the project, and a limit keeps what was found. Work is counted in steps, not in time. */
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { defaultLimits, type ScanLimits } from '../../../src/lint/folderAnalysis.ts';
+import { type FolderNames, FolderScan } from '../../../src/lint/folderScan.ts';
+import { cyclicProject, type Links, languages, plantedTopic } from './cyclicProjects.ts';
+import { producerOf, TestFolder } from './files.ts';
+import { installedGrammars } from './installedGrammars.ts';
+
+const maxStepsPerModule = 2_500;
+
+async function scan(
+  files: Readonly<Record<string, string>>,
+  limits: Partial<ScanLimits> = {},
+): Promise<FolderNames> {
+  const folder = new TestFolder();
+  folder.make();
+  try {
+    folder.write(files);
+    return await new FolderScan(folder.root, installedGrammars, {
+      limits: { ...defaultLimits, ...limits },
+    }).scan();
+  } finally {
+    folder.remove();
+  }
+}
+
+const namesOf = ({ files }: FolderNames) => files.flatMap(({ names }) => names.map(({ name }) => name));
+const problemsOf = ({ skipped }: FolderNames) => skipped.map(({ path, reason }) => `${path} ${reason}`);
+
+describe('the work of a scan', function () {
+  this.timeout(60_000);
+  const link: fc.Arbitrary<Links> = fc.tuple(fc.nat(999), fc.nat(999));
+
+  for (const language of languages)
+    it(`is linear in ${language} projects with cyclic constants, functions and wrappers`, async () => {
+      const isLinear = async (links: readonly Links[]) => {
+        const result = await scan(cyclicProject(language, links));
+        assert.ok(
+          result.steps <= links.length * maxStepsPerModule,
+          `${result.steps} steps for ${links.length} modules`,
+        );
+        // A chain through dozens of files may reach the limit of depth.
+        assert.deepEqual(
+          problemsOf(result).filter((problem) => !problem.endsWith('incomplete')),
+          [],
+        );
+        assert.ok(namesOf(result).includes(plantedTopic));
+      };
+      for (const [size, numRuns] of [
+        [4, 3],
+        [20, 2],
+        [100, 1],
+      ] as const) {
+        const projects = fc.array(fc.noBias(link), { minLength: size, maxLength: size });
+        await fc.assert(fc.asyncProperty(projects, isLinear), { numRuns, endOnFailure: true });
+      }
+    });
+
+  it('is small where files pass a class literal of the same name to one helper', async () => {
+    const test = (id: number) =>
+      `import org.testcontainers.redis.Cache;\nimport tools.Fixtures;\nclass T${id} { static final Cache cache = Fixtures.open(Cache.class); }`;
+    const helper =
+      'import org.springframework.util.Assert;\nimport org.testcontainers.kafka.KafkaContainer;\nenum Fixtures { A; static <C> C open(Class<C> type) { return of(type).createContainer(type); } }';
+    const tests = Array.from({ length: 8 }, (_, id) => [`tests/T${id}.java`, test(id)]);
+    const result = await scan({ 'tools/Fixtures.java': helper, ...Object.fromEntries(tests) });
+    assert.ok(result.steps < 9 * maxStepsPerModule, `${result.steps} steps`);
+    assert.deepEqual([namesOf(result), problemsOf(result)], [[], []]);
+  });
+
+  it('keeps the literals of a file that exhausts its budget, and analyses the other files fully', async () => {
+    const constants = Array.from(
+      { length: 100 },
+      (_, id) => `const t${id} = 'c${id}';\nproducer.send({ topic: t${id}, messages: [] });\n`,
+    );
+    const result = await scan(
+      {
+        'a.ts': `${producerOf()}${constants.join('')}producer.send({ topic: 'literal', messages: [] });`,
+        'b.ts': producerOf('b'),
+      },
+      { maxStepsPerFile: 50 },
+    );
+    assert.deepEqual(problemsOf(result), ['a.ts incomplete']);
+    assert.deepEqual(
+      namesOf(result).filter((name) => ['c0', 'c99', 'literal', 'b'].includes(name)),
+      ['c0', 'literal', 'b'],
+    );
+  });
+
+  it('reports the files that are left when the budget of the scan is exhausted', async () => {
+    const result = await scan(
+      { 'a.ts': producerOf('a'), 'b.ts': producerOf('b'), 'c.ts': 'export {};' },
+      { maxStepsPerScan: 1 },
+    );
+    assert.deepEqual([namesOf(result), problemsOf(result)], [['a'], ['b.ts incomplete']]);
+  });
+});
