@@ -125,8 +125,8 @@ export function projectWideFacts({ language }: Recogniser, text: string): FileRe
 }
 
 /** See `FileRecord.labelled`. */
-export function labelledIn({ language }: Recogniser, text: string): readonly PlacedName[] {
-  const literals = language === undefined ? [] : labelledLiterals(text);
+export function labelledIn({ language, hasLabels }: Recogniser, text: string): readonly PlacedName[] {
+  const literals = language === undefined && hasLabels !== true ? [] : labelledLiterals(text);
   return literals.length === 0 || isGenerated(text) ? [] : structuredClone(placedNames(text, literals));
 }
 

@@ -90,6 +90,8 @@ export interface Recogniser {
   readonly largest?: number;
   /** Values of `topicProperties` are looked for even so: any text may hold one. */
   readonly readsProperties?: true;
+  /** Is searched with `labelledLiterals`, like a program. */
+  readonly hasLabels?: true;
   readonly grammar?: GrammarName;
   /** Of programs, which are read beside the others of their folder. */
   readonly language?: Language;

@@ -41,7 +41,7 @@ const typescript = {
   projectWide: {
     module: /^@nestjs\/microservices\/kafka$/,
     said: /\bTransport\.KAFKA\b/,
-    gate: /@(?:Event|Message)Pattern\(|\bClientProxy\b/,
+    gate: /\b(?:Event|Message)Pattern\(|\bClientProxy\b/,
     others: /\bTransport\.(?!KAFKA\b)[A-Z]+\b/,
   },
   clientTypes: /^(?:ClientKafka\w*|Producer)$/,

@@ -66,7 +66,7 @@ export function codeRecogniser(definition: LanguageDefinition): Recogniser {
     projectWide?.said.test(text) === true;
   return {
     paths,
-    gate: new RegExp(`${gate.source}|Outbox`, gate.flags),
+    gate: new RegExp(`${gate.source}|Out[bB]ox`, gate.flags),
     mayName: (text) => declaresOutbox(text) || (gate.test(text) && hasPlaces(text)),
     grammar,
     language,

@@ -10,7 +10,8 @@ export function propertyArgument(creation: Call, name: string, scopes: Scopes): 
   if (byName !== undefined) return byName.value;
   if (callee.kind === 'member' && /^build$/i.test(callee.name))
     return builderArgument(callee.of, propertyKey(name));
-  return given[scopes.constructorIndexOf(lastName(callee) ?? '', name) ?? -1]?.value;
+  const argument = given[scopes.constructorIndexOf(lastName(callee) ?? '', name) ?? -1]?.value;
+  return argument ?? (name === 'name' ? creation.entryName : undefined);
 }
 
 /** The argument of `topic` in `Outbox.builder().topic("orders")`. */

@@ -8,7 +8,8 @@ import type { Rule } from './rules.ts';
 export const csharpLibraries = /kafka|^Streamiz\./i;
 
 const flow = /^KafkaFlow(?:\.|$)/;
-const massTransit = /^MassTransit(?:\.|$)/;
+/** With a global `using`, only the call of `UsingKafka` shows the library. */
+const massTransit = /^MassTransit(?:\.|$)|^UsingKafka$/;
 const streamiz = /^Streamiz\./;
 
 /** Confluent's producer, and wrappers around one; KafkaFlow's has another order of arguments. */
@@ -154,6 +155,16 @@ const others: readonly Rule[] = [
   { form: 'new', name: /^ConsumerOptions$/, places: ['0'], library: /^KafkaNet/ },
 ];
 
+/** `services.AddKafkaConsumer(options => options.Topic = "orders")`, where the project or a library defines that method. */
+const optionSetter: Rule = {
+  form: 'call',
+  name: /^Topic(?:s|Names?)?=$/,
+  on: /^(?:[a-z]|opts?|options|cfg|config)$/,
+  hint: /AddKafka/,
+  library: /^AddKafka(?:Consumer|Producer)$/,
+  places: ['0'],
+};
+
 export const csharpRules: readonly Rule[] = [
   ...confluent,
   ...mocks,
@@ -164,6 +175,7 @@ export const csharpRules: readonly Rule[] = [
   ...azure,
   ...wolverine,
   ...others,
+  optionSetter,
   ...containerRules,
 ];
 

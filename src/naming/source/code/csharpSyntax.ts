@@ -70,7 +70,7 @@ export const csharpSyntax = syntaxOf({
     conditional_expression: choice('consequence', 'alternative'),
     switch_expression: arms(undefined, 'switch_expression_arm'),
     binary_expression: binary({ '+': joined, '??': either, '==': compared }),
-    invocation_expression: firstOf(reflected, call('function', argumentsOf)),
+    invocation_expression: firstOf(nameOfSymbol, reflected, call('function', argumentsOf)),
     object_creation_expression: (node, of) => made(node, field(node, 'type'), of),
     implicit_object_creation_expression: (node, of) => made(node, targetTypeOf(node), of),
     anonymous_object_creation_expression: anonymous,
@@ -101,6 +101,14 @@ function member(node: KnownNode, of: ReadExpression): Expression {
     /^(?:Current)?Value$/.test(nameOf(field(receiver, 'name')));
   if (!isHolder) return direct;
   return choiceOf([direct, memberOf(of(field(receiver, 'expression')), property, node.startIndex)]);
+}
+
+/** `nameof(OrderPaid)` is a text. It covers the whole call, so that no fix replaces the symbol by a topic name. */
+function nameOfSymbol(node: KnownNode): Expression | undefined {
+  const value = textAt(node, 'function') === 'nameof' ? /(\w+)\s*\)$/.exec(node.text)?.[1] : undefined;
+  return value === undefined
+    ? undefined
+    : { kind: 'text', value, start: node.startIndex, end: node.endIndex };
 }
 
 /** An attribute of the class, whichever: what it holds is what the program's attributes say. */

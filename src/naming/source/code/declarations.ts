@@ -4,7 +4,7 @@ import { callOf, choiceOf, elementOf, type Given, type Note, reference } from '.
 import type { KnownNode } from './knownNode.ts';
 import { field, type Part, part, textAt } from './nodes.ts';
 import type { Places } from './places.ts';
-import { type Expression, lastName, methodCall } from './program.ts';
+import { type Expression, lastName, methodCall, type Text } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 
 /** What a part says, undefined where nothing is written. */
@@ -32,8 +32,12 @@ export function enumEntry(places: Places, name: Part, argumentsOf: Given): Note 
     const place = places.classOf(node);
     const { owner = '' } = place;
     const at = node.startIndex;
-    const value = callOf(reference(owner, at), argumentsOf(node, of), at, 'new');
-    to.declare({ name: textAt(node, name), ...place, type: owner, value });
+    const entry = textAt(node, name);
+    const start = part(node, name)?.startIndex ?? at;
+    // The range ends before the identifier's last letter, so that no fix replaces the identifier by a topic name.
+    const entryName: Text = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
+    const value = { ...callOf(reference(owner, at), argumentsOf(node, of), at, 'new'), entryName };
+    to.declare({ name: entry, ...place, type: owner, value });
   };
 }
 

@@ -157,18 +157,19 @@ function sinksAt({ value, use }: Place, file: OpenFile): readonly Sink[] {
 }
 
 /**
- * Objects are followed only from calls that publish or subscribe, and only if the object or its first member is about messages. Tools and
+ * Objects are followed only from calls that publish or subscribe, and only if the object or its first member is about messages, or the object is one of options. Tools and
  * libraries pass partitions and nodes through hundreds of classes, and following all of those finds hardly any topic.
  */
 function isAboutMessages(object: Instance | HandedOver): boolean {
   const holder = object.kind === 'instance' ? object.owner : `${object.to.name} ${object.to.type}`;
-  return messageWord.test(holder + formatPath(object.access.slice(0, 1)));
+  return messageWord.test(holder + formatPath(object.access.slice(0, 1))) || /^opt(?:ion)?s /.test(holder);
 }
 
-/** In the sources of a library, the rules already describe classes such as `ProducerRecord`. */
+/** In the sources of Apache Kafka, the rules already describe classes such as `ProducerRecord`. */
 function hasRule(sink: Sink, { rules }: Dialect): boolean {
   const type = sink.kind === 'wrapper' ? (sink.owner ?? sink.name) : sink.owner;
-  return rules.some(({ form, name }) => form === 'new' && name.test(type));
+  const isInKafka = sink.path.includes('org/apache/kafka/');
+  return isInKafka && rules.some(({ form, name }) => form === 'new' && name.test(type));
 }
 
 function clientFields(

@@ -1,6 +1,6 @@
 /** Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them. */
 import { containerRules } from './containerRules.ts';
-import { afterTopicOption, inAddress, inAssignment, inConstant } from './picks.ts';
+import { afterTopicOption, inAddress, inAssignment, inConstant, inProperties } from './picks.ts';
 import type { Rule } from './rules.ts';
 
 /** Packages of Kafka libraries; a plain `org.springframework.messaging` is RabbitMQ's too. */
@@ -73,6 +73,14 @@ const clients: readonly Rule[] = [
 ];
 
 const springRules: readonly Rule[] = [
+  {
+    form: 'annotation',
+    name: /^(?:SpringBootTest|TestPropertySource)$/,
+    places: ['properties'],
+    pick: inProperties,
+    hint: /topic|destination/i,
+    saysKafka: true,
+  },
   {
     form: 'call',
     name: /^send$/,

@@ -10,12 +10,12 @@ import type { TopicProperty } from './sinks.ts';
 const routingColumn = /^(?:topic(?:name)?|destination|eventtype|aggregatetype)$/;
 
 export function declaresOutbox(text: string): boolean {
-  return text.includes('utbox') && /\b(?:class|record|type|interface)\s+\w*Outbox\w*/.test(text);
+  return /\b(?:class|record|type|interface)\s+\w*Out[bB]ox/.test(text);
 }
 
 export function outboxProperties({ view: { path }, scopes }: OpenFile): readonly TopicProperty[] {
   return scopes.classNames
-    .filter((owner) => owner.includes('Outbox'))
+    .filter((owner) => /Out[bB]ox/.test(owner))
     .flatMap((owner) =>
       scopes
         .membersIn(owner)

@@ -1,4 +1,5 @@
 /** Names that are only a part of what a call is given: of an address, of JSON, of a command. See `Rule.pick`. */
+import { isTuning } from '../text/topicKeys.ts';
 import { type Expression, said, type Text } from './program.ts';
 import type { Values } from './values.ts';
 
@@ -33,6 +34,23 @@ export const inConstant: Picker = (given) =>
 /** The first argument, if a later one mentions Kafka: `default="orders", help="Kafka topic to read"`. */
 export const ifHelpMentionsKafka: Picker = ([value, ...help]) =>
   value !== undefined && help.some((text) => /\bkafka\b/i.test(said(text))) ? [value] : [];
+
+/** Spring's test properties: `"kafka.topics.paid=orders"` and `"kafka.topics.paid=" + ORDERS`. */
+export const inProperties: Picker = (given, values) =>
+  given
+    .flatMap((list) => (list.kind === 'sequence' ? list.items : [list]))
+    .flatMap((property): readonly Expression[] => {
+      const [first = property, ...rest] = partsOf(property);
+      const key = said(first).split('=')[0] ?? '';
+      if (
+        !/topic|destination$/i.test(key) ||
+        !/kafka|cloud\.stream/i.test(key) ||
+        isTuning(key.replace(/.*\./, ''))
+      )
+        return [];
+      if (rest.length === 0) return matchesIn(first, /(?<==\s?)(?!(?:true|false)$)[\w.-]+$/g, values);
+      return rest.length === 1 && said(first).endsWith('=') ? rest : [];
+    });
 
 /** A variable that holds topic names: `KAFKA_CREATE_TOPICS`, `KAFKA_ORDERS_TOPIC`, `KAFKA_TOPIC_NAME`. */
 const topicVariable = /^(?!.*_(?:AUTO|ENABLE|ALLOW)_)\w*KAFKA_(?:\w+_)?TOPICS?(?:_NAMES?)?$/;

@@ -61,6 +61,8 @@ export interface Call {
   readonly form: 'call' | 'new' | 'annotation';
   readonly callee: Expression;
   readonly arguments: readonly Argument[];
+  /** For the construction of an enum entry: the value of its `name()`. */
+  readonly entryName?: Text;
   /** The start of the call, as an offset. */
   readonly at: number;
 }

@@ -22,7 +22,10 @@ export class RuleWords {
       const key = `${hint} ${library}`;
       const group = groups.get(key) ?? { receiver: hint && wordPattern(hint), library, words: [] };
       groups.set(key, group);
-      group.words.push(inText(name.source) + (form === 'struct' ? '' : afterCalledName));
+      // An assignment to a member is read as a call of `member=`.
+      const word = name.source.replace(/(?<![=(|:])=\$$/, '$');
+      const after = word === name.source ? afterCalledName : String.raw`\s*=(?!=)`;
+      group.words.push(inText(word) + (form === 'struct' ? '' : after));
     }
     this.#groups = Array.from(groups.values(), ({ words, ...group }) => ({
       ...group,

@@ -98,7 +98,11 @@ export class Values {
   join(parts: readonly Expression[]): Found {
     const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
     const areWritten = parts.map(({ kind }) => kind === 'text');
-    return combined(texts, areWritten, this.#budget);
+    // With an optional prefix that may be empty, the whole may be what the caller passes for the other part.
+    const [required, ...more] = parts.filter((_, index) => !texts[index]?.some(({ value }) => value === ''));
+    const supplied =
+      required === undefined || more.length > 0 ? [] : this.resolve(required).filter(isSupplied);
+    return [...combined(texts, areWritten, this.#budget), ...supplied];
   }
 
   /** The values that the file puts into any map or configuration under a key. */

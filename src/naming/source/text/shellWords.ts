@@ -72,6 +72,12 @@ function read(words: readonly Word[], variables: Variables): void {
 
 /** `NAME=value`, `NAME=(a b)`, `NAME=([a]=3 [b]=6)`; a word that stays a word is none. */
 function assign(word: Word, variables: Variables): boolean {
+  // `NAME["a"]=3`
+  const [, array, key] = /^([A-Za-z_]\w*)\[([\w.-]+)\]=/.exec(word.text) ?? [];
+  if (array !== undefined && key !== undefined) {
+    variables.add(`!${array}`, [{ text: key, start: word.start + array.length + 1, isUnknown: false }]);
+    return true;
+  }
   const [whole, name, value] = /^([A-Za-z_]\w*)\+?=(.*)$/s.exec(word.text) ?? [];
   if (whole === undefined || name === undefined || value === undefined) return false;
   const start = word.start + whole.length - value.length;
@@ -144,9 +150,11 @@ function rawCommands(text: string, start: number): readonly (readonly Word[])[] 
   return commands.filter((command) => command.length > 0);
 }
 
-/** Offsets are exact where quotes surround the whole word, or what follows `=` in it. */
+/** Offsets are exact where quotes surround the whole word, the key of an array, or what follows `=`. */
 function unquoted(word: string, start: number): Word {
   const isUnknown = /\$\(|`/.test(word);
+  const hasQuotedKey = /^\w+\[["']/.test(word);
+  if (hasQuotedKey) return { text: word.replaceAll(/["']/g, ''), start: start + 1, isUnknown };
   const [, name = '', quote = '', inside] = /^([\w.-]*=)?(["'])(.*)\2$/s.exec(word) ?? [];
   if (inside === undefined) return { text: word.replaceAll(/["']/g, ''), start, isUnknown };
   if (name !== '') return { text: `${name}${inside}`, start: start + quote.length, isUnknown };

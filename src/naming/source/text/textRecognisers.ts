@@ -53,11 +53,11 @@ export const textRecognisers: readonly Recogniser[] = [
     readsProperties: true,
     find: findInEnvironment,
   },
-  { paths: /\.(?:http|rest)$/, gate: /topic/i, largest, find: findInHttpRequests },
+  { paths: /\.(?:http|rest)$/, gate: /topic/i, largest, hasLabels: true, find: findInHttpRequests },
   { paths: /(?:^|\/)kafka[-_./]topics\.(?:txt|list)$/i, gate: /\w/, largest, find: findInTopicList },
   { paths: /\.ipynb$/, gate: /kafka|faust|quixstreams/i, find: findInNotebook },
   { paths: /\.(?:tf|tofu)$/, gate: topic, find: findInTerraform },
-  { paths: /\.(?:k?sql)$/i, gate: topic, find: findInSql },
+  { paths: /\.(?:k?sql)$/i, gate: topic, hasLabels: true, find: findInSql },
   {
     paths: /\.(?:sh|bash|zsh|ksh|bat|cmd|psm?1)$|(?:^|\/)(?:Jenkinsfile|Procfile)$/i,
     gate: topic,

@@ -81,7 +81,9 @@ function block(source: string, from: number, to: number, isFolded: boolean): Con
   for (const line of raw) {
     const cut = Math.min(indent, line.length);
     lines.push({ from: value.length, source: at + cut });
-    value += `${line.slice(cut).replace(/\r$/, ' ')}${isFolded ? ' ' : '\n'}`;
+    // Folded, a comment would swallow the rest of a script. Its author means it to end with the line.
+    const isJoined = isFolded && !/^\s*#/.test(line);
+    value += `${line.slice(cut).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
     at += line.length + 1;
   }
   return { kind: 'text', value, start: first + indent, lines };
