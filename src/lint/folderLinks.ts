@@ -1,6 +1,8 @@
 /** Completes the result of each file with the facts that only the whole folder has: settings, bindings and callers. */
 
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
+import type { Role } from '../naming/source/code/roles.ts';
+import { addTo } from '../naming/source/code/scopes.ts';
 import { declaredTopic, unknownPrefix } from '../naming/source/code/sections.ts';
 import { isTest } from '../naming/topicMap.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
@@ -21,6 +23,9 @@ export class FolderLinks {
   readonly #certainUses = new Set<string>();
   /** The settings that programs use. They get their direction from those programs. */
   readonly #usedSettings = new Set<string>();
+
+  /** The roles of the settings that only a shared module uses. The arrow belongs to the service that has the setting. */
+  readonly #sharedRoles = new Map<string, Role[]>();
 
   /** @param projects the folders with a build file, relative with `/` */
   constructor(
@@ -47,6 +52,11 @@ export class FolderLinks {
       if (use.certainty === undefined)
         for (const name of this.#topicsOf(use)) this.#certainUses.add(`${use.role} ${name}`);
     }
+    for (const { setting: key, role, path, tentative } of uses) {
+      if (key === undefined || role === undefined || tentative !== undefined) continue;
+      for (const setting of this.#settings.ofOtherServices(key, path))
+        if (!this.#usedSettings.has(placeKey(setting))) addTo(this.#sharedRoles, placeKey(setting), role);
+    }
   }
 
   /** Combines the names of a file's analysis with its labelled literals, and drops the tentative names that lack evidence. */
@@ -66,7 +76,9 @@ export class FolderLinks {
 
   /** The name of a use is empty if only the running program knows it. */
   usesOf(uses: readonly UnresolvedUse[]): readonly PlacedUse[] {
-    const resolved = uses.map((use) => ({ use, topics: this.#topicsOf(use) }));
+    const resolved = uses
+      .flatMap((use) => this.#sharedRoles.get(placeKey(use))?.map((role) => ({ ...use, role })) ?? [use])
+      .map((use) => ({ use, topics: this.#topicsOf(use) }));
     const linesWithTopic = new Set(
       resolved.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
     );

@@ -29,6 +29,8 @@ export class TopicSettings {
   /** By the normalised form of each key and of its suffixes. */
   readonly #bySuffix = new Map<string, TopicSetting[]>();
   readonly #services: Services;
+  /** The services that have topic settings. */
+  readonly #configured: ReadonlySet<string>;
 
   /** @param projects the folders with a build file, relative with `/` */
   constructor(settings: readonly TopicSetting[], projects: readonly string[]) {
@@ -42,6 +44,7 @@ export class TopicSettings {
       }
     }
     this.#services = new Services(['', ...projects.filter((one) => one !== '.').map((one) => `/${one}`)]);
+    this.#configured = new Set(settings.map(({ path }) => this.#serviceOf(path)));
   }
 
   /** The settings that a key means in the program at `path`. Returns none if they are ambiguous. */
@@ -61,6 +64,14 @@ export class TopicSettings {
       (setting) => `${this.#serviceOf(setting.path)} ${fileNameOf(setting).replace(/[-.].*/, '')}`,
     );
     return isOneApplication || isUniform(nearest, ({ name }) => name) ? nearest : [];
+  }
+
+  /** The settings of all services, if the key belongs to a shared module that each of them configures on its own. */
+  ofOtherServices(key: string, path: string): readonly TopicSetting[] {
+    const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
+    const matches = suffix === undefined ? this.#withKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
+    const isShared = !this.#configured.has(this.#serviceOf(path)) && this.lookUp(key, path).length === 0;
+    return isShared && isUniform(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
   }
 
   isSameService(path: string, otherPath: string): boolean {

@@ -152,7 +152,9 @@ function sinksAt({ value, use }: Place, file: OpenFile): readonly Sink[] {
     if (element.kind !== 'instance' && element.kind !== 'handedOver') return [];
     if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
     if (element.kind === 'handedOver') return [wrapperFor(file, element, purpose) ?? []].flat();
-    return element.access.length > 0 ? [{ ...element, kind: 'property', purpose }] : [];
+    // Another service may fill a request, and then the direction is not its own.
+    const role = /(?:Request|Dto|DTO)$/.test(element.owner) ? undefined : purpose.role;
+    return element.access.length > 0 ? [{ ...element, kind: 'property', purpose: { ...purpose, role } }] : [];
   });
 }
 

@@ -43,14 +43,15 @@ export function fieldTypesOf(file: OpenFile, expression: Expression): readonly s
   });
 }
 
-/** Whether a class of the project has a method that looks like a library's, but takes no topic: `send(key, note)`. */
+/** Whether a class of the project has a method that looks like a library's, but whose first argument is not the topic: `send(key, note)`. */
 export function takesPayloadFirst({ outside }: OpenFile, type: string, method: string): boolean {
   return outside.instancesOf(type).some(({ path, owner }) =>
     outside.inspect(path, ({ scopes }) => {
       const parameters = scopes.parametersOf(method).filter((one) => scopes.homeOf(one) === owner);
       const first = parameters.filter(({ parameter }) => parameter?.index === 0);
-      const takesTopic = parameters.some(({ name }) => /topic/i.test(name));
-      return !takesTopic && first.length > 0 && first.every(({ name }) => payloadParameter.test(name));
+      const topics = parameters.filter(({ name }) => /topic/i.test(name));
+      if (topics.length > 0) return topics.every(({ parameter }) => parameter?.index !== 0) && first.length === 1;
+      return first.length > 0 && first.every(({ name }) => payloadParameter.test(name));
     }),
   );
 }

@@ -100,7 +100,9 @@ export class Types {
     const saysTopic = ({ name }: Declaration) =>
       this.#scopes.parametersOf(name).some((one) => /topic/i.test(one.name));
     if (own.length > 0 || callee.kind !== 'member') return own.length > 0 && !own.some(saysTopic);
-    return this.typesOf(callee.of).some((type) => this.#otherFiles?.takesPayloadFirst(type, callee.name));
+    const types = this.typesOf(callee.of);
+    // Without a type, the receiver may be the class of a static method.
+    return (types.length > 0 ? types : [lastName(callee.of) ?? '']).some((type) => this.#otherFiles?.takesPayloadFirst(type, callee.name));
   }
 
   /** The modules that the expression, or what made it, was imported from. */
@@ -161,4 +163,4 @@ const makesBuilder = /^(?:[cC]reate|[bB]uilder|newBuilder|of|from|with\w*|New\w*
 
 /** Calls that give back what they are called on, or the like of it. */
 const keepsType =
-  /^(?:build|Build|create|connect|start|get|unwrap|expect|clone|new|set\w*|with\w*|Set\w*|With\w*|use|await|as_ref|borrow|lock|apply|also|let|connectRx|getObject|getInstance|instance|value)$/;
+  /^(?:build|Build\w*|create|connect|start|get|unwrap|expect|clone|new|set\w*|with\w*|Set\w*|With\w*|use|await|as_ref|borrow|lock|apply|also|let|connectRx|getObject|getInstance|instance|value)$/;
