@@ -108,7 +108,8 @@ export class LintThread {
     const { maxHeapMb = defaultMaxHeapMb, cacheDirectory, ownsProcess } = this.#options;
     const worker = new Worker(this.#bundle, {
       workerData: { cacheDirectory, ownsProcess } satisfies LintSetup,
-      resourceLimits: { maxOldGenerationSizeMb: maxHeapMb },
+      // V8's default for the young generation would double the memory of a scan.
+      resourceLimits: { maxOldGenerationSizeMb: maxHeapMb, maxYoungGenerationSizeMb: 24 },
     });
     worker.on('message', (response: LintResponse) => this.#receive(worker, response));
     worker.on('error', (error: NodeJS.ErrnoException) => {

@@ -175,16 +175,19 @@ export class FolderScan {
     };
     const projects = new Set<string>();
     const indexedFamilies = new Set<Family | undefined>();
+    let seen = 0;
     let finished = 0;
     for await (const path of only ?? filesBelow(this.#folder, (skipped) => listing.skipped.push(skipped))) {
-      if (isManifest(path)) projects.add(posix.dirname(path));
-      const recogniser = recogniserOf(path);
-      if (recogniser === undefined) continue;
-      if (listing.paths.push(path) % filesPerSlice === 0) {
+      seen += 1;
+      if (seen % filesPerSlice === 0) {
         progress?.({ finished });
         await setImmediate();
         signal?.throwIfAborted();
       }
+      if (isManifest(path)) projects.add(posix.dirname(path));
+      const recogniser = recogniserOf(path);
+      if (recogniser === undefined) continue;
+      listing.paths.push(path);
       const previous = records.get(path);
       const file: SourceFile | Skipped = excluded.includes(path)
         ? { path, reason: 'incomplete' }

@@ -69,7 +69,8 @@ export class TopicSettings {
   /** The settings of all services, if the key belongs to a shared module that each of them configures on its own. */
   ofOtherServices(key: string, path: string): readonly TopicSetting[] {
     const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
-    const matches = suffix === undefined ? this.#withKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
+    const matches =
+      suffix === undefined ? this.#withKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
     const isShared = !this.#configured.has(this.#serviceOf(path)) && this.lookUp(key, path).length === 0;
     return isShared && isUniform(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
   }

@@ -2,8 +2,7 @@
  * The files of a folder that a linter may look at: what ignore files leave, without what others have written
  * (`node_modules`). It reads none of them.
  */
-import type { Dirent } from 'node:fs';
-import { readdir } from 'node:fs/promises';
+import { type Dirent, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type FolderRules, isIgnored, rulesAbove, rulesBelow, withFilesOf } from './ignoreRules.ts';
 
@@ -44,7 +43,7 @@ export async function* filesBelow(root: string, skip: (skipped: Skipped) => void
   ];
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
     const { folder, above } = next;
-    const entries = await entriesOf(join(root, folder), folder, skip);
+    const entries = entriesOf(join(root, folder), folder, skip);
     const names = entries.map(({ name }) => name);
     const rules = await withFilesOf(above, join(root, folder), names);
     const folders: typeof waiting = [];
@@ -61,13 +60,10 @@ export async function* filesBelow(root: string, skip: (skipped: Skipped) => void
   }
 }
 
-async function entriesOf(
-  path: string,
-  folder: string,
-  skip: (skipped: Skipped) => void,
-): Promise<readonly Dirent[]> {
+/** A blocking call takes a fraction of the time of an asynchronous one, and a scan has its own thread. */
+function entriesOf(path: string, folder: string, skip: (skipped: Skipped) => void): readonly Dirent[] {
   try {
-    const entries = await readdir(path, { withFileTypes: true });
+    const entries = readdirSync(path, { withFileTypes: true });
     return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
   } catch (error) {
     skip({ path: folder, reason: 'unreadable', detail: messageOf(error) });

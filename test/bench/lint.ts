@@ -1,11 +1,11 @@
 /**
- * What it costs to lint a large folder: `cli.cjs lint` on some thousand generated files, as a ratio to `rg -il kafka` on the same
- * files in the same run. Before that, what long files cost. `EDDY_CLI` names another build's `cli.cjs` to compare with.
+ * Measures `cli.cjs lint` on large folders, without and with its cache, as a ratio to `rg -c topic` in the same run. Without
+ * arguments, it measures long files and generated folders. `EDDY_CLI` names the `cli.cjs` of another build.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import { generate, generatedFolders } from './lintFolders.ts';
 import { costOf, measureLongFiles } from './lintLongFiles.ts';
 import { heading, mebibyte, mebibytes, median, milliseconds, say } from './say.ts';
@@ -15,28 +15,45 @@ const cli = process.env.EDDY_CLI ?? join(import.meta.dirname, '..', '..', 'dist'
 const hasRipgrep = spawnSync('rg', ['--version']).status === 0;
 
 if (!existsSync(cli)) throw new Error('build first: npm run build');
-measureLongFiles(cli);
+const givenFolders = process.argv.slice(2);
+if (givenFolders.length === 0) measureLongFiles(cli);
 heading('lint of a folder', 'time', 'memory', 'ripgrep', 'ratio');
-for (const folder of generatedFolders) {
+for (const folder of givenFolders) measure(basename(resolve(folder)), folder);
+for (const folder of givenFolders.length === 0 ? generatedFolders : []) {
   const root = mkdtempSync(join(tmpdir(), 'eddy-bench-lint-'));
   try {
     generate(root, folder);
-    say(`${folder.files.toLocaleString('en')} files ${folder.what}`, ...measure(root));
+    measure(`${folder.files.toLocaleString('en')} files ${folder.what}`, root);
   } finally {
     rmSync(root, { recursive: true, force: true });
   }
 }
 
-function measure(folder: string): readonly string[] {
-  const lint: number[] = [];
-  const memory: number[] = [];
-  const search: number[] = [];
-  for (let round = 0; round < rounds; round += 1) {
-    lint.push(timeOf(() => memory.push(costOf(cli, folder).mebibytes * mebibyte)));
-    search.push(timeOf(() => spawnSync('rg', ['-il', 'kafka', folder], { maxBuffer: 2 ** 28 })));
+function measure(label: string, folder: string): void {
+  const runs = Array.from({ length: rounds }, () => {
+    const cache = mkdtempSync(join(tmpdir(), 'eddy-bench-cache-'));
+    try {
+      const searchMs = timeOf(() => spawnSync('rg', ['-c', 'topic', folder], { maxBuffer: 2 ** 28 }));
+      return { searchMs, first: runLint(folder, cache), cached: runLint(folder, cache) };
+    } finally {
+      rmSync(cache, { recursive: true, force: true });
+    }
+  });
+  const searchMs = median(runs.map((run) => run.searchMs));
+  for (const kind of ['first', 'cached'] as const) {
+    const timeMs = median(runs.map((run) => run[kind].timeMs));
+    const memory = mebibytes(median(runs.map((run) => run[kind].sizeBytes)));
+    const peer = hasRipgrep
+      ? [milliseconds(searchMs), `${(timeMs / searchMs).toFixed(0)} times`]
+      : ['not installed'];
+    say(kind === 'first' ? label : '  again, with the cache', milliseconds(timeMs), memory, ...peer);
   }
-  const peer = [milliseconds(median(search)), `${(median(lint) / median(search)).toFixed(1)} times`];
-  return [milliseconds(median(lint)), mebibytes(median(memory)), ...(hasRipgrep ? peer : ['not installed'])];
+}
+
+function runLint(folder: string, cache: string): { readonly timeMs: number; readonly sizeBytes: number } {
+  const start = performance.now();
+  const sizeBytes = costOf(cli, folder, { ...process.env, EDDY_CACHE_DIR: cache }).mebibytes * mebibyte;
+  return { timeMs: performance.now() - start, sizeBytes };
 }
 
 function timeOf(work: () => unknown): number {

@@ -86,14 +86,15 @@ interface Cost {
 
 /** Says at the end of a process what it took, as the last line of its standard error. */
 const tell = `import { writeSync } from 'node:fs';
-process.on('exit', () => {
+import { isMainThread } from 'node:worker_threads';
+if (isMainThread) process.on('exit', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   writeSync(2, '\\n' + (userCPUTime + systemCPUTime) + ' ' + maxRSS);
 });`;
 
-export function costOf(cli: string, path: string): Cost {
+export function costOf(cli: string, path: string, env = process.env): Cost {
   const args = ['--import', `data:text/javascript,${encodeURIComponent(tell)}`, cli, 'lint', path];
-  const { status, stderr } = spawnSync(process.execPath, args, { maxBuffer: 2 ** 28, encoding: 'utf8' });
+  const { status, stderr } = spawnSync(process.execPath, args, { maxBuffer: 2 ** 28, encoding: 'utf8', env });
   // 1 is what it says of its findings, not of itself.
   if (status !== 0 && status !== 1) throw new Error(`lint: ${stderr}`);
   const [microseconds = Number.NaN, kibibytes = Number.NaN] = (stderr.split('\n').at(-1) ?? '')

@@ -4,11 +4,12 @@
  * other; pictures in test-results/.
  */
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { errorNames, eventually, failureOf } from '../conformance/support.ts';
+import { producerOf } from '../unit/lint/files.ts';
 import { freePortRange } from './codeServer.ts';
 import {
   choose,
@@ -178,4 +179,19 @@ describe('the linter in the workbench', function () {
   });
 
   const kafka = () => new Kafka({ brokers: [`127.0.0.1:${port}`], logLevel: logLevel.NOTHING });
+
+  it('shows in the status bar which files were not fully analysed', async () => {
+    const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');
+    const file = join(bench?.workspace ?? '', 'web', 'chain.js');
+    writeFileSync(file, `${producerOf()}${chain}producer.send({ topic: t0, messages: [] });\n`);
+    await command(page, 'Eddy: Check Topic Names in Workspace');
+    const status = page.locator('.statusbar-item', { hasText: 'Topic names incomplete' });
+    await status.click({ timeout: 60_000 });
+    await page.locator('.quick-input-list', { hasText: 'web/chain.js' }).waitFor();
+    await page.screenshot({ path: join(pictures, 'naming-incomplete.png') });
+    await page.keyboard.press('Escape');
+    rmSync(file);
+    await command(page, 'Eddy: Check Topic Names in Workspace');
+    await status.waitFor({ state: 'hidden' });
+  });
 });

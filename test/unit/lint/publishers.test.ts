@@ -153,20 +153,28 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     'a shared module publishes for each service that configures it',
     {
       'common/pom.xml': '',
-      'common/Bus.java': sender('Bus', `@Value("\${out}") String out; void send() { template.send(out, ""); }`),
+      'common/Bus.java': sender(
+        'Bus',
+        `@Value("\${out}") String out; void send() { template.send(out, ""); }`,
+      ),
       'till/pom.xml': '',
       'till/application.yml': 'out: paid\n',
       'depot/pom.xml': '',
       'depot/application.yml': 'out: packed\n',
     },
-    ['common/Bus.java writes (unknown)', 'depot/application.yml writes packed', 'till/application.yml writes paid'],
+    [
+      'common/Bus.java writes (unknown)',
+      'depot/application.yml writes packed',
+      'till/application.yml writes paid',
+    ],
   ],
   [
     'a helper that is named like a client takes the topic in its own position',
     {
       'KafkaHelper.cs':
         'using Confluent.Kafka;\nstatic class KafkaHelper { public static void Produce(string servers, string topic) { var client = new ProducerBuilder<string, string>(null).BuildTraced(); client.Produce(topic, null); } }',
-      'Till.cs': 'using Confluent.Kafka;\nclass Till { void Pay() => KafkaHelper.Produce("localhost", "paid"); }',
+      'Till.cs':
+        'using Confluent.Kafka;\nclass Till { void Pay() => KafkaHelper.Produce("localhost", "paid"); }',
     },
     ['Till.cs writes paid'],
   ],
@@ -174,7 +182,10 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     'a request that carries a topic gives its sender no direction',
     {
       'SendRequest.java': 'record SendRequest(String topic) {}',
-      'Gateway.java': sender('Gateway', 'void on(Inbox inbox) { SendRequest request = inbox.take(); template.send(request.topic(), ""); }'),
+      'Gateway.java': sender(
+        'Gateway',
+        'void on(Inbox inbox) { SendRequest request = inbox.take(); template.send(request.topic(), ""); }',
+      ),
       'Till.java': 'class Till { void pay() { http.post(new SendRequest("paid")); } }',
     },
     ['Gateway.java writes (unknown)'],

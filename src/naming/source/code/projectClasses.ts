@@ -50,7 +50,8 @@ export function takesPayloadFirst({ outside }: OpenFile, type: string, method: s
       const parameters = scopes.parametersOf(method).filter((one) => scopes.homeOf(one) === owner);
       const first = parameters.filter(({ parameter }) => parameter?.index === 0);
       const topics = parameters.filter(({ name }) => /topic/i.test(name));
-      if (topics.length > 0) return topics.every(({ parameter }) => parameter?.index !== 0) && first.length === 1;
+      if (topics.length > 0)
+        return topics.every(({ parameter }) => parameter?.index !== 0) && first.length === 1;
       return first.length > 0 && first.every(({ name }) => payloadParameter.test(name));
     }),
   );

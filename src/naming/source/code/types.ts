@@ -102,7 +102,9 @@ export class Types {
     if (own.length > 0 || callee.kind !== 'member') return own.length > 0 && !own.some(saysTopic);
     const types = this.typesOf(callee.of);
     // Without a type, the receiver may be the class of a static method.
-    return (types.length > 0 ? types : [lastName(callee.of) ?? '']).some((type) => this.#otherFiles?.takesPayloadFirst(type, callee.name));
+    return (types.length > 0 ? types : [lastName(callee.of) ?? '']).some((type) =>
+      this.#otherFiles?.takesPayloadFirst(type, callee.name),
+    );
   }
 
   /** The modules that the expression, or what made it, was imported from. */

@@ -1,6 +1,6 @@
 /** Limits the work that the analysis of one file may cause, including the work in the files that it refers to. */
 
-/** A step resolves one expression or handles one value. The largest files of apache/kafka need about a tenth of this. */
+/** A step resolves one expression or handles one value. */
 export const maxStepsPerFile = 1_000_000;
 /** Keeps a long chain of declarations from overflowing the call stack. */
 const maxDepth = 200;
