@@ -2,6 +2,8 @@
  * Runs the linter in a thread with limits on its memory and time, so that no workspace can harm the editor or the command line.
  * The thread starts with the first request. If a file exceeds a limit, the scan is repeated in a new thread without that file.
  */
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type {
   FolderNames,
@@ -31,6 +33,11 @@ const defaultTimeoutMs = 60_000;
 /** Each restart excludes one more file. */
 const maxRestarts = 3;
 
+interface AnalysedFile {
+  readonly folder: string;
+  readonly path: string;
+}
+
 interface PendingRequest {
   resolve(response: LintResponse): void;
   reject(error: Error): void;
@@ -44,10 +51,10 @@ export class LintThread {
   readonly #bundle: string;
   readonly #options: LintThreadOptions;
   readonly #pending = new Map<number, PendingRequest>();
-  /** The files that have stopped a thread, by folder. */
-  readonly #excluded = new Map<string, readonly string[]>();
+  /** The files that have stopped a thread. Each is excluded until it is saved again. */
+  #excluded: readonly (AnalysedFile & { readonly modifiedMs: number | undefined })[] = [];
   #worker: Worker | undefined;
-  #current: { readonly folder: string; readonly path: string } | undefined;
+  #current: AnalysedFile | undefined;
   #watchdog: NodeJS.Timeout | undefined;
   #lastId = 0;
 
@@ -59,7 +66,7 @@ export class LintThread {
 
   /** Finds the names in a text. `folder` is a path on disk, and `path` is relative to it. */
   async namesIn(folder: string, path: string, text: string): Promise<TextNames> {
-    if (this.#excluded.get(folder)?.includes(path) !== true) {
+    if (!this.#excludedIn(folder).includes(path)) {
       const response = await this.#request({ kind: 'text', id: this.#nextId(), folder, path, text });
       if (response.kind === 'found') return response.result;
     }
@@ -74,7 +81,7 @@ export class LintThread {
       const cancel = () => this.#worker?.postMessage({ kind: 'cancel', id } satisfies LintRequest);
       signal?.addEventListener('abort', cancel, { once: true });
       try {
-        const excluded = this.#excluded.get(folder) ?? [];
+        const excluded = this.#excludedIn(folder);
         const response = await this.#request({ kind: 'scan', id, folder, paths, excluded }, progress);
         if (response.kind === 'scanned') return response.result;
         throw new Error(`the linter responded to a scan with "${response.kind}"`);
@@ -88,6 +95,11 @@ export class LintThread {
 
   async close(): Promise<void> {
     await this.#worker?.terminate();
+  }
+
+  #excludedIn(folder: string): readonly string[] {
+    this.#excluded = this.#excluded.filter((file) => file.modifiedMs === modifiedMsOf(file));
+    return this.#excluded.filter((file) => file.folder === folder).map(({ path }) => path);
   }
 
   #nextId(): number {
@@ -154,14 +166,20 @@ export class LintThread {
   #fail(worker: Worker, error: Error): void {
     if (worker !== this.#worker) return;
     clearTimeout(this.#watchdog);
-    if (error instanceof LimitExceeded && this.#current !== undefined) {
-      const { folder, path } = this.#current;
-      this.#excluded.set(folder, [...(this.#excluded.get(folder) ?? []), path]);
-    }
+    if (error instanceof LimitExceeded && this.#current !== undefined)
+      this.#excluded = [...this.#excluded, { ...this.#current, modifiedMs: modifiedMsOf(this.#current) }];
     this.#worker = undefined;
     this.#current = undefined;
     const pending = [...this.#pending.values()];
     this.#pending.clear();
     for (const { reject } of pending) reject(error);
+  }
+}
+
+function modifiedMsOf({ folder, path }: AnalysedFile): number | undefined {
+  try {
+    return statSync(join(folder, path)).mtimeMs;
+  } catch {
+    return undefined;
   }
 }

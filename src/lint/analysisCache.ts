@@ -18,6 +18,7 @@ export class AnalysisCache {
   readonly #programs: FolderPrograms;
   /** A scan may analyse a file with several contexts as the index grows. The next scan repeats those steps from the cache. */
   readonly #used = new Set<CachedAnalysis>();
+  readonly #added = new Set<CachedAnalysis>();
 
   constructor(programs: FolderPrograms) {
     this.#programs = programs;
@@ -37,11 +38,20 @@ export class AnalysisCache {
     const entry = { contextKey, fingerprint: this.#programs.fingerprint(analysis.dependencies), analysis };
     record.analyses = [...record.analyses, entry];
     this.#used.add(entry);
+    this.#added.add(entry);
   }
 
   /** Removes the entries that this scan did not use. */
   prune(files: readonly SourceFile[]): void {
-    for (const { record } of files)
-      record.analyses = record.analyses.filter((entry) => this.#used.has(entry));
+    keepEntries(files, (entry) => this.#used.has(entry));
   }
+
+  /** If a file changed during the scan, any new entry may be based on content that its fingerprint does not describe. */
+  discardUnreliable(files: readonly SourceFile[]): void {
+    if (files.some(({ hasChanged }) => hasChanged)) keepEntries(files, (entry) => !this.#added.has(entry));
+  }
+}
+
+function keepEntries(files: readonly SourceFile[], isKept: (entry: CachedAnalysis) => boolean): void {
+  for (const { record } of files) record.analyses = record.analyses.filter(isKept);
 }

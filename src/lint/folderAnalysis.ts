@@ -79,6 +79,15 @@ export class FolderAnalysis {
   }
 
   async run(): Promise<void> {
+    try {
+      await this.#analyseAll();
+      this.#cache.prune(this.#files);
+    } finally {
+      this.#cache.discardUnreliable(this.#files);
+    }
+  }
+
+  async #analyseAll(): Promise<void> {
     const programs = this.#files.filter((file) => file.isProgram());
     // Callers mostly come after the files that they call, so that few files are parsed twice.
     const ordered = programs.toSorted((a, b) => layerOf(a) - layerOf(b));
@@ -90,7 +99,6 @@ export class FolderAnalysis {
     const others = this.#files.filter(({ family }) => family === undefined);
     await this.#analyseTexts(others.filter(({ recogniser }) => recogniser.readsProperties !== true));
     await this.#analyseTexts(others.filter(({ recogniser }) => recogniser.readsProperties === true));
-    this.#cache.prune(this.#files);
   }
 
   /** Analyses the programs whose context has changed, until there are none. */

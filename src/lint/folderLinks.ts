@@ -68,7 +68,7 @@ export class FolderLinks {
     if (analysed.length + labelled.length === 0) return [];
     const confirmed = [...labelled, ...analysed].filter((name) => this.#isTopic(name, path));
     const byPosition = new Map(
-      confirmed.map(({ tentative: _, ...name }) => [`${name.line} ${name.start}`, name]),
+      confirmed.map(({ tentative: _, ...name }) => [`${name.line} ${name.start} ${name.name}`, name]),
     );
     const names = [...byPosition.values()].sort((a, b) => a.line - b.line || a.start - b.start);
     return this.#settings.compareDefaults(path, names);

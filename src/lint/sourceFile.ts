@@ -21,7 +21,7 @@ const timeResolutionMs = 2_000;
 export interface FileRecord {
   /** The size and times of the file. While they stay the same, the file is not read again. Empty if they prove nothing. */
   stamp: string;
-  readonly hash: string;
+  hash: string;
   /** The text has the words without which it cannot name a topic on its own. */
   readonly mayNameTopics: boolean;
   /** See `Dialect.projectWide`. */
@@ -106,11 +106,24 @@ export class SourceFile {
   /** Texts are not retained: those of a large repository would take more memory than everything else. */
   readText(): string {
     try {
-      return decodeText(readFileSync(this.#location))?.text ?? '';
+      const bytes = readFileSync(this.#location);
+      if (hashOf(bytes) !== this.record.hash) this.#markChanged();
+      return decodeText(bytes)?.text ?? '';
     } catch {
-      // The file was deleted during the scan. The next scan no longer lists it.
+      this.#markChanged();
       return '';
     }
+  }
+
+  /** The file was changed or deleted after it was listed. */
+  get hasChanged(): boolean {
+    return this.record.hash === '';
+  }
+
+  /** The next scan then replaces the record, even if the content has changed back. */
+  #markChanged(): void {
+    this.record.stamp = '';
+    this.record.hash = '';
   }
 }
 

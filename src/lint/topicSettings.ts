@@ -2,7 +2,8 @@
  * Connects programs that refer to a topic by the key of a setting, such as `${app.topics.orders}`, with the configuration that has
  * the name. A key applies within a service, because two services may use the same key for different topics.
  */
-import { Services } from '../naming/services.ts';
+import { posix } from 'node:path';
+import { nearestTo, Services } from '../naming/services.ts';
 import { unknownPrefix } from '../naming/source/code/sections.ts';
 import type { Occurrence } from '../naming/source/recogniser.ts';
 import { type ConfigNode, settingsOf } from '../naming/source/text/configTree.ts';
@@ -28,6 +29,7 @@ const maxSuffixParts = 5;
 export class TopicSettings {
   /** By the normalised form of each key and of its suffixes. */
   readonly #bySuffix = new Map<string, TopicSetting[]>();
+  readonly #lookups = new Map<string, readonly TopicSetting[]>();
   readonly #services: Services;
   /** The services that have topic settings. */
   readonly #configured: ReadonlySet<string>;
@@ -49,14 +51,27 @@ export class TopicSettings {
 
   /** The settings that a key means in the program at `path`. Returns none if they are ambiguous. */
   lookUp(key: string, path: string): readonly TopicSetting[] {
-    if (key.startsWith(unknownPrefix)) return this.#lookUpSuffix(key, path);
+    return this.#cached(`own ${key}`, path, () =>
+      key.startsWith(unknownPrefix) ? this.#lookUpSuffix(key, path) : this.#lookUpKey(key, path),
+    );
+  }
+
+  /** The result of a lookup depends only on the folder of the program. */
+  #cached(request: string, path: string, find: () => readonly TopicSetting[]): readonly TopicSetting[] {
+    const key = `${request} ${posix.dirname(path)}`;
+    const found = this.#lookups.get(key) ?? find();
+    this.#lookups.set(key, found);
+    return found;
+  }
+
+  #lookUpKey(key: string, path: string): readonly TopicSetting[] {
     const matches = this.#withKey(key);
     const own = this.#inServiceOf(path, matches);
     if (own.length > 0) return own;
     // A configuration server has a file for each service.
     const service = this.#serviceOf(path).replace(/.*\//, '');
     const served = matches.filter((setting) => service !== '' && fileNameOf(setting).startsWith(service));
-    if (served.length > 0) return served;
+    if (served.length > 0 || this.#configured.has(this.#serviceOf(path))) return served;
     // A module without configuration of its own belongs to the application next to it.
     const nearest = nearestTo(path, matches);
     const isOneApplication = isUniform(
@@ -68,11 +83,13 @@ export class TopicSettings {
 
   /** The settings of all services, if the key belongs to a shared module that each of them configures on its own. */
   ofOtherServices(key: string, path: string): readonly TopicSetting[] {
-    const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
-    const matches =
-      suffix === undefined ? this.#withKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
-    const isShared = !this.#configured.has(this.#serviceOf(path)) && this.lookUp(key, path).length === 0;
-    return isShared && isUniform(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
+    if (this.#configured.has(this.#serviceOf(path)) || this.lookUp(key, path).length > 0) return [];
+    return this.#cached(`others ${key}`, path, () => {
+      const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
+      const matches =
+        suffix === undefined ? this.#withKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
+      return isUniform(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
+    });
   }
 
   isSameService(path: string, otherPath: string): boolean {
@@ -97,7 +114,9 @@ export class TopicSettings {
     return (this.#bySuffix.get(wanted) ?? []).filter(
       (setting) =>
         setting.key.includes(index) &&
-        [setting.key, setting.key.slice(setting.key.lastIndexOf('.') + 1)].map(normaliseKey).includes(wanted),
+        [setting.key, /[A-Z][A-Za-z\d]*_\w+$|(?<=\.)[A-Z\d]+$/.exec(setting.key)?.[0] ?? '']
+          .map(normaliseKey)
+          .includes(wanted),
     );
   }
 
@@ -106,7 +125,7 @@ export class TopicSettings {
     const [section = '', ...parts] = key.slice(unknownPrefix.length).split('.');
     const matches = this.#bySuffix.get(normaliseKey(parts.join(''))) ?? [];
     const own = this.#inServiceOf(path, matches);
-    const nearest = nearestTo(path, own.length > 0 ? own : matches);
+    const nearest = nearestTo(path, this.#configured.has(this.#serviceOf(path)) ? own : matches);
     const inSection = nearest.filter((setting) => normaliseKey(setting.key).includes(normaliseKey(section)));
     const best = inSection.length > 0 ? inSection : nearest;
     const isOneSetting = isUniform(
@@ -166,16 +185,6 @@ function treesOf(path: string, text: string): readonly ConfigNode[] {
   if (/\.json/.test(path)) return [jsonTree(text) ?? []].flat();
   if (/\.properties/.test(path)) return [propertiesTree(text)];
   return /\.env|(?:^|\/)env\.\w+$/.test(path) ? [environmentTree(text)] : [];
-}
-
-/** The settings whose files share the most folders with `path`. */
-function nearestTo(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {
-  const folders = path.split('/');
-  const depths = settings.map((setting) =>
-    setting.path.split('/').findIndex((part, index) => part !== folders[index]),
-  );
-  const deepest = depths.reduce((a, b) => Math.max(a, b), 0);
-  return settings.filter((_, index) => depths[index] === deepest);
 }
 
 function fileNameOf({ path }: TopicSetting): string {

@@ -53,3 +53,17 @@ export function shortPaths(paths: readonly string[]): ReadonlyMap<string, string
   }
   return names;
 }
+
+/** The files that share the most folders with `path`. */
+export function nearestTo<File extends { readonly path: string }>(
+  path: string,
+  files: readonly File[],
+): readonly File[] {
+  if (files.length < 2) return files;
+  const folders = path.split('/');
+  const depths = files.map((file) =>
+    file.path.split('/').findIndex((part, index) => part !== folders[index]),
+  );
+  const deepest = depths.reduce((a, b) => Math.max(a, b));
+  return files.filter((_, index) => depths[index] === deepest);
+}

@@ -5,7 +5,10 @@
 
 /** Marks of webpack, esbuild, Parcel and Browserify; a minified bundle is known by its lines. */
 const bundled =
-  /^\s*(?:function __webpack_require__\(|var __commonJS(?:Min)? = |\/\*{6}\/|var parcelRequire|parcelRequire ?=|\(function\(\)\{function r\(e,n,t\))/m;
+  /^[ \t]*(?:function __webpack_require__\(|var __commonJS(?:Min)? = |\/\*{6}\/|var parcelRequire|parcelRequire ?=|\(function\(\)\{function r\(e,n,t\))/m;
+
+/** A much faster test that every match of `bundled` passes. */
+const bundlerWord = /__webpack_require__|__commonJS|\/\*{6}\/|parcelRequire|function r\(e,n,t\)/;
 
 /** What a compiler ends its files with; a map that is part of the file makes a long line of it. */
 const compiled = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
@@ -14,7 +17,8 @@ const compiled = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
 const longestLine = 1_000;
 
 export function isGenerated(text: string): boolean {
-  return compiled.test(text.slice(text.lastIndexOf('\n//'))) || isMinified(text) || bundled.test(text);
+  const isBundled = bundlerWord.test(text) && bundled.test(text);
+  return isBundled || compiled.test(text.slice(text.lastIndexOf('\n//'))) || isMinified(text);
 }
 
 /** Most of it lies in lines of code that are too long for people. */

@@ -27,14 +27,16 @@ describe('the thread of the linter', function () {
     folder.remove();
   });
 
-  it('repeats a scan without the file on which it hangs, and does not analyse that file again', async () => {
-    const { skipped } = await thread.scan('/project', { paths: ['a.ts', 'hang.ts', 'b.ts'] });
+  it('repeats a scan without the file on which it hangs, and skips that file until it is saved', async () => {
+    const { skipped } = await thread.scan(folder.root, { paths: ['a.ts', 'hang.ts', 'b.ts'] });
     assert.deepEqual(skipped, ['hang.ts']);
-    assert.equal((await thread.namesIn('/project', 'hang.ts', '')).passedBy, 'incomplete');
+    assert.equal((await thread.namesIn(folder.root, 'hang.ts', '')).passedBy, 'incomplete');
+    folder.write({ 'hang.ts': 'saved' });
+    assert.deepEqual((await thread.scan(folder.root, { paths: ['a.ts'] })).skipped, []);
   });
 
   it('gives up with the reason after three restarts', async () => {
     const paths = ['hang1.ts', 'hang2.ts', 'hang3.ts', 'hang4.ts'];
-    await assert.rejects(thread.scan('/project', { paths }), /the linter made no progress for 0\.7 s/);
+    await assert.rejects(thread.scan(folder.root, { paths }), /the linter made no progress for 0\.7 s/);
   });
 });

@@ -38,12 +38,15 @@ class Till {
   void pay() {
     ${noise}
     String unused = "unused";
+    // The same as in prepare()
     List<String> all = new ArrayList<>();
     all.add("listed");
     for (int index = 0; index < 3; index++) { ${noise} }
     if (isOpen) log.debug("open"); else send("closed");
     all.forEach(each -> { ${noise} send(each); });
     send(late);
+    ${'/'.repeat(80)}
+    return;
   }
   void build() { ${noise} check(new Entry("constructed")); }
   void unrelated() { ${noise} ${noise} }

@@ -191,6 +191,41 @@ const cases: readonly (readonly [title: string, files: Files, uses: readonly str
     ['Gateway.java writes (unknown)'],
   ],
   [
+    'a module name means the module of the same service',
+    {
+      'till/main.py': 'from kafka import KafkaProducer\nfrom config import OUT\nKafkaProducer().send(OUT)\n',
+      'till/config.py': 'OUT = "paid"\n',
+      'depot/config.py': 'OUT = "packed"\n',
+    },
+    ['till/main.py writes paid'],
+  ],
+  [
+    'a service with its own settings does not use those of another, or a longer key',
+    {
+      'till/pom.xml': '',
+      'till/Till.java': sender(
+        'Till',
+        `@Value("\${topic:paid}") String out; void pay() { template.send(out, ""); }`,
+      ),
+      'till/application.yml': kafkaYaml('kafka.audit.topic: audited\n'),
+      'depot/pom.xml': '',
+      'depot/application.yml': 'topic: packed\n',
+    },
+    ['till/Till.java writes paid'],
+  ],
+  [
+    'an overload without a topic does not take its message for one',
+    {
+      'Bus.cs':
+        'using Confluent.Kafka;\nclass Bus { public void Emit(string topic, string body, int tries = 1) => producer.Produce(topic, body); public void Emit(string body) {} }',
+      'Till.cs': 'class Till(Bus bus) { void Pay() { bus.Emit("hello"); bus.Emit("paid", "hello"); } }',
+      'Feed.kt': `${template}class Feed(val template: KafkaTemplate<String, String>) {\n  fun emit(topic: String, body: String) = template.send(topic, body)\n  fun emit(body: String) = 0\n}\n`,
+      'Depot.kt':
+        'class Depot(val feed: Feed) {\n  fun pack() { feed.emit("hello"); feed.emit("packed", "hello") }\n}\n',
+    },
+    ['Depot.kt writes packed', 'Till.cs writes paid'],
+  ],
+  [
     'an injected NewTopic is the one that the service declares',
     {
       'Beans.java':

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { ScanCache } from '../../../src/lint/scanCache.ts';
 import { producerOf, TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
@@ -65,6 +65,15 @@ describe('the cache of a scan', () => {
     await analysedFiles();
     folder.write({ 'more.ts': "export const PAID = 'settled';\n" });
     assert.deepEqual(await analysedFiles(), ['till.ts', 'more.ts']);
+  });
+
+  it('does not keep a result for content that the file had only during a scan', async () => {
+    const scan = new FolderScan(folder.root, installedGrammars);
+    const progress = ({ path }: ScanProgress) =>
+      path === 'alone.ts' && folder.write({ 'alone.ts': producerOf('other') });
+    await scan.scan({ progress });
+    folder.write({ 'alone.ts': project['alone.ts'] });
+    assert.equal((await scan.scan()).files[0]?.names[0]?.name, 'alone');
   });
 
   it('is ignored by another build', async () => {

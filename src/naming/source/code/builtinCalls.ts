@@ -15,7 +15,16 @@ import {
 import { joinedBy, joins, keysOf, sequence, viewsOf } from './lists.ts';
 import { defaultOf, settingsOf } from './lookups.ts';
 import { mapOf, mapOfPairs, pairOf } from './mappings.ts';
-import { anyElement, type Call, type Expression, lastName, type Mapping, type Sequence } from './program.ts';
+import {
+  anyElement,
+  type Call,
+  type Expression,
+  lastName,
+  type Mapping,
+  other,
+  type Sequence,
+  said,
+} from './program.ts';
 import { pieces, templateParts } from './texts.ts';
 import type { Values } from './values.ts';
 
@@ -71,7 +80,8 @@ export function resolveBuiltinCall(call: Call, receivers: Found, values: Values)
 
 /** `config.getString(KEY)` returns what `config.put(KEY, "orders")` stored, if the key is about a topic. */
 function readBack(call: Call, values: Values): Found {
-  if (!/^get(?:String|Property)?$/i.test(lastName(call.callee) ?? '')) return [];
+  const isConstantKey = /(?:^|\.)[A-Z][A-Z\d_]*$|[tT]opic/.test(said(call.arguments[0]?.value ?? other));
+  if (!isConstantKey || !/^get(?:String|Property)?$/i.test(lastName(call.callee) ?? '')) return [];
   return values
     .argument(call, 0)
     .flatMap((key) => (key.kind === 'text' && /topic/i.test(key.value) ? values.storedAt(key.value) : []));

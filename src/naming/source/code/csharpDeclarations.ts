@@ -1,6 +1,6 @@
 /** What C# declares and imports, as the declarations of `program.ts`. */
 import { assignedTo, attributeClass, bodyOf, nameOf, places, returnedBy, typeOf } from './csharpNodes.ts';
-import { anyOf, keysAndValues } from './declarations.ts';
+import { anyOf, argumentCountOf, keysAndValues } from './declarations.ts';
 import { choiceOf, memberOf, type Note, type Table } from './forms.ts';
 import { callWith, handedOver } from './handedOver.ts';
 import type { KnownNode } from './knownNode.ts';
@@ -136,14 +136,20 @@ function parameters(
   const called = nameOf(field(function_, 'name'));
   // The receiver of an extension method is not among the arguments of its calls.
   const shift = extendedType(function_) === undefined ? 0 : 1;
+  const written = all.filter(({ type }) => type === 'parameter');
+  const optionalCount = written.filter((one) => assignedTo(one) !== undefined).length;
+  const isVariadic = /\bparams\s/.test(all[0]?.parent?.text ?? '');
+  const argumentCount = isVariadic
+    ? undefined
+    : argumentCountOf(written.length - shift, optionalCount, false);
   for (const [index, one] of all.entries()) {
-    const written = assignedTo(one);
+    const fallback = assignedTo(one);
     const declaration = {
       name: one.type === 'implicit_parameter' ? one.text : textAt(one, 'name'),
       ...extent(function_),
       type: typeOf(field(one, 'type')),
-      value: written === undefined ? handedOver(callWith(function_, of), index) : of(written),
-      parameter: isLambda ? undefined : { of: called, index: index - shift },
+      value: fallback === undefined ? handedOver(callWith(function_, of), index) : of(fallback),
+      parameter: isLambda ? undefined : { of: called, index: index - shift, argumentCount },
     };
     to.declare(declaration);
     // A record's parameters are its properties.

@@ -56,6 +56,15 @@ export function keysAndValues(list: Expression, at: number): readonly [Expressio
   return [elementOf(methodCall(list, 'keys', [], at), at), elementOf(list, at)];
 }
 
+/** See `Parameter.argumentCount`. `isVariadic` means that the last parameter takes any number of arguments. */
+export function argumentCountOf(
+  count: number,
+  optionalCount: number,
+  isVariadic: boolean,
+): readonly [number, number] {
+  return [count - optionalCount - Number(isVariadic), isVariadic ? Number.MAX_SAFE_INTEGER : count];
+}
+
 export function anyOf(...options: readonly (Expression | undefined)[]): Expression | undefined {
   const known = options.filter((one) => one !== undefined);
   return known.length === 0 ? undefined : choiceOf(known);

@@ -14,10 +14,10 @@ const maxCallerRounds = 12;
 
 /** The variable that a statement declares or assigns: `String topic = …`, `this.topic = …`. */
 const assignment =
-  /^\s*(?:\/\/.*\s*)*(?!(?:return|else|case|default|do|throw|yield|assert)\b)[\w$.<>[\], ?]*?([\w$]+)\s*=(?!=)/;
+  /^(?!(?:return|else|case|default|do|throw|yield|assert)\b)[\w$.<>[\], ?]{0,300}?(?<![\w$])([\w$]+)\s*=(?!=)/;
 /** A statement that is only a call. The group is the collection that it adds to, if any. */
 const callStatement =
-  /^\s*(?:\/\/.*\s*)*(?!(?:if|for|while|try|switch|return|throw|yield|assert|synchronized|super|this)\s*\()(?:(?:this\.)?([\w$]+)\.(?:add|put|set)\w*|[\w$.]+)\(/;
+  /^(?!(?:if|for|while|try|switch|return|throw|yield|assert|synchronized|super|this)\s*\()(?:(?:this\.)?([\w$]+)\.(?:add|put|set)\w*|[\w$.]+)\(/;
 
 export interface Excerpt {
   readonly text: string;
@@ -88,7 +88,8 @@ function removableStatements(text: string, method: Method, patterns: readonly Re
   for (const statement of method.statements.toReversed()) {
     for (const word of text.slice(statement.end, keptEnd).match(/[\w$]+/g) ?? []) mentioned.add(word);
     const code = text.slice(statement.start, statement.end);
-    const effect = callStatement.exec(code) ?? assignment.exec(code);
+    const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
+    const effect = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
     // The last part of a statement that contains a lambda, or of the header of a loop, has unmatched parentheses.
     const isRemovable =
       effect !== null && !mentioned.has(effect[1] ?? '') && isBalanced(code) && !matchesAny(patterns, code);

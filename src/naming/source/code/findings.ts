@@ -34,7 +34,9 @@ interface UnknownUse {
 
 export class Findings {
   readonly #expand: (text: Text) => Found;
-  readonly #names = new Map<number, Occurrence>();
+  readonly #names = new Map<string, Occurrence>();
+  /** The offsets of the names that are not tentative. */
+  readonly #certainStarts = new Set<number>();
   readonly #topicProperties = new Set<string>();
   readonly #uses = new Map<string, TopicUse>();
   readonly #elsewhere = new Map<string, ExternalLiteral>();
@@ -79,8 +81,7 @@ export class Findings {
   }
 
   hasNameAt(start: number): boolean {
-    const name = this.#names.get(start);
-    return name !== undefined && name.tentative === undefined;
+    return this.#certainStarts.has(start);
   }
 
   result(): Collected {
@@ -96,7 +97,10 @@ export class Findings {
   }
 
   #addName(name: Occurrence): void {
-    if (name.tentative === undefined || !this.hasNameAt(name.start)) this.#names.set(name.start, name);
+    // A literal may be a name itself and also a part of another one, as in `ORDERS + ".DLT"`.
+    const key = `${name.start} ${name.name}`;
+    if (name.tentative === undefined) this.#certainStarts.add(name.start);
+    if (name.tentative === undefined || !this.#names.has(key)) this.#names.set(key, name);
   }
 
   #addUse(use: Use | undefined, topic: Pick<TopicUse, 'name' | 'setting'>): void {

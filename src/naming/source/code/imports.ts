@@ -3,6 +3,7 @@
  * Languages differ in how they write a module, hardly in what it tells: the path of a file or the name of a package, and at the
  * end of it perhaps names within.
  */
+import { nearestTo } from '../../services.ts';
 import type { Family, Outline } from './outline.ts';
 import type { Import } from './program.ts';
 
@@ -48,19 +49,19 @@ export function meantBy(
   });
   const all = meant.length > 0 ? meant : besides(name, from, outlines);
   const seen = new Set<string>([from.path]);
-  return all.filter(({ path }) => !seen.has(path) && seen.add(path));
+  // Several services of a repository may have a module or a package of the same name.
+  return nearestTo(
+    from.path,
+    all.filter(({ path }) => !seen.has(path) && seen.add(path)),
+  );
 }
 
-/** Django's `settings` object has the variables of the nearest `settings.py`, or of the files in the nearest `settings` folder. */
+/** Django's `settings` object has the variables of `settings.py`, or of the files in a `settings` folder. */
 function djangoSettings(name: string | undefined, from: Viewpoint, outlines: Outlines): readonly Meant[] {
-  const files = outlines
+  return outlines
     .declaring(name ?? '', from.family)
-    .filter(({ module }) => module.slice(-2).includes('settings'));
-  const folders = from.path.split('/');
-  const sharedDepth = ({ module }: Outline): number =>
-    module.findIndex((part, index) => part !== folders[index]);
-  const nearest = Math.max(...files.map(sharedDepth));
-  return files.filter((file) => sharedDepth(file) === nearest).map(({ path }) => ({ path, names: [] }));
+    .filter(({ module }) => module.slice(-2).includes('settings'))
+    .map(({ path }) => ({ path, names: [] }));
 }
 
 /** Of the same package, or of a language whose names are known everywhere. */

@@ -1,6 +1,6 @@
 /** How Java is read: its nodes as the expressions and declarations of `program.ts`. */
 import { findsAnnotation, textType } from './callWords.ts';
-import { assignment, enumEntry, returned, written } from './declarations.ts';
+import { argumentCountOf, assignment, enumEntry, returned, written } from './declarations.ts';
 import {
   annotation,
   arms,
@@ -135,7 +135,11 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
   if (function_ === undefined) return;
   const owner = textAt(function_, 'name');
   const isMember = function_.type === 'record_declaration' || function_.type === 'constructor_declaration';
-  const count = childOf(node, 'spread_parameter') === undefined ? named(node).length : undefined;
+  const argumentCount = argumentCountOf(
+    named(node).length,
+    0,
+    childOf(node, 'spread_parameter') !== undefined,
+  );
   for (const [index, one] of named(node).entries())
     to.declare({
       // `String... topics` has its name a level below.
@@ -144,7 +148,7 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
       owner: isMember ? owner : undefined,
       type: textAt(one, 'type'),
       value: injected(one, of),
-      parameter: { of: owner, index, count },
+      parameter: { of: owner, index, argumentCount },
     });
 }
 

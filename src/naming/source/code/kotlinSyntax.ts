@@ -1,6 +1,6 @@
 /** How Kotlin is read: its nodes as the expressions and declarations of `program.ts`. */
 import { findsAnnotation, standsFor } from './callWords.ts';
-import { anyOf, assignment, enumEntry, returned } from './declarations.ts';
+import { anyOf, argumentCountOf, assignment, enumEntry, returned } from './declarations.ts';
 import {
   arms,
   binary,
@@ -263,6 +263,12 @@ function classParameters(node: KnownNode, to: Notes, of: ReadExpression): void {
 function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
   const function_ = node.parent;
   if (function_ === undefined) return;
+  const count = named(node).filter(({ type }) => type === 'parameter').length;
+  const optionalCount = node.children.filter(({ type }) => type === '=').length;
+  // An override inherits the defaults of its interface.
+  const isOpen =
+    /\bvararg\s/.test(node.text) || /\boverride\b/.test(childOf(function_, 'modifiers')?.text ?? '');
+  const argumentCount = isOpen ? undefined : argumentCountOf(count, optionalCount, false);
   let index = 0;
   for (const [place, one] of named(node).entries()) {
     if (one.type !== 'parameter') continue;
@@ -273,7 +279,7 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
       ...extent(function_),
       type: typeOf(one),
       value: hasDefault ? of(next) : undefined,
-      parameter: { of: textAt(function_, 'name'), index },
+      parameter: { of: textAt(function_, 'name'), index, argumentCount },
     });
     index += 1;
   }

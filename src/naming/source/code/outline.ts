@@ -37,7 +37,7 @@ export function familyOf(path: string): Family | undefined {
 }
 
 /** Scala's `package shop` below `package demo` is `demo.shop`. */
-const packages = /^\s*(?:package|namespace)\s+([\w.\\]+)(?:\s*\n\s*package\s+(?!object\b)([\w.]+))?/m;
+const packages = /^[ \t]*(?:package|namespace)\s+([\w.\\]+)(?:\s*\n\s*package\s+(?!object\b)([\w.]+))?/m;
 const types = /\b(?:class|interface|enum|object|record|struct|trait|module|type)\s+([A-Za-z_$][\w$]*)/g;
 /** At the start of a line, or one tab in, as in Go's `const ( … )`. */
 const values =
@@ -72,10 +72,12 @@ export function outlineOf(path: string, text: string): Outline | undefined {
   };
 }
 
-/** False where no other file can call the function: a module of JavaScript does not export it. */
-export function mayExport(name: string, path: string, text: string): boolean {
-  if (familyOf(path) !== 'javascript' || /\bexports\b|\bexport\s*(?:[{=]|default\b)/.test(text)) return true;
-  return Array.from(text.matchAll(/\bexport\s[^=({<:]*/g)).some(([head]) => head.includes(name));
+/** The functions that a JavaScript module exports by name. Returns undefined if it may export any of them. */
+export function exportedNamesIn(text: string): ReadonlySet<string> | undefined {
+  if (/\bexports\b|\bexport\s*(?:[{=]|default\b)/.test(text)) return undefined;
+  return new Set(
+    Array.from(text.matchAll(/\bexport\s[^=({<:]{0,200}/g)).flatMap(([head]) => head.split(/[^\w$]+/)),
+  );
 }
 
 /** The types in the header of a class. */

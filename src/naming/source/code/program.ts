@@ -182,8 +182,8 @@ export interface Parameter {
   /** The name of the function. */
   readonly of: string;
   readonly index: number;
-  /** Set where every call of the function has exactly this many arguments. It tells overloads apart. */
-  readonly count?: number | undefined;
+  /** The number of arguments that a call of the function can have. It tells overloads apart. */
+  readonly argumentCount?: readonly [min: number, max: number] | undefined;
 }
 
 /** `import x as local from module`; `module` is the whole path of what is imported where a language has only that. */

@@ -3,7 +3,7 @@
 import { propertyKey } from './access.ts';
 import { adds, isItself, isModule, putsIn } from './callWords.ts';
 import { Namesakes } from './namesakes.ts';
-import { type ClassHeader, classHeadersIn } from './outline.ts';
+import { type ClassHeader, classHeadersIn, exportedNamesIn } from './outline.ts';
 import {
   type Argument,
   type Call,
@@ -38,6 +38,7 @@ export class Scopes {
 
   readonly #propertiesByOwner = new Map<string, Map<string, Declaration[]>>();
   readonly #text: string;
+  #exports: { readonly names: ReadonlySet<string> | undefined } | undefined;
   #headers: ReadonlyMap<string, ClassHeader> | undefined;
   #classes: ScopeTree<Declaration> | undefined;
   #settingsPrefixes: ReadonlyMap<string, string> | undefined;
@@ -182,6 +183,12 @@ export class Scopes {
     return this.headerOf(owner)?.supertypes ?? [];
   }
 
+  /** Whether another JavaScript module can import the function. */
+  mayExport(name: string): boolean {
+    this.#exports ??= { names: exportedNamesIn(this.#text) };
+    return this.#exports.names?.has(name) ?? true;
+  }
+
   /** The key of the configuration section that an annotation binds to the class. */
   settingsPrefixOf(owner: string): string | undefined {
     this.#settingsPrefixes ??= settingsPrefixes(this.#text);
@@ -291,7 +298,10 @@ export function argumentFor(
   { name, parameter }: Pick<Declaration, 'name' | 'parameter'>,
   given: readonly Argument[],
 ): Expression | undefined {
-  if (parameter?.count !== undefined && parameter.count !== given.length) return undefined;
+  const [minCount, maxCount] = parameter?.argumentCount ?? [0, Number.POSITIVE_INFINITY];
+  // The named arguments of a C# constructor call include the properties of its initializer.
+  if (given.length < minCount || (given.length > maxCount && given[maxCount]?.name === undefined))
+    return undefined;
   const byPlace = given[parameter?.index ?? -1];
   const argument =
     given.find((one) => one.name === name) ?? (byPlace?.name === undefined ? byPlace : undefined);

@@ -4,7 +4,7 @@ import type { Declaration, Expression, Program, Text } from './program.ts';
 
 /** Constants that stand among topic names and are something else. */
 const otherPurpose =
-  /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|count|factor|auto|mqtt|amqp|rabbit|sns/i;
+  /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
 
 /** `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name tells groups of the same name apart. */
 const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)?(?: \d+)?$/i;

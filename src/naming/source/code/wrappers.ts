@@ -2,7 +2,6 @@
 import { applyPath } from './access.ts';
 import { isItself, textType } from './callWords.ts';
 import type { OpenFile } from './crossFileResolver.ts';
-import { mayExport } from './outline.ts';
 import { rootOf } from './outside.ts';
 import { type Call, type Expression, type HandedOver, type Instance, lastName } from './program.ts';
 import { classesOf } from './projectClasses.ts';
@@ -16,7 +15,7 @@ const messagingName = /kafka|producer|publisher|bus$|broker/i;
 
 /** Returns undefined if no other file can call the function. */
 export function wrapperFor(
-  { view: { path, family }, program, scopes, outside }: OpenFile,
+  { view: { path, family }, scopes, outside }: OpenFile,
   { to, access }: HandedOver,
   purpose: Purpose,
 ): Wrapper | undefined {
@@ -25,7 +24,7 @@ export function wrapperFor(
   if (
     name === undefined ||
     isItself.test(name) ||
-    (owner === undefined && !mayExport(name, path, program.text))
+    (owner === undefined && family === 'javascript' && !scopes.mayExport(name))
   )
     return undefined;
   const isTyped = family === 'jvm' || family === 'csharp';
@@ -96,6 +95,8 @@ function isCallOf(call: Call, wrapper: Wrapper, file: OpenFile, types: Types): b
   if (wrapper.isExtension)
     return written.length === 0 || written.includes(owner) || callee.of.kind === 'call';
   if ((written.length > 0 ? written : [receiverName]).some(isOwnerType)) return true;
+  // On the JVM, a written type settles the question, and resolving the receiver would open more files.
+  if (file.view.family === 'jvm' && callee.of.kind !== 'call' && written.length > 0) return false;
   const classes = classesOf(file, callee.of);
   if (classes.length > 0) return classes.some((instance) => hasMethod(instance, wrapper, file));
   const isUnknown = written.length === 0 && !outside.isImported(receiverName);
