@@ -17,7 +17,7 @@ import { messageOf, type Skipped } from './walk.ts';
 
 export interface ScanLimits {
   readonly maxStepsPerFile: number;
-  /** Parsing counts too. A scan of apache/kafka takes about a fifth of the default. */
+  /** Parsing counts too. A scan of apache/kafka takes about a sixth of the default. */
   readonly maxStepsPerScan: number;
 }
 

@@ -186,7 +186,12 @@ describe('the linter in the workbench', function () {
     writeFileSync(file, `${producerOf()}${chain}producer.send({ topic: t0, messages: [] });\n`);
     await command(page, 'Eddy: Check Topic Names in Workspace');
     const status = page.locator('.statusbar-item', { hasText: 'Topic names incomplete' });
-    await status.click({ timeout: 60_000 });
+    await status.waitFor();
+    // The command ends by focusing Problems, which would close the list.
+    await page
+      .locator('.notification-toast', { hasText: 'Searching for topic names' })
+      .waitFor({ state: 'hidden' });
+    await status.click();
     await page.locator('.quick-input-list', { hasText: 'web/chain.js' }).waitFor();
     await page.screenshot({ path: join(pictures, 'naming-incomplete.png') });
     await page.keyboard.press('Escape');
