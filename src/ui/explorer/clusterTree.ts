@@ -2,6 +2,7 @@
  * Clusters, brokers and topics from what is known at one moment: `tree = f(state)`. Pure. A row for each cluster; the one that is
  * worked with is open. Without a cluster it is empty, so that the welcome view shows.
  */
+
 import type { KafkaErrorFields } from '../../client/errors.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
@@ -11,6 +12,7 @@ import { activityRows } from '../activities/activityRows.ts';
 import type { ClusterReading } from '../clusters/clusterReading.ts';
 import { type ClusterStatus, memoryInWords } from '../clusters/clusterStatus.ts';
 import { isDrilled } from '../clusters/drilled.ts';
+import { areMajority } from '../clusters/majority.ts';
 import type { KnownRegistry } from '../schemas/registryWatch.ts';
 import type { SecuritySettings } from '../security/securityOf.ts';
 import { asOfText, joined, noMajorityText, type Words } from '../words.ts';
@@ -85,7 +87,11 @@ function embeddedTree(state: ExplorerState, words: Words): readonly TreeNode[] {
 type Connected = Extract<ClusterStatus, { readonly kind: 'running' | 'attached' }>;
 
 function connectedTree(state: ExplorerState, status: Connected, words: Words): readonly TreeNode[] {
-  return readTree(state, status.kind, words, (reading) => clusterNode(state, status, reading, words));
+  const rows = readTree(state, status.kind, words, (reading) => clusterNode(state, status, reading, words));
+  // After a failed read, the last reading is outdated, but the status of the brokers is not.
+  const hasLostMajority =
+    state.failure !== undefined && status.kind === 'running' && !areMajority(status.nodes);
+  return hasLostMajority ? [noMajorityRow(words), ...rows] : rows;
 }
 
 /** What was read, and above it what has failed since. */

@@ -131,6 +131,15 @@ describe('cluster tree', () => {
     );
   });
 
+  it('shows the lost majority as the cause when the remaining broker does not respond', () => {
+    const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
+    const roots = draw({ failure, status: drilled({ 2: { kind: 'isolated' }, 3: { kind: 'isolated' } }) });
+    assert.deepEqual(
+      roots.map((root) => root.id),
+      ['notice majority', 'notice unreachable', 'cluster'],
+    );
+  });
+
   it('calls no broker the controller that is cut off from the others', () => {
     const { view } = node('broker 1', draw({ status: drilled({ 1: { kind: 'isolated' } }) }));
     assert.equal(view.description, 'isolated · leader of 2');
