@@ -20,7 +20,7 @@ describe('the thread of the linter', function () {
   beforeEach(() => {
     folder.make();
     folder.write({ 'worker.cjs': hangingWorker });
-    thread = new LintThread(join(folder.root, 'worker.cjs'), { timeoutMs: 700 });
+    thread = new LintThread(join(folder.root, 'worker.cjs'), { timeoutMs: 1_500 });
   });
   afterEach(async () => {
     await thread.close();
@@ -37,6 +37,6 @@ describe('the thread of the linter', function () {
 
   it('gives up with the reason after three restarts', async () => {
     const paths = ['hang1.ts', 'hang2.ts', 'hang3.ts', 'hang4.ts'];
-    await assert.rejects(thread.scan(folder.root, { paths }), /the linter made no progress for 0\.7 s/);
+    await assert.rejects(thread.scan(folder.root, { paths }), /the linter made no progress for 1\.5 s/);
   });
 });

@@ -84,7 +84,8 @@ export class Objects {
     if (outside === undefined) return [];
     const access = extendPath(instance.access, accessOf(read));
     const stored = access === undefined ? [] : [{ ...instance, access }];
-    if (instance.access.length > 0) return keepsValue(read) ? [instance] : hasArguments(read) ? [] : stored;
+    if (instance.access.length > 0 && keepsValue(read)) return [instance];
+    if (instance.access.length > 0) return hasArguments(read) ? [] : stored;
     const kind = outside.inspect(path, (file) => memberKind(file, owner, read.member.name));
     if (kind === 'missing' && (read.member.name === anyElement || keepsValue(read))) return [instance];
     if (kind === 'missing')
