@@ -164,12 +164,13 @@ function footnote({ embedded }: ClusterView, strings: PanelStrings): string {
 /** Of what is old, or cannot change, nobody can say that all is well. */
 function health(view: ClusterView, strings: PanelStrings): TemplateResult | typeof nothing {
   const trouble = frame.trouble.value;
+  const majority = frame.cluster.value.withoutMajority
+    ? html`<span class="bad">${icon('error')}${strings.noMajority}</span>`
+    : nothing;
   if (trouble?.of === 'poll') {
-    return html`<span>${icon('history')}${fill(strings.asOf, clock(trouble.since))}</span>`;
+    return html`${majority}<span>${icon('history')}${fill(strings.asOf, clock(trouble.since))}</span>`;
   }
-  if (frame.cluster.value.withoutMajority) {
-    return html`<span class="bad">${icon('error')}${strings.noMajority}</span>`;
-  }
+  if (majority !== nothing) return majority;
   const isWell = view.underReplicated + view.withoutLeader + view.moving === 0;
   return isWell ? html`<span>${icon('pass')}${strings.allHealthy}</span>` : nothing;
 }
