@@ -88,7 +88,7 @@ describe('leaders and topics that return, in the workbench', function () {
     await page.screenshot({ path: join(pictures, 'publish-no-majority.png') });
     for (const id of [2, 3]) await startBroker(page, id);
     await panel.getByRole('button', { name: 'Publish', exact: true }).click();
-    await panel.getByText('Published to partition').waitFor();
+    await panel.getByRole('form', { name: 'Publish message' }).getByText('Published to partition').waitFor();
   });
 
   it('elects preferred leaders on request, and says what came of it', async () => {

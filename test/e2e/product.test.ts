@@ -167,7 +167,7 @@ describe('the packaged extension in the workbench', function () {
     await panel.getByRole('combobox', { name: 'Schedule' }).click();
     await panel.getByRole('option', { name: 'every 1s' }).click();
     await panel.getByRole('button', { name: 'Start (every 1s)' }).click();
-    await panel.getByRole('button', { name: /^Stop \((?!1 sent)\d+ sent\)$/ }).click();
+    await panel.getByRole('button', { name: /^Stop \((?![01] sent)\d+ sent\)$/ }).click();
     await panel.getByRole('button', { name: 'Start (every 1s)' }).waitFor();
     await panel.getByText(/^\d+ messages$/).waitFor();
     await panel.getByText('ISR 3 of 3').first().waitFor();
