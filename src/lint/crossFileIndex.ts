@@ -1,8 +1,10 @@
 /** Collects what the analysed files export, and selects the part that concerns one file. The index only grows during a scan. */
+
 import { expressionKey } from '../naming/source/code/crossFileResolver.ts';
 import type { ExternalUse, FileContext, FileExports } from '../naming/source/code/findNames.ts';
 import { type Family, familyOf } from '../naming/source/code/outline.ts';
 import { said } from '../naming/source/code/program.ts';
+import { addTo } from '../naming/source/code/scopes.ts';
 import { type Sink, sinkId, wordsOfSink } from '../naming/source/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../naming/source/code/wordSet.ts';
 import { type FileRecord, hashOf, type SourceFile } from './sourceFile.ts';
@@ -88,10 +90,8 @@ export class CrossFileIndex {
     const byWord = this.#sinks.get(family) ?? new Map<number, IndexedSink[]>();
     this.#sinks.set(family, byWord);
     const { word, alternatives } = wordsOfSink(sink);
-    const sameWord = byWord.get(hashWord(word)) ?? [];
-    byWord.set(hashWord(word), sameWord);
     this.#mayHaveSink[hashWord(word) & 0xffff] = 1;
-    sameWord.push({
+    addTo(byWord, hashWord(word), {
       sink,
       key: hashOf(JSON.stringify(sink)),
       alternatives: alternatives.map((all) => all.map(hashWord)),

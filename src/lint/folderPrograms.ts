@@ -6,7 +6,7 @@ import type { Excerpt } from '../naming/source/code/excerpt.ts';
 import type { Outlines } from '../naming/source/code/imports.ts';
 import { type Family, familyOf, type Outline } from '../naming/source/code/outline.ts';
 import { readProgram } from '../naming/source/code/readProgram.ts';
-import { Scopes } from '../naming/source/code/scopes.ts';
+import { addTo, Scopes } from '../naming/source/code/scopes.ts';
 import { isGenerated } from '../naming/source/generated.ts';
 import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
@@ -114,9 +114,7 @@ export class FolderPrograms implements Project {
       const outline = file.family === family ? file.index.outline : undefined;
       if (outline === undefined) continue;
       for (const name of outline.passesOn.length === 0 ? outline.names : [...outline.names, '']) {
-        const sameName = this.#byName.get(outlineKey(family, name));
-        if (sameName === undefined) this.#byName.set(outlineKey(family, name), [outline]);
-        else sameName.push(outline);
+        addTo(this.#byName, outlineKey(family, name), outline);
       }
     }
   }

@@ -20,7 +20,7 @@ import { filesBelow, type Skipped } from './walk.ts';
 
 /** Files are read with blocking calls, which are much faster for small files. Other requests run after this many. */
 const filesPerSlice = 64;
-/** A smaller folder is scanned in less time than it is worth a file in the cache directory. */
+/** A smaller folder is scanned quickly, so it gets no file in the cache directory. */
 const minCachedFiles = 200;
 /** A scan with less work is not saved again. This is about half a second. */
 const minStepsToSave = 200_000;

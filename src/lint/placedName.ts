@@ -38,7 +38,7 @@ export function placedNames(text: string, names: readonly Occurrence[]): readonl
   });
 }
 
-/** What a file does with a topic. */
+/** A use of a topic, with its file and line. */
 export interface PlacedUse {
   /** Empty if only the running program knows it. */
   readonly name: string;

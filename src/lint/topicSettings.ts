@@ -2,8 +2,10 @@
  * Connects programs that refer to a topic by the key of a setting, such as `${app.topics.orders}`, with the configuration that has
  * the name. A key applies within a service, because two services may use the same key for different topics.
  */
+
 import { posix } from 'node:path';
 import { nearestTo, Services } from '../naming/services.ts';
+import { addTo } from '../naming/source/code/scopes.ts';
 import { unknownPrefix } from '../naming/source/code/sections.ts';
 import type { Occurrence } from '../naming/source/recogniser.ts';
 import { type ConfigNode, settingsOf } from '../naming/source/text/configTree.ts';
@@ -40,9 +42,7 @@ export class TopicSettings {
       const parts = setting.key.split(/\.|__|:/);
       const suffixes = parts.slice(-maxSuffixParts).map((_, index, last) => last.slice(index).join(''));
       for (const suffix of new Set([setting.key, ...suffixes].map(normaliseKey))) {
-        const sameSuffix = this.#bySuffix.get(suffix);
-        if (sameSuffix === undefined) this.#bySuffix.set(suffix, [setting]);
-        else sameSuffix.push(setting);
+        addTo(this.#bySuffix, suffix, setting);
       }
     }
     this.#services = new Services(['', ...projects.filter((one) => one !== '.').map((one) => `/${one}`)]);

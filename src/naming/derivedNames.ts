@@ -10,7 +10,7 @@ export interface ConnectorRule {
   readonly path: string;
 }
 
-/** Stands in a pattern for a value that the connector takes from a row. */
+/** The part of a pattern that matches the value which the connector takes from a row. */
 export const routedValue = '[\\w-]+';
 
 const connectorPath =

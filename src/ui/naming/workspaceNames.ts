@@ -123,7 +123,7 @@ export class WorkspaceNames implements vscode.Disposable {
     return [...(this.#folders.get(folder.uri.toString())?.files.values() ?? [])];
   }
 
-  /** What the last scan of each folder left out. */
+  /** The report of the last scan of each folder. */
   get reports(): readonly ScanReport[] {
     return [...this.#folders.values()].map(({ report }) => report);
   }

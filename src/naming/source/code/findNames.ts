@@ -159,8 +159,8 @@ function sinksAt({ value, use }: Place, file: OpenFile): readonly Sink[] {
 }
 
 /**
- * Objects are followed only from calls that publish or subscribe, and only if the object or its first member is about messages, or the object is one of options. Tools and
- * libraries pass partitions and nodes through hundreds of classes, and following all of those finds hardly any topic.
+ * Returns true for an options object, and if the object or its first member is about messages. Other objects are not followed.
+ * Tools and libraries pass partitions and nodes through hundreds of classes, and following those finds hardly any topic.
  */
 function isAboutMessages(object: Instance | HandedOver): boolean {
   const holder = object.kind === 'instance' ? object.owner : `${object.to.name} ${object.to.type}`;

@@ -254,7 +254,7 @@ function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
 function interfaceMethod(node: KnownNode, to: Notes): void {
   const owner = textAt(around(node, new Set(['type_spec'])), 'name');
   parameters(node, to);
-  // The range is the interface's own, which tells its parameters apart from those of other methods with this name.
+  // The range is the interface's own, which distinguishes its parameters from those of other methods with this name.
   const range = extent(node.parent ?? node);
   to.declare({
     name: textAt(node, 'name'),

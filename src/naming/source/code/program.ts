@@ -182,7 +182,7 @@ export interface Parameter {
   /** The name of the function. */
   readonly of: string;
   readonly index: number;
-  /** The number of arguments that a call of the function can have. It tells overloads apart. */
+  /** The number of arguments that a call of the function can have. It distinguishes overloads. */
   readonly argumentCount?: readonly [min: number, max: number] | undefined;
 }
 

@@ -2,6 +2,7 @@
  * The tables of libraries, as data, and how they are held against a program: which calls, constructions, annotations
  * and structs take a topic name, and where in them. What a name stands for is `values.ts`'s matter.
  */
+
 import { illegality } from '../../legality.ts';
 import type { Found, Occurrence, Tentative } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
@@ -19,10 +20,11 @@ import {
   type Text,
 } from './program.ts';
 import { isAdministrative, type Role, roleOf } from './roles.ts';
+import { addTo } from './scopes.ts';
 import type { Types } from './types.ts';
 import type { Values } from './values.ts';
 
-/** What a call does with a topic. */
+/** The direction and kind of a use. */
 export interface Purpose {
   readonly role: Role | undefined;
   /** Set if the value is a topic only with evidence from other files. */
@@ -171,9 +173,7 @@ function groupByName(calls: readonly Call[], types: Types): ReadonlyMap<string, 
   const byName = new Map<string, Call[]>();
   for (const call of calls) {
     for (const name of new Set(types.namesOf(call.callee))) {
-      const named = byName.get(name);
-      if (named === undefined) byName.set(name, [call]);
-      else named.push(call);
+      addTo(byName, name, call);
     }
   }
   return byName;

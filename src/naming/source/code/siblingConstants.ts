@@ -1,12 +1,14 @@
 /** Finds topic names that nothing uses yet: the other constants in a class, enum or object of topic names. */
+
 import { illegality } from '../../legality.ts';
 import type { Declaration, Expression, Program, Text } from './program.ts';
+import { addTo } from './scopes.ts';
 
 /** Constants that stand among topic names and are something else. */
 const otherPurpose =
   /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
 
-/** `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name tells groups of the same name apart. */
+/** `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name distinguishes groups of the same name. */
 const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)?(?: \d+)?$/i;
 
 interface Constant {
@@ -42,10 +44,7 @@ export function siblingConstants(
 function groupConstants(declarations: readonly Declaration[]): ReadonlyMap<string, readonly Constant[]> {
   const groups = new Map<string, Constant[]>();
   const add = (group: string, name: string, value: Expression): void => {
-    if (value.kind !== 'text') return;
-    const constants = groups.get(group) ?? [];
-    groups.set(group, constants);
-    constants.push({ name, text: value });
+    if (value.kind === 'text') addTo(groups, group, { name, text: value });
   };
   for (const { name, owner, type, value, from, parameter, isFunction, isAssignment } of declarations) {
     if (value === undefined || parameter !== undefined || isFunction === true || isAssignment === true)

@@ -78,7 +78,7 @@ function positionalArgument(
   { path, owner }: TopicProperty,
   { outside }: OpenFile,
 ): readonly Expression[] {
-  // An explicit constructor is a wrapper, which also tells overloads apart by the parameter's name.
+  // An explicit constructor is a wrapper, so its calls are matched as those of a wrapper.
   const index = outside.inspect(path, ({ scopes }) => {
     const field = scopes.propertyIn(owner, key).find(({ isFunction }) => isFunction !== true);
     return field && scopes.parametersOf(owner).length === 0

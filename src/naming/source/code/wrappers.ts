@@ -6,7 +6,7 @@ import { rootOf } from './outside.ts';
 import { type Call, type Expression, type HandedOver, type Instance, lastName } from './program.ts';
 import { classesOf } from './projectClasses.ts';
 import type { Place, Purpose } from './rules.ts';
-import { argumentFor } from './scopes.ts';
+import { addTo, argumentFor } from './scopes.ts';
 import { sinkId, type Wrapper } from './sinks.ts';
 import type { Types } from './types.ts';
 
@@ -52,7 +52,7 @@ export function wrapperArguments(
   matchedByRules: ReadonlySet<number | undefined>,
 ): readonly Place[] {
   const byName = new Map<string, Wrapper[]>();
-  for (const wrapper of wrappers) byName.set(wrapper.name, [...(byName.get(wrapper.name) ?? []), wrapper]);
+  for (const wrapper of wrappers) addTo(byName, wrapper.name, wrapper);
   return file.program.calls.flatMap((call) =>
     (byName.get(lastName(call.callee) ?? '') ?? []).flatMap((wrapper): readonly Place[] => {
       const argument = argumentFor(wrapper.parameter, call.arguments);
