@@ -1,16 +1,20 @@
 import assert from 'node:assert/strict';
 import { awaitTopic } from '../../../src/client/awaitTopic.ts';
+import { useFakeClock } from '../fakeClock.ts';
 import { FakeCluster } from '../ui/panel/fakeCluster.ts';
 
 describe('waiting for a topic', () => {
+  const clock = useFakeClock();
+
   it('ends when it is there, whatever the cluster answers before', async () => {
     const cluster = new FakeCluster();
     cluster.down = true;
     const waiting = awaitTopic(cluster.connection.service, 'orders', () => true, 5);
-    setTimeout(() => {
-      cluster.down = false;
-    }, 20);
-    setTimeout(() => cluster.topics.set('orders', [0, 0]), 40);
+    await clock.advance(20);
+    cluster.down = false;
+    await clock.advance(20);
+    cluster.topics.set('orders', [0, 0]);
+    await clock.advance(5);
     assert.equal((await waiting)?.partitions.length, 2);
   });
 
@@ -18,6 +22,7 @@ describe('waiting for a topic', () => {
     let isWanted = true;
     const waiting = awaitTopic(new FakeCluster().connection.service, 'orders', () => isWanted, 5);
     isWanted = false;
+    await clock.advance(5);
     assert.equal(await waiting, undefined);
   });
 });

@@ -1,18 +1,21 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
 import { withPatience } from '../../../src/ui/patience.ts';
+import { useFakeClock } from '../fakeClock.ts';
 
 describe('patience with a cluster', () => {
+  const clock = useFakeClock();
+
   it('ends before the answer does, is told once, and the answer still counts', async () => {
     const told: string[] = [];
-    const answer = await withPatience(pause(60, 'late'), ({ name }) => told.push(name), 10);
-    assert.deepEqual([answer, told], ['late', ['NETWORK']]);
+    const response = withPatience(pause(60, 'late'), ({ name }) => told.push(name), 10);
+    await clock.advance(60);
+    assert.deepEqual([await response, told], ['late', ['NETWORK']]);
   });
 
   it('says nothing of an answer that comes in time', async () => {
     const told: string[] = [];
-    await withPatience(pause(1), ({ name }) => told.push(name), 20);
-    await pause(40);
+    await Promise.all([withPatience(pause(1), ({ name }) => told.push(name), 20), clock.advance(40)]);
     assert.deepEqual(told, []);
   });
 });

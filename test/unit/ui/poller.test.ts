@@ -2,8 +2,11 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Poller } from '../../../src/ui/poller.ts';
+import { useFakeClock } from '../fakeClock.ts';
 
 describe('poller', () => {
+  const clock = useFakeClock();
+
   it('looks at once when somebody watches, and again after a while', async () => {
     let looks = 0;
     const poller = new Poller(async () => {
@@ -11,12 +14,12 @@ describe('poller', () => {
       return true;
     });
     poller.setActive(true);
-    await sleep(50);
+    await clock.advance(999);
     assert.equal(looks, 1);
-    await sleep(1_100);
+    await clock.advance(1);
     assert.equal(looks, 2);
     poller.setActive(false);
-    await sleep(1_200);
+    await clock.advance(2_000);
     assert.equal(looks, 2);
   });
 
@@ -27,8 +30,10 @@ describe('poller', () => {
       return false;
     });
     poller.setActive(true);
-    await sleep(1_300);
+    await clock.advance(1_999);
     assert.equal(looks, 1);
+    await clock.advance(1);
+    assert.equal(looks, 2);
     poller.dispose();
   });
 
@@ -42,8 +47,8 @@ describe('poller', () => {
       return true;
     });
     const first = poller.now();
-    await sleep(5);
-    await Promise.all([poller.now(), poller.now()]);
+    await clock.advance(5);
+    await Promise.all([poller.now(), poller.now(), clock.advance(35)]);
     assert.equal(looks, 2);
     await first;
     poller.dispose();

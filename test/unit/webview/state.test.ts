@@ -5,6 +5,7 @@ import * as groups from '../../../webview/groups/groupsState.ts';
 import { parseHostMessage } from '../../../webview/host.ts';
 import * as publishing from '../../../webview/publish/publishState.ts';
 import { parseDraft } from '../../../webview/publish/savedDraft.ts';
+import { useFakeClock } from '../fakeClock.ts';
 import { draft, sends, storyMessages, storySnapshot, topicName } from './fixtures/story.ts';
 
 function point(at: number): LagPoint {
@@ -132,17 +133,17 @@ describe('saved state', () => {
 });
 
 describe('announcements', () => {
+  const clock = useFakeClock();
+
   it('come at most one each five seconds, the last one wins', async () => {
-    let now = 10_000;
-    const announcer = new Announcer(() => now);
+    const announcer = new Announcer(() => Date.now());
     announcer.say('first');
     assert.equal(announcer.text.value, 'first');
-    now += 4_990;
+    await clock.advance(4_990);
     announcer.say('second');
     announcer.say('third');
     assert.equal(announcer.text.value, 'first');
-    now += 10;
-    await new Promise((resolve) => setTimeout(resolve, 40));
+    await clock.advance(10);
     assert.equal(announcer.text.value, 'third');
   });
 });

@@ -1,17 +1,18 @@
 /** One reading of the cluster for everybody who watches it. */
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { localError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
 import type { NodeStatus } from '../../../../src/server/control.ts';
 import type { ReadableCluster } from '../../../../src/ui/clusters/clusterReading.ts';
 import { LiveCluster } from '../../../../src/ui/clusters/liveCluster.ts';
+import { useFakeClock } from '../../fakeClock.ts';
 import { orders, reading } from '../explorer/support.ts';
 
 const known = reading();
 const [billing] = known.groups as [GroupDetail];
 
 describe('the live cluster', () => {
+  const clock = useFakeClock();
   let asked: string[];
   let down: boolean;
   let told: ClusterInfo;
@@ -80,7 +81,7 @@ describe('the live cluster', () => {
     await live.now();
     watching.dispose();
     asked = [];
-    await sleep(20);
+    await clock.advance(5_000);
     assert.deepEqual(asked, []);
   });
 
@@ -127,7 +128,7 @@ describe('the live cluster', () => {
     await live.now();
     down = false;
     await live.refreshTopics(0);
-    await sleep(5);
+    await clock.advance(5);
     assert.equal(live.failure, undefined);
   });
 
@@ -153,10 +154,10 @@ describe('the live cluster', () => {
       goOn = resolve;
     });
     const { at } = live.reading as { at: number };
-    await sleep(5);
+    await clock.advance(5);
     live.watch((topics) => topics);
     live.onDidChange(() => times++);
-    await sleep(1_100);
+    await clock.advance(1_100);
     assert.equal(times, 1);
     assert.ok((live.reading?.at ?? 0) > at);
     goOn();

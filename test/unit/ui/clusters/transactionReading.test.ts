@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { OpenTransaction } from '../../../../src/client/adminService.ts';
 import { brokerError, localError } from '../../../../src/client/errors.ts';
 import { readTransactions, waitOf } from '../../../../src/ui/clusters/transactionReading.ts';
+import { useFakeClock } from '../../fakeClock.ts';
 
 const billing = { transactionalId: 'billing-1', state: 'open', startedAt: 0, topics: [] } as const;
 
@@ -27,6 +28,8 @@ function clusterWith(
 }
 
 describe('the reading of open transactions', () => {
+  useFakeClock();
+
   it('asks again at once while one is open, and else only after some seconds', async () => {
     const nobody = clusterWith(async () => assert.fail('not to be asked'));
     const quiet = { at: Date.now(), open: [], held: [] };

@@ -64,9 +64,9 @@ export class FakeConsumer implements PracticeConsumer {
     this.change({ phase: 'killed' });
   }
 
-  /** Leaving takes a moment, as it does over the wire. */
+  /** Leaving is asynchronous, as it is over the network. */
   async close(): Promise<void> {
-    await new Promise((resolve) => setTimeout(resolve, 5));
+    await nextTurn();
     this.change({ phase: 'closed' });
   }
 }

@@ -1,15 +1,18 @@
 import assert from 'node:assert/strict';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { ClusterInfo, NewTopic } from '../../../../../src/client/model.ts';
 import type { RecordToSend } from '../../../../../src/messages/message.ts';
 import { Templates } from '../../../../../src/run/templates.ts';
 import { Activities } from '../../../../../src/ui/activities/activities.ts';
 import { Example, type ExampleConnection } from '../../../../../src/ui/panel/example/example.ts';
 import { PracticePool } from '../../../../../src/ui/panel/groups/practicePool.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeConsumer } from '../fakeCluster.ts';
 
 const name = 'ecommerce.order.event.created.v1';
 
 describe('the example', () => {
+  const clock = useFakeClock();
   let topics: { readonly name: string; readonly id: string }[];
   let made: number;
   let sent: RecordToSend[];
@@ -75,7 +78,7 @@ describe('the example', () => {
           topics = topics.filter((topic) => !names.includes(topic.name));
         },
         produce: async (records) => {
-          await new Promise((resolve) => setTimeout(resolve, 5));
+          await nextTurn();
           sent.push(...records);
           for (const { topic } of records) if (!topics.some((one) => one.name === topic)) add(topic);
           return records.map(({ topic }, offset) => ({
@@ -104,7 +107,7 @@ describe('the example', () => {
     await example.start();
     assert.deepEqual([ticks.length, topics.length, consumers.length], [1, 1, 1]);
     assert.equal(consumers[0]?.state.messagesPerSecond, 15);
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await clock.advance(20);
     assert.equal(sent.length, 4);
     for (const { key, value } of sent) {
       const order: { readonly orderId: string } = JSON.parse(Buffer.from(value ?? []).toString());
@@ -133,11 +136,11 @@ describe('the example', () => {
 
   it('runs on no other cluster, and ends with its own', async () => {
     await example.start();
-    await new Promise((resolve) => setTimeout(resolve, 20));
+    await clock.advance(20);
     connection = clusterOf();
     assert.equal(example.view, null);
     for (const tick of ticks) tick();
-    await new Promise((resolve) => setTimeout(resolve, 10));
+    await clock.advance(10);
     assert.equal(ticks.length, 0);
     connection = undefined;
     assert.equal(await example.start(), null);

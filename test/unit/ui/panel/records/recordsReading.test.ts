@@ -1,11 +1,12 @@
 /** Offsets have gaps and timestamps no order: what a reading finds all the same. */
 import assert from 'node:assert/strict';
-import { setImmediate as nextTurn, setTimeout as pause } from 'node:timers/promises';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { localError } from '../../../../../src/client/errors.ts';
 import type { StoredRecord } from '../../../../../src/messages/message.ts';
 import { RecordStore } from '../../../../../src/ui/panel/records/recordStore.ts';
 import type { RecordsFrom } from '../../../../../src/ui/panel/records/recordsProtocol.ts';
 import { RecordsReading } from '../../../../../src/ui/panel/records/recordsReading.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { offsetsOf, record } from './story.ts';
 
@@ -14,6 +15,7 @@ const minute = 60_000;
 const hour = 60 * minute;
 
 describe('a reading', () => {
+  const clock = useFakeClock();
   let cluster: FakeCluster;
   let store: RecordStore;
   let reading: RecordsReading;
@@ -36,8 +38,7 @@ describe('a reading', () => {
       onChange: () => undefined,
     });
     await reading.run();
-    for (let looks = 0; looks < 100 && ['loading', 'searching'].includes(reading.phase); looks++)
-      await pause(10);
+    await clock.advanceUntil(() => !['loading', 'searching'].includes(reading.phase));
   }
 
   it('of the tail shows all that one of fifty partitions has', async () => {
@@ -77,7 +78,7 @@ describe('a reading', () => {
       if (turn === 19) await again;
     }
     await running;
-    for (let looks = 0; looks < 100 && reading.phase !== 'live'; looks++) await pause(10);
+    await clock.advanceUntil(() => reading.phase === 'live');
     const offsets = offsetsOf(store.list.all);
     assert.deepEqual([reading.phase, offsets.length, new Set(offsets).size], ['live', 5_000, 5_000]);
   });

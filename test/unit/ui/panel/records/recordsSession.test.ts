@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { setTimeout as pause } from 'node:timers/promises';
 import { inEnglish } from '../../../../../src/cli/english.ts';
 import { RecordDecoder } from '../../../../../src/client/schemas/recordDecoder.ts';
 import type { Transaction } from '../../../../../src/messages/message.ts';
@@ -10,6 +9,7 @@ import { RecordsSession } from '../../../../../src/ui/panel/records/recordsSessi
 import { ShownInPanel } from '../../../../../src/ui/panel/shownInPanel.ts';
 import type { PanelFrame } from '../../../../../src/ui/panel/viewSession.ts';
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../../client/schemas/orders.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, record } from './story.ts';
@@ -17,6 +17,7 @@ import { noDialogs, record } from './story.ts';
 const place = (offset: number, partition = 0) => ({ partition, offset });
 
 describe('the session of the Messages view', () => {
+  const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: RecordsSession;
   let said: PanelNews[];
@@ -93,8 +94,8 @@ describe('the session of the Messages view', () => {
     await look('messages');
   }
 
-  /** What was begun has ended, and was told. */
-  const settled = (): Promise<void> => pause(150);
+  /** Lets pending work finish, and lets the session post its next update. */
+  const settled = (): Promise<void> => clock.advance(150);
 
   function state(): RecordsState {
     const found = said.findLast((message) => message.type === 'records');
@@ -401,7 +402,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().phase, rows().length], ['live', 1]);
     assert.equal(state().problems[0]?.name, 'LEADER_NOT_AVAILABLE');
     cluster.leaderless.clear();
-    await pause(800);
+    await clock.advance(800);
     assert.deepEqual([state().phase, rows().length, state().problems], ['live', 2, []]);
     await cluster.add([record(1, { partition: 1 })]);
     await settled();

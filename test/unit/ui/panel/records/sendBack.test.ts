@@ -1,6 +1,5 @@
 /** Dead letters that go back, from the press in the Messages view to the mark in its list. */
 import assert from 'node:assert/strict';
-import { setTimeout as pause } from 'node:timers/promises';
 import type { RecordToSend } from '../../../../../src/messages/message.ts';
 import type { PanelNews } from '../../../../../src/ui/panel/panelProtocol.ts';
 import { RecordsSession } from '../../../../../src/ui/panel/records/recordsSession.ts';
@@ -10,6 +9,7 @@ import type {
   SendBackPlan,
 } from '../../../../../src/ui/panel/records/sendBack.ts';
 import { ShownInPanel } from '../../../../../src/ui/panel/shownInPanel.ts';
+import { useFakeClock } from '../../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
 import { record } from './story.ts';
@@ -18,6 +18,7 @@ const topic = 'orders.DLT';
 const from = (original: string) => ({ topic, headers: { 'kafka_dlt-original-topic': original, own: 'a' } });
 
 describe('sending dead letters back', () => {
+  const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: RecordsSession;
   let said: PanelNews[];
@@ -84,7 +85,7 @@ describe('sending dead letters back', () => {
     const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
     await session.receive({ type: 'readRecords', query });
     session.attend('messages');
-    await pause(150);
+    await clock.advance(150);
   });
 
   afterEach(() => session.close());
@@ -159,7 +160,7 @@ describe('sending dead letters back', () => {
   it('says that a topic may have more than the list', async () => {
     const query = { topic, from: { kind: 'offset', offset: 2 }, partitions: null, uncommitted: false };
     await session.receive({ type: 'readRecords', query });
-    await pause(150);
+    await clock.advance(150);
     await press();
     await press(2);
     assert.deepEqual(
