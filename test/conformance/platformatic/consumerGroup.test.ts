@@ -61,7 +61,9 @@ describe('@platformatic/kafka consumer group', function () {
       });
     };
     await send(0, 21);
-    const first = openConsumer(clean, groupId);
+    // With autocommit, `message.commit()` does nothing, and the client drops offsets that arrive while
+    // another commit is in flight if it closes before the next fetch.
+    const first = openConsumer(clean, groupId, { autocommit: false });
     const { received, stream } = await collect(first, topic, { mode: 'committed', fallbackMode: 'earliest' });
     await eventually('21 records', () => (received.length >= 21 ? true : undefined));
     await Promise.all(received.map((message) => message.commit()));
