@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { installCodeServer } from './e2e/codeServer.ts';
-import { packagedVsix } from './e2e/package.ts';
+import { installCodeServer } from '../scripts/codeServer.ts';
+import { packagedVsix } from '../scripts/package.ts';
 
 interface Suite {
   readonly name: string;

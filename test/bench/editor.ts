@@ -6,8 +6,8 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import kafkajs from 'kafkajs';
+import { packageExtension } from '../../scripts/package.ts';
 import type { ControlEvent, ControlRequest } from '../../src/server/control.ts';
-import { packageExtension } from '../e2e/package.ts';
 import { heading, mebibyte, mebibytes, milliseconds, say } from './say.ts';
 
 const payloadBytes = 100 * mebibyte;

@@ -1,7 +1,7 @@
 /** What goes on without the panel: it is there again when the panel is opened, and can be stopped without it. */
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';
-import { freePortRange } from './codeServer.ts';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import {
   command,
   openEddy,

@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
-import { freePortRange } from './codeServer.ts';
 import { command, openWorkbench, panelOf, recordEnd, repeatUntil, type Workbench } from './workbench.ts';
 
 describe('the editor around Eddy', function () {

@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { assertAccessible } from './accessibility.ts';
-import { freePortRange } from './codeServer.ts';
 import {
   choose,
   command,

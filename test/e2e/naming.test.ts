@@ -8,9 +8,9 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import { errorNames, eventually, failureOf } from '../conformance/support.ts';
 import { producerOf } from '../unit/lint/files.ts';
-import { freePortRange } from './codeServer.ts';
 import {
   choose,
   command,

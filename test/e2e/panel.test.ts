@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { freePortRange } from './codeServer.ts';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import {
   command,
   createTopic,

@@ -6,8 +6,8 @@ import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { type CodeServer, freePortRange, portFree } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
-import { type CodeServer, freePortRange, portFree } from './codeServer.ts';
 import {
   choose,
   command,

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
-import { freePortRange } from './codeServer.ts';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import {
   choose,
   command,

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { freePortRange } from './codeServer.ts';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import { command, openEddy, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');

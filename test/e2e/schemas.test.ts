@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
-import { freePortRange } from './codeServer.ts';
 import {
   command,
   createTopic,

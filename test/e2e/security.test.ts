@@ -5,7 +5,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import { freePortRange } from './codeServer.ts';
+import { freePortRange } from '../../scripts/codeServer.ts';
 import {
   choose,
   command,

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { freePortRange, portFree } from '../../scripts/codeServer.ts';
 import { Wire } from '../storedData/wire.ts';
-import { freePortRange, portFree } from './codeServer.ts';
 import { command, emptyStart, openEddy, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');

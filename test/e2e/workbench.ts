@@ -4,9 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Browser, FrameLocator, Locator, Page } from 'playwright-core';
+import {
+  type CodeServer,
+  type CodeServerOptions,
+  installCodeServer,
+  startCodeServer,
+} from '../../scripts/codeServer.ts';
+import { packageExtension } from '../../scripts/package.ts';
 import { openBrowser } from './browser.ts';
-import { type CodeServer, type CodeServerOptions, installCodeServer, startCodeServer } from './codeServer.ts';
-import { packageExtension } from './package.ts';
 
 export const pictures = join(import.meta.dirname, '..', '..', 'test-results');
 
@@ -29,7 +34,7 @@ export async function openWorkbench(
   const root = mkdtempSync(join(tmpdir(), 'eddy-e2e-'));
   mkdirSync(pictures, { recursive: true });
   const workspace = join(root, 'ecommerce');
-  cpSync(join(import.meta.dirname, 'sample'), workspace, { recursive: true });
+  cpSync(join(import.meta.dirname, '../../scripts/sample'), workspace, { recursive: true });
   rmSync(join(workspace, '.vscode'), { recursive: true });
   installCodeServer();
   const usual = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };

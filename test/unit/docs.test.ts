@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { anchorOf, extensionPage } from '../e2e/extensionPage.ts';
+import { anchorOf, extensionPage } from '../../scripts/extensionPage.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
@@ -32,7 +32,7 @@ describe('docs', () => {
 
   it('files of the code that the documents name are there', () => {
     const files = new Set(
-      globSync('{src,webview,test}/**/*.ts', { cwd: root }).map((path) => basename(path)),
+      globSync('{src,webview,scripts,test}/**/*.ts', { cwd: root }).map((path) => basename(path)),
     );
     const pages = globSync(['CONTRIBUTING.md', 'docs/**/*.md', 'src/README.md'], { cwd: root });
     const named = pages.flatMap((page) => [

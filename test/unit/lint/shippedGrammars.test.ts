@@ -9,7 +9,7 @@ const root = join(import.meta.dirname, '../../..');
 
 describe('grammars in the package', () => {
   it('are those that some file is parsed with', () => {
-    const build = readFileSync(join(root, 'esbuild.mjs'), 'utf8');
+    const build = readFileSync(join(root, 'scripts/build.mjs'), 'utf8');
     const [, list = ''] = /const languages = \[([^\]]*)\]/.exec(build) ?? [];
     const shipped = [...list.matchAll(/'([\w-]+)'/g), ...build.matchAll(/tree-sitter-(\w+)\.wasm'/g)];
     // Scala's programs are in its unit test.

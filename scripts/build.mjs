@@ -1,5 +1,5 @@
 /**
- * Builds everything that is shipped: `node esbuild.mjs [--production] [--watch] [--only=name,…]`.
+ * Builds everything that is shipped: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`.
  * What only some sessions need (schemas, the fake data, YAML, the linter's parser) is a bundle of its own, loaded
  * on first use.
  */

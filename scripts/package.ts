@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { createVSIX } from '@vscode/vsce';
 import { extensionPage } from './extensionPage.ts';
 
-const root = join(import.meta.dirname, '..', '..');
+const root = join(import.meta.dirname, '..');
 
 const { name, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
   readonly name: string;
