@@ -66,7 +66,7 @@ describe('tidy rules bite', () => {
   );
   bites(
     'ui may not reach the broker',
-    findForbiddenImports('src/ui/panel/a.ts', "import '../../broker/broker.ts';"),
+    findForbiddenImports('src/dashboard/a.ts', "import '../../broker/broker.ts';"),
   );
   bites(
     'of the server, ui takes types only',
@@ -78,7 +78,7 @@ describe('tidy rules bite', () => {
   );
   bites(
     'and of these only types',
-    findForbiddenImports('webview/a.ts', "import { A } from '../src/ui/panel/panelProtocol.ts';"),
+    findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/panelProtocol.ts';"),
   );
   bites(
     'only the client speaks to Kafka',

@@ -3,7 +3,7 @@
  * renders nothing.
  */
 import { effect } from '@preact/signals-core';
-import type { PanelView } from '../src/ui/panel/panelProtocol.ts';
+import type { PanelView } from '../src/dashboard/panelProtocol.ts';
 import * as example from './example/exampleState.ts';
 import { listen, onEnd, post, readState, writeState } from './host.ts';
 import * as state from './state.ts';

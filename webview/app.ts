@@ -3,7 +3,7 @@
  * renders; it decides nothing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClusterSummary, PanelStrings, Trouble } from '../src/ui/panel/panelProtocol.ts';
+import type { ClusterSummary, PanelStrings, Trouble } from '../src/dashboard/panelProtocol.ts';
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
 import { button, dropdown, iconButton } from './controls.ts';

@@ -6,10 +6,10 @@ import { effect } from '@preact/signals-core';
 import type { Announcer } from './announcer.ts';
 import { stateOf } from './groups/groupState.ts';
 import { live } from './groups/groupsState.ts';
+import { result as recordsResult } from './messages/recordsState.ts';
+import { resultWords } from './messages/statusLine.ts';
 import { result } from './publish/publishState.ts';
 import { resultLine } from './publish/sendWords.ts';
-import { result as recordsResult } from './records/recordsState.ts';
-import { resultWords } from './records/statusLine.ts';
 import * as state from './state.ts';
 import { fill } from './words.ts';
 

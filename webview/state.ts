@@ -10,7 +10,7 @@ import type {
   PanelStrings,
   PanelView,
   Trouble,
-} from '../src/ui/panel/panelProtocol.ts';
+} from '../src/dashboard/panelProtocol.ts';
 import { isUtc } from './timeZone.ts';
 import { Numbers } from './words.ts';
 

@@ -1,6 +1,7 @@
 /** `--config client.properties`: the settings of a Java client, read as the editor imports them. Nothing is asked: what is missing is an error. */
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { decodeText } from '../base/decodeText.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import {
   type ImportedCluster,
@@ -16,7 +17,6 @@ import { readProperties } from '../connection/import/propertiesFile.ts';
 import type { Document } from '../connection/import/settings.ts';
 import { mergedSecrets, profileOf, usesSasl } from '../connection/savedCluster.ts';
 import { UsageError } from '../server/usageError.ts';
-import { decodeText } from '../text/decodeText.ts';
 import { inEnglish } from './english.ts';
 
 /** With these the connection would be another one than the file describes. The others are told, and no more. */

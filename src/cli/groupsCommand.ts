@@ -1,5 +1,5 @@
 /** `groups`: how far each consumer group is, a line a partition. */
-import { isBeyondEnd } from '../client/lag.ts';
+import { isBeyondEnd } from '../client/groups/lag.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';

@@ -1,5 +1,6 @@
 /** `publish --value-schema`: the schemas that the options name, and the bytes that they make of a line's JSON. */
 import { isUtf8 } from 'node:buffer';
+import { printable } from '../base/textWidth.ts';
 import { loadEncoder, type TopicEncoder } from '../client/schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
 import { isBase64 } from '../messages/jsonLine.ts';
@@ -8,7 +9,6 @@ import { membersOf } from '../messages/rawJson.ts';
 import { readOrigin } from '../schema/origin.ts';
 import { readFrame, type Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { printable } from '../text/textWidth.ts';
 import { inEnglish } from './english.ts';
 import { nearestChoices } from './schemaOptions.ts';
 

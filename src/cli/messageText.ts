@@ -1,8 +1,8 @@
 /** A message on a line, for a person: when, where, key and value. On a terminal the line fits its width. Pure. */
 import { styleText } from 'node:util';
+import { cut, padded, printable, widthOf } from '../base/textWidth.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../messages/bytes.ts';
 import type { StoredRecord } from '../messages/message.ts';
-import { cut, padded, printable, widthOf } from '../text/textWidth.ts';
 import type { Screen } from './output.ts';
 
 const widestKey = 24;

@@ -1,7 +1,7 @@
 /** Where the newest messages of a topic begin: so many that exist, whatever compaction and transactions have left out. */
 import type { ClusterService } from '../client/clusterService.ts';
+import { NewestPlan, type RecordMark } from '../client/consume/newestPlan.ts';
 import type { PartitionOffsets } from '../client/model.ts';
-import { NewestPlan, type RecordMark } from '../client/newestPlan.ts';
 import { byAge } from '../messages/recordList.ts';
 import { type Range, readRanges } from './reading.ts';
 

@@ -1,7 +1,7 @@
 /** Sends what a stream brings, in order: while some messages are under way, the next ones gather, up to a bound. */
 import type { ClusterService } from '../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
-import { SendError } from '../client/sendError.ts';
+import { SendError } from '../client/produce/sendError.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import type { LineMessage } from './lineReader.ts';
 

@@ -2,13 +2,13 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { printable } from '../base/textWidth.ts';
 import type { Brokers } from '../run/faults.ts';
 import { type FileResults, junitXml } from '../run/junit.ts';
 import { countOf, type Result, resultLines } from '../run/outcome.ts';
 import { insistsOnAnother } from '../run/preconditions.ts';
 import { notRun, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
-import { printable } from '../text/textWidth.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { inEnglish } from './english.ts';
 import { complain, outliveReader, screen, write } from './output.ts';

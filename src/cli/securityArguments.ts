@@ -1,9 +1,9 @@
 /** What the command line says of TLS, logins and rights, read and checked: whatever is wrong is said with the next step. */
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
+import { decodeText } from '../base/decodeText.ts';
 import type { ListenerSecurity, SaslMechanismName } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
-import { decodeText } from '../text/decodeText.ts';
 import { type AuthorizerTexts, parseAuthorizer } from './authorizerArguments.ts';
 import { givenTokenOption, parseTokens, type TokenTexts } from './tokenArguments.ts';
 

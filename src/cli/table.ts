@@ -1,6 +1,6 @@
 /** Rows of a list: in columns on a terminal, with tabs between whole fields for any other reader. Pure. */
 import { styleText } from 'node:util';
-import { cut, padded, printable, widthOf } from '../text/textWidth.ts';
+import { cut, padded, printable, widthOf } from '../base/textWidth.ts';
 import type { Screen } from './output.ts';
 
 const gap = 2;

@@ -1,9 +1,9 @@
 /** Which tokens the command line lets in by OAUTHBEARER, read and checked. */
 import { readFileSync } from 'node:fs';
-import { tokenKeysIn } from '../client/tokenKeys.ts';
+import { decodeText } from '../base/decodeText.ts';
+import { tokenKeysIn } from '../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
-import { decodeText } from '../text/decodeText.ts';
 
 export interface TokenTexts {
   readonly 'token-keys'?: readonly string[] | undefined;

@@ -2,7 +2,7 @@
 import { createPrivateKey, createSecretKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { signToken } from '../client/signToken.ts';
+import { signToken } from '../client/auth/signToken.ts';
 import { UsageError } from '../server/usageError.ts';
 import { write } from './output.ts';
 

@@ -1,5 +1,5 @@
 /** `topics`: every topic but Kafka's own, with the messages it can have. */
-import { byTopic } from '../client/metadata.ts';
+import { byTopic } from '../client/connection/metadata.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';

@@ -5,9 +5,9 @@
 import { nanoid } from 'nanoid';
 import type { RecordToSend } from '../messages/message.ts';
 import { listGroupsApi } from '../protocol/messages/listGroups.ts';
+import { clusterAdmin } from './admin/clusterAdmin.ts';
+import { createTopic, deleteTopics } from './admin/topicAdmin.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';
-import { browse } from './browse.ts';
-import { clusterAdmin } from './clusterAdmin.ts';
 import type {
   ClusterService,
   ConsumeHandlers,
@@ -18,12 +18,23 @@ import type {
   Reading,
   ReadOptions,
 } from './clusterService.ts';
+import { partitionKey } from './connection/metadata.ts';
+import { Wire } from './connection/wire.ts';
+import { browse } from './consume/browse.ts';
+import { GroupReader } from './consume/groupReader.ts';
+import { listOffsets } from './consume/offsets.ts';
+import { TopicReader } from './consume/topicReader.ts';
 import { type KafkaError, localError } from './errors.ts';
-import { atCoordinator } from './groupAdmin.ts';
-import { groupKind } from './groupKinds.ts';
-import { GroupReader } from './groupReader.ts';
-import { describeAt, describeListed, type GroupState, listGroups, partitionsOf, withLag } from './groups.ts';
-import { partitionKey } from './metadata.ts';
+import { atCoordinator } from './groups/groupAdmin.ts';
+import { groupKind } from './groups/groupKinds.ts';
+import {
+  describeAt,
+  describeListed,
+  type GroupState,
+  listGroups,
+  partitionsOf,
+  withLag,
+} from './groups/groups.ts';
 import type {
   ClusterInfo,
   ClusterProfile,
@@ -35,11 +46,7 @@ import type {
   SentRecord,
   TopicPartition,
 } from './model.ts';
-import { listOffsets } from './offsets.ts';
 import { OpenCluster } from './openCluster.ts';
-import { createTopic, deleteTopics } from './topicAdmin.ts';
-import { TopicReader } from './topicReader.ts';
-import { Wire } from './wire.ts';
 
 interface ClusterClientOptions {
   readonly profile: ClusterProfile;

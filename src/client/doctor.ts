@@ -7,11 +7,16 @@ import { connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
 import { ClusterClient } from './clusterClient.ts';
+import {
+  apiVersionsRequest,
+  offeredMechanisms,
+  readFrame,
+  saslHandshakeRequest,
+} from './connection/probeFrames.ts';
+import { tlsOptions } from './connection/tlsOptions.ts';
+import { addressOf } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
-import { apiVersionsRequest, offeredMechanisms, readFrame, saslHandshakeRequest } from './probeFrames.ts';
-import { tlsOptions } from './tlsOptions.ts';
-import { addressOf } from './wire.ts';
 
 export type Finding =
   /** Every step went well. */

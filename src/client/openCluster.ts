@@ -3,14 +3,14 @@
  * on this; it must not know what it is asked for.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BrokerAddress } from './brokerConnection.ts';
-import { ControllerWatch } from './controllerWatch.ts';
+import type { BrokerAddress } from './connection/brokerConnection.ts';
+import { ControllerWatch } from './connection/controllerWatch.ts';
+import { describeEveryTopic } from './connection/everyTopic.ts';
+import { MajorityWatch } from './connection/majorityWatch.ts';
+import { Wire } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
-import { describeEveryTopic } from './everyTopic.ts';
-import { MajorityWatch } from './majorityWatch.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
-import { RecordSender } from './recordSender.ts';
-import { Wire } from './wire.ts';
+import { RecordSender } from './produce/recordSender.ts';
 
 /** Milliseconds. A view that asks several things in a row gets them about one moment. */
 const clusterAge = 500;

@@ -1,7 +1,8 @@
 /** What the connection doctor found, in a sentence with the next step. Pure. */
+
+import type { Localizer } from '../base/localizer.ts';
 import type { ProtocolFinding } from '../client/doctor.ts';
 import type { CertificateResult, TestResult } from './examination.ts';
-import type { Localizer } from './localizer.ts';
 
 export function findingText(finding: TestResult, l10n: Localizer): string {
   switch (finding.kind) {

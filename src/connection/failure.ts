@@ -2,8 +2,9 @@
  * What went wrong between a `.kafka` file and a cluster, in a sentence that says what to do next.
  * Pure: the words come through the localizer that is handed in, and nothing is shown here.
  */
+
+import type { Localizer } from '../base/localizer.ts';
 import type { KafkaError } from '../client/errors.ts';
-import type { Localizer } from './localizer.ts';
 
 /** What the user can do about it with one press. */
 export type Remedy = 'createTopic' | 'cluster' | 'none';

@@ -2,6 +2,8 @@
  * A cluster that the user has added: what is kept of it in the open, which secrets go with it, and the profile that both make.
  * Pure but for the files of certificates, which `readFile` reads.
  */
+
+import { regionOf } from '../client/auth/mskLogin.ts';
 import type {
   ClusterProfile,
   ClusterSecurity,
@@ -10,7 +12,6 @@ import type {
   SaslOptions,
   TlsOptions,
 } from '../client/model.ts';
-import { regionOf } from '../client/mskLogin.ts';
 import { type RegistrySecrets, registrySecretsIn, type SavedRegistry } from './savedRegistry.ts';
 
 export const securityProtocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;

@@ -1,7 +1,7 @@
 /**
  * Where a cluster was saved: local and remote windows have one list, but each machine has its own files and its own 127.0.0.1. Pure.
  */
-import type { Localizer } from './localizer.ts';
+import type { Localizer } from '../base/localizer.ts';
 import type { SavedCluster } from './savedCluster.ts';
 
 const local = 'local';

@@ -2,6 +2,7 @@
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import { decodeText } from '../base/decodeText.ts';
 import type { LintThread } from '../host/lintThread.ts';
 import { asyncApiDocument } from '../naming/asyncApiDocument.ts';
 import { defaultConvention, type Severity } from '../naming/convention.ts';
@@ -12,7 +13,6 @@ import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '
 import { serviceTopics } from '../naming/topicMap.ts';
 import { TopicOrigins } from '../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
-import { decodeText } from '../text/decodeText.ts';
 import type { FolderNames } from './folderScan.ts';
 import { workTreeOf } from './ignoreRules.ts';
 import { jsonReport } from './report/jsonReport.ts';

@@ -1,12 +1,12 @@
 /** Collects what the analysed files export, and selects the part that concerns one file. The index only grows during a scan. */
 
-import { expressionKey } from '../naming/source/code/crossFileResolver.ts';
-import type { ExternalUse, FileContext, FileExports } from '../naming/source/code/findNames.ts';
-import { type Family, familyOf } from '../naming/source/code/outline.ts';
-import { said } from '../naming/source/code/program.ts';
-import { addTo } from '../naming/source/code/scopes.ts';
-import { type Sink, sinkId, wordsOfSink } from '../naming/source/code/sinks.ts';
-import { hashWord, hasWord, type WordSet } from '../naming/source/code/wordSet.ts';
+import { expressionKey } from '../scan/code/crossFileResolver.ts';
+import type { ExternalUse, FileContext, FileExports } from '../scan/code/findNames.ts';
+import { type Family, familyOf } from '../scan/code/outline.ts';
+import { said } from '../scan/code/program.ts';
+import { addTo } from '../scan/code/scopes.ts';
+import { type Sink, sinkId, wordsOfSink } from '../scan/code/sinks.ts';
+import { hashWord, hasWord, type WordSet } from '../scan/code/wordSet.ts';
 import { type FileRecord, hashOf, type SourceFile } from './sourceFile.ts';
 
 /** A file whose context is requested. Its text may be unsaved. */

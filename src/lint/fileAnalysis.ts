@@ -1,9 +1,9 @@
 /** Analyses one file in its context, and converts the offsets of the result to lines and columns. */
-import type { ParsedFile, Project } from '../naming/source/code/crossFileResolver.ts';
-import type { TopicUse } from '../naming/source/code/findings.ts';
-import { type FileContext, type FileExports, findNames } from '../naming/source/code/findNames.ts';
-import type { Dialect } from '../naming/source/code/rules.ts';
-import { WorkBudget } from '../naming/source/code/workBudget.ts';
+import type { ParsedFile, Project } from '../scan/code/crossFileResolver.ts';
+import type { TopicUse } from '../scan/code/findings.ts';
+import { type FileContext, type FileExports, findNames } from '../scan/code/findNames.ts';
+import type { Dialect } from '../scan/code/rules.ts';
+import { WorkBudget } from '../scan/code/workBudget.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import type { FoundInFile, PassedBy } from './namesInFile.ts';
 import { lineFinder, type PlacedName, placedNames } from './placedName.ts';

@@ -3,8 +3,8 @@
  * context of other files. Every scan starts with an empty index and repeats the same steps, so the cache only saves time.
  */
 import { getHeapStatistics } from 'node:v8';
-import { maxStepsPerFile } from '../naming/source/code/workBudget.ts';
 import { isTest } from '../naming/topicMap.ts';
+import { maxStepsPerFile } from '../scan/code/workBudget.ts';
 import { AnalysisCache } from './analysisCache.ts';
 import { CrossFileIndex, type KeyedContext } from './crossFileIndex.ts';
 import { type FileAnalysis, findInProgram, toFileAnalysis } from './fileAnalysis.ts';

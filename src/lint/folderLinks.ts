@@ -1,10 +1,10 @@
 /** Completes the result of each file with the facts that only the whole folder has: settings, bindings and callers. */
 
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
-import type { Role } from '../naming/source/code/roles.ts';
-import { addTo } from '../naming/source/code/scopes.ts';
-import { declaredTopic, unknownPrefix } from '../naming/source/code/sections.ts';
 import { isTest } from '../naming/topicMap.ts';
+import type { Role } from '../scan/code/roles.ts';
+import { addTo } from '../scan/code/scopes.ts';
+import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
 import { type TopicSetting, TopicSettings } from './topicSettings.ts';

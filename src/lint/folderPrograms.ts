@@ -1,14 +1,14 @@
 /** The programs of one scan, as the cross-file analysis sees them. A program is parsed when an analysis first refers to it. */
-import type { Language } from '../naming/source/code/codeRecogniser.ts';
-import type { ParsedFile, Project, Resolution } from '../naming/source/code/crossFileResolver.ts';
-import { fileKeyPrefix, outlineKey, wholeProjectKey } from '../naming/source/code/dependencies.ts';
-import type { Excerpt } from '../naming/source/code/excerpt.ts';
-import type { Outlines } from '../naming/source/code/imports.ts';
-import { type Family, familyOf, type Outline } from '../naming/source/code/outline.ts';
-import { readProgram } from '../naming/source/code/readProgram.ts';
-import { addTo, Scopes } from '../naming/source/code/scopes.ts';
-import { isGenerated } from '../naming/source/generated.ts';
-import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
+import type { Language } from '../scan/code/codeRecogniser.ts';
+import type { ParsedFile, Project, Resolution } from '../scan/code/crossFileResolver.ts';
+import { fileKeyPrefix, outlineKey, wholeProjectKey } from '../scan/code/dependencies.ts';
+import type { Excerpt } from '../scan/code/excerpt.ts';
+import type { Outlines } from '../scan/code/imports.ts';
+import { type Family, familyOf, type Outline } from '../scan/code/outline.ts';
+import { readProgram } from '../scan/code/readProgram.ts';
+import { addTo, Scopes } from '../scan/code/scopes.ts';
+import { isGenerated } from '../scan/generated.ts';
+import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { hashOf, type SourceFile } from './sourceFile.ts';
 

@@ -1,11 +1,11 @@
 /** Finds the topic names of a folder. Each scan lists the files again, and analyses only those that a change affects. */
 import { join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import type { TextEncoding } from '../base/decodeText.ts';
 import { isManifest } from '../naming/services.ts';
-import type { Family } from '../naming/source/code/outline.ts';
-import { wordSetOf } from '../naming/source/code/wordSet.ts';
-import { recogniserOf } from '../naming/source/recognisers.ts';
-import type { TextEncoding } from '../text/decodeText.ts';
+import type { Family } from '../scan/code/outline.ts';
+import { wordSetOf } from '../scan/code/wordSet.ts';
+import { recogniserOf } from '../scan/recognisers.ts';
 import { findInProgram, toFileAnalysis } from './fileAnalysis.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './folderAnalysis.ts';
 import { FolderLinks } from './folderLinks.ts';

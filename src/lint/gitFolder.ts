@@ -4,7 +4,7 @@
  */
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { decodeText } from '../text/decodeText.ts';
+import { decodeText } from '../base/decodeText.ts';
 
 export interface GitFolder {
   /** The text of `info/exclude`. */

@@ -2,8 +2,8 @@
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import type { TreeCursor, Parser as TreeSitterParser } from '@vscode/tree-sitter-wasm';
-import type { GrammarName } from '../naming/source/recogniser.ts';
-import { column, type NodeKind, rowLength, type SyntaxTree } from '../naming/source/syntaxTree.ts';
+import type { GrammarName } from '../scan/recogniser.ts';
+import { column, type NodeKind, rowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
 
 /** Tree-sitter copies a chunk each time it moves backwards. Its default of 5,000 characters doubles the time for Scala. */
 const chunkLength = 256;

@@ -5,7 +5,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import ignore, { type Ignore } from 'ignore';
-import { decodeText } from '../text/decodeText.ts';
+import { decodeText } from '../base/decodeText.ts';
 import { gitFolderOf } from './gitFolder.ts';
 
 /** The rules of one ignore file. */

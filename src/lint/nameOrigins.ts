@@ -1,11 +1,11 @@
 /** Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and connectors. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { manifestName, springApplicationName } from '../naming/declaredNames.ts';
+import { decodeText } from '../base/decodeText.ts';
 import { connectorRulesIn, mayDefineConnector } from '../naming/derivedNames.ts';
 import { isManifest } from '../naming/services.ts';
 import type { NameOrigins } from '../naming/topicOrigins.ts';
-import { decodeText } from '../text/decodeText.ts';
+import { manifestName, springApplicationName } from '../scan/declaredNames.ts';
 
 export type { NameOrigins };
 

@@ -1,9 +1,9 @@
 /** Finds the topic names of one file on its own. It selects the recogniser, and parses the text if that needs a tree. */
-import type { FoundInProgram } from '../naming/source/code/findNames.ts';
-import { isGenerated } from '../naming/source/generated.ts';
-import type { Example, Found, Occurrence, Recogniser, Source } from '../naming/source/recogniser.ts';
-import { recogniserOf } from '../naming/source/recognisers.ts';
-import { moved } from '../naming/source/text/names.ts';
+import type { FoundInProgram } from '../scan/code/findNames.ts';
+import { isGenerated } from '../scan/generated.ts';
+import type { Example, Found, Occurrence, Recogniser, Source } from '../scan/recogniser.ts';
+import { recogniserOf } from '../scan/recognisers.ts';
+import { moved } from '../scan/text/names.ts';
 import type { Parser } from './grammars.ts';
 
 /** In UTF-16 units, for kinds of files that have no smaller limit of their own. */

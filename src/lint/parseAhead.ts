@@ -1,6 +1,6 @@
 /** Parses the next files of a list in another thread, while this thread analyses the current one. */
-import type { Excerpt } from '../naming/source/code/excerpt.ts';
-import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
+import type { Excerpt } from '../scan/code/excerpt.ts';
+import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import type { KeyedContext } from './crossFileIndex.ts';
 import type { Parser } from './grammars.ts';
 import { whyPassedBy } from './namesInFile.ts';

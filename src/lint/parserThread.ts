@@ -1,7 +1,7 @@
 /** Parses in a thread of its own, which uses a second processor. The thread starts with the first text and ends with its parent. */
 import { Worker } from 'node:worker_threads';
-import type { GrammarName } from '../naming/source/recogniser.ts';
-import type { SyntaxTree } from '../naming/source/syntaxTree.ts';
+import type { GrammarName } from '../scan/recogniser.ts';
+import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import type { Parser } from './grammars.ts';
 
 export interface ParseRequest {

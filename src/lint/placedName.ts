@@ -1,7 +1,8 @@
 /** A name by line and column, as editors and reports count: offsets mean nothing without the text. */
-import type { Role } from '../naming/source/code/roles.ts';
-import { partitionPoint } from '../naming/source/partitionPoint.ts';
-import type { Occurrence, Tentative } from '../naming/source/recogniser.ts';
+
+import { partitionPoint } from '../base/partitionPoint.ts';
+import type { Role } from '../scan/code/roles.ts';
+import type { Occurrence, Tentative } from '../scan/recogniser.ts';
 
 export interface PlacedName {
   readonly name: string;

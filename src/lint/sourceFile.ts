@@ -1,13 +1,13 @@
 /** One file of a scan, with the facts that are known about it without parsing. Those facts are cached by the file's content. */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import type { Language } from '../naming/source/code/codeRecogniser.ts';
-import { labelledLiterals } from '../naming/source/code/labelledLiterals.ts';
-import { type Family, familyOf, type Outline, outlineOf } from '../naming/source/code/outline.ts';
-import { type WordSet, wordSetOf } from '../naming/source/code/wordSet.ts';
-import { isGenerated } from '../naming/source/generated.ts';
-import type { Recogniser } from '../naming/source/recogniser.ts';
-import { type DecodedText, decodeText, type TextEncoding } from '../text/decodeText.ts';
+import { type DecodedText, decodeText, type TextEncoding } from '../base/decodeText.ts';
+import type { Language } from '../scan/code/codeRecogniser.ts';
+import { labelledLiterals } from '../scan/code/labelledLiterals.ts';
+import { type Family, familyOf, type Outline, outlineOf } from '../scan/code/outline.ts';
+import { type WordSet, wordSetOf } from '../scan/code/wordSet.ts';
+import { isGenerated } from '../scan/generated.ts';
+import type { Recogniser } from '../scan/recogniser.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
 import { mayNameTopics } from './namesInFile.ts';
 import { type PlacedName, placedNames } from './placedName.ts';

@@ -5,15 +5,15 @@
 
 import { posix } from 'node:path';
 import { nearestTo, Services } from '../naming/services.ts';
-import { addTo } from '../naming/source/code/scopes.ts';
-import { unknownPrefix } from '../naming/source/code/sections.ts';
-import type { Occurrence } from '../naming/source/recogniser.ts';
-import { type ConfigNode, settingsOf } from '../naming/source/text/configTree.ts';
-import { jsonTree } from '../naming/source/text/jsonTree.ts';
-import { environmentTree, propertiesTree } from '../naming/source/text/properties.ts';
-import { normaliseKey } from '../naming/source/text/topicProperties.ts';
-import { yamlTrees } from '../naming/source/text/yamlTree.ts';
 import { isTest } from '../naming/topicMap.ts';
+import { addTo } from '../scan/code/scopes.ts';
+import { unknownPrefix } from '../scan/code/sections.ts';
+import type { Occurrence } from '../scan/recogniser.ts';
+import { type ConfigNode, settingsOf } from '../scan/text/configTree.ts';
+import { jsonTree } from '../scan/text/jsonTree.ts';
+import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
+import { normaliseKey } from '../scan/text/topicProperties.ts';
+import { yamlTrees } from '../scan/text/yamlTree.ts';
 import { lineFinder, type PlacedName } from './placedName.ts';
 
 /** A setting whose value is a topic name. */

@@ -1,7 +1,7 @@
 /** Reads `.eddy/environments.json`: a set of variables for each cluster. Of a secret it holds only the name. */
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import type { Localizer } from '../connection/localizer.ts';
+import type { Localizer } from '../base/localizer.ts';
 import { invalidName } from '../kafkaFile/variables/definitions.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
 import { type JsonNode, type JsonPlace, memberOf, parseJson, printJson } from '../schema/exactJson.ts';

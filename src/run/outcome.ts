@@ -1,10 +1,10 @@
 /** What became of one block or step of a run, in the words that the terminal, JUnit, the Test Explorer and the debugger show. Pure. */
-import type { Localizer } from '../connection/localizer.ts';
+import type { Localizer } from '../base/localizer.ts';
+import { printable } from '../base/textWidth.ts';
 import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import { isReadable, textOf } from '../messages/bytes.ts';
 import type { Decoded } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
-import { printable } from '../text/textWidth.ts';
 import type { Action } from './actions.ts';
 
 export interface Outcome {

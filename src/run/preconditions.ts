@@ -1,6 +1,7 @@
 /** What must hold between a block and the cluster before it runs, said before anything is sent. Pure. */
+
+import type { Localizer } from '../base/localizer.ts';
 import type { ClusterProfile, TopicInfo } from '../client/model.ts';
-import type { Localizer } from '../connection/localizer.ts';
 
 /** A block with `-- @cluster: x` runs on x only: a record for production must not land elsewhere, or the reverse. */
 export function insistsOnAnother(

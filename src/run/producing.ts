@@ -1,12 +1,12 @@
 /** Publishes a PRODUCER block with its variables, rows and schemas: for a lens, the Test Explorer and the command line alike. */
 import { basename } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
+import type { Localizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { SentRecord } from '../client/model.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
 import { failureOf } from '../connection/failure.ts';
-import type { Localizer } from '../connection/localizer.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/record.ts';
 import type { Problem, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';

@@ -1,7 +1,7 @@
 /** The rows of a file that `-- @messages:` names: CSV with a header line, JSON Lines, or a JSON array. One bad row refuses the file. */
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
-import type { Localizer } from '../connection/localizer.ts';
+import type { Localizer } from '../base/localizer.ts';
 import { rowsOf } from '../messages/csvText.ts';
 import { type JsonNode, type JsonString, objectNode, parseJson, stringNode } from '../schema/exactJson.ts';
 import { lineAt, readTextFile } from './textFile.ts';

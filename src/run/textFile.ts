@@ -1,8 +1,8 @@
 /** Reads a file that a `.kafka` file depends on, however it was saved. */
 import { readFile, stat } from 'node:fs/promises';
+import { decodeText } from '../base/decodeText.ts';
+import type { Localizer } from '../base/localizer.ts';
 import { isInside } from '../client/schemas/schemaFile.ts';
-import type { Localizer } from '../connection/localizer.ts';
-import { decodeText } from '../text/decodeText.ts';
 
 const mostMegabytes = 20;
 

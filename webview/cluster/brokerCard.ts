@@ -6,7 +6,7 @@ import type {
   PanelStrings,
   ReplicaRole,
   TopicChips,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { type IconName, icon } from '../icons.ts';
 import * as frame from '../state.ts';

@@ -1,10 +1,10 @@
 /** What a person can do in the Cluster view: each function changes the state and tells the host. It renders nothing. */
-import type { NodeRequest } from '../../src/ui/panel/panelProtocol.ts';
+import type { NodeRequest } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { watchGroup } from '../groups/groupsActions.ts';
 import { post } from '../host.ts';
-import { read } from '../records/recordsActions.ts';
+import { read } from '../messages/recordsActions.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './clusterState.ts';
 import type { EventTarget } from './eventTarget.ts';

@@ -6,7 +6,7 @@ import type {
   PanelNews,
   RequestTrace,
   TransactionList,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 
 const mostEvents = 2_000;
 const mostRequests = 5_000;

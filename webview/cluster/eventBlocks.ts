@@ -1,7 +1,7 @@
 /**
  * A timeline out of events: what follows from a cause stands under it, in the order in which it came; the newest cause first. Pure.
  */
-import type { ClusterEvent } from '../../src/ui/panel/panelProtocol.ts';
+import type { ClusterEvent } from '../../src/dashboard/panelProtocol.ts';
 
 export interface EventBlock {
   readonly cause: ClusterEvent;

@@ -1,5 +1,5 @@
 /** Events in words: a kind, what happened, and why. Pure. */
-import type { ClusterEvent, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { ClusterEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import type { IconName } from '../icons.ts';
 import { fill } from '../words.ts';
 

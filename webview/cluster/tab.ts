@@ -1,7 +1,7 @@
 /** The Cluster view as the frame sees it: quorum, broker cards, timeline and requests, its status line and keys. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import type { ClusterView, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { ClusterView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { comparisonView, faultChoice } from '../comparison/comparisonView.ts';
 import { button, checkbox, choice, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';

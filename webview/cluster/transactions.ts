@@ -1,6 +1,6 @@
 /** Transactions that stay open, above the brokers; nothing while there are none. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PanelStrings, TransactionRow } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings, TransactionRow } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import * as frame from '../state.ts';
 import { fill } from '../words.ts';

@@ -1,6 +1,6 @@
 /** What the comparison with ZooKeeper shows, as signals, and what a person chooses there. */
 import { signal } from '@preact/signals-core';
-import type { Comparison, ComparisonWish, PanelNews } from '../../src/ui/panel/panelProtocol.ts';
+import type { Comparison, ComparisonWish, PanelNews } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 
 export const comparison = signal<Comparison | null>(null);

@@ -7,7 +7,7 @@ import type {
   Comparison,
   PanelStrings,
   PlayedFault,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { drill } from '../cluster/clusterActions.ts';
 import { dropdown } from '../controls.ts';
 import { emptyState } from '../emptyState.ts';

@@ -1,5 +1,5 @@
 /** What the table says of a fault: a row for each question, with KRaft's answer and ZooKeeper's. Pure. */
-import type { PanelStrings, PlayedFault } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings, PlayedFault } from '../../src/dashboard/panelProtocol.ts';
 import { fill, type Numbers } from '../words.ts';
 
 export interface Row {

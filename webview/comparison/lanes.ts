@@ -1,6 +1,6 @@
 /** A time axis, and lanes on it: where a cluster waits, where it works, and from when on all is led again. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Lane, PanelStrings, Stretch } from '../../src/ui/panel/panelProtocol.ts';
+import type { Lane, PanelStrings, Stretch } from '../../src/dashboard/panelProtocol.ts';
 import * as frame from '../state.ts';
 import { fill, type Numbers } from '../words.ts';
 

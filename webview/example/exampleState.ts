@@ -1,6 +1,6 @@
 /** What the example does, as the host told it last. */
 import { signal } from '@preact/signals-core';
-import type { ExampleView, PanelNews } from '../../src/ui/panel/panelProtocol.ts';
+import type { ExampleView, PanelNews } from '../../src/dashboard/panelProtocol.ts';
 
 /** null = there is none. */
 export const example = signal<ExampleView | null>(null);

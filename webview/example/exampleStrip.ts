@@ -1,6 +1,6 @@
 /** One line above every view while there is an example: what runs, how to end it, and what to try next. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ExampleAction, ExampleView, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { practiceCount, practise } from '../groups/groupsActions.ts';

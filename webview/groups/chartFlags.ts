@@ -4,7 +4,7 @@
  * beside the chart tells it to those who do not see it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupEvent, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { GroupEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { drillWords, reasonWords } from '../cluster/eventWords.ts';
 import { place } from '../place.ts';
 import { clock, fill } from '../words.ts';

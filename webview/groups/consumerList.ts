@@ -3,7 +3,7 @@
  * says why. Each keeps its place by name. Practice consumers are slowed and killed here.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { mark } from '../marks.ts';

@@ -1,6 +1,6 @@
 /** The state of a group in words: what is known of it while its coordinator is silent is from earlier, and never green. */
 import { html, type TemplateResult } from 'lit-html';
-import type { GroupSnapshot, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { type IconName, icon } from '../icons.ts';
 import { fill, type Numbers } from '../words.ts';
 

@@ -3,7 +3,7 @@
  * renders nothing.
  */
 import { computed } from '@preact/signals-core';
-import type { GroupAction, PanelNews, PracticeProtocol, Watch } from '../../src/ui/panel/panelProtocol.ts';
+import type { GroupAction, PanelNews, PracticeProtocol, Watch } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 import { fields, text } from '../saved.ts';
 import * as frame from '../state.ts';

@@ -9,7 +9,7 @@ import type {
   PracticeProtocol,
   ProtocolSupport,
   Watch,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 
 const keptHistory = 15 * 60_000;
 

@@ -12,7 +12,7 @@ import type {
   PracticeProtocol,
   ProtocolSupport,
   Watch,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, choice, dropdown, iconButton } from '../controls.ts';

@@ -4,7 +4,7 @@
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { LagPoint, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { LagPoint, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { lookOf, mark } from '../marks.ts';
 import { place } from '../place.ts';
 import { clock, fill, type Numbers } from '../words.ts';

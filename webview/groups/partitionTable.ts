@@ -3,10 +3,10 @@
  * order of number, whatever happens; the last row adds up what may be added up (offsets may not).
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupSnapshot, PanelStrings, PartitionRow, Trend } from '../../src/ui/panel/panelProtocol.ts';
+import type { GroupSnapshot, PanelStrings, PartitionRow, Trend } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { lookClass, mark } from '../marks.ts';
-import { openMessage } from '../records/openMessage.ts';
+import { openMessage } from '../messages/openMessage.ts';
 import { fill, type Numbers } from '../words.ts';
 import type { LiveGroup } from './groupsState.ts';
 import { sparkHeight, sparkPath, sparkWidth } from './sparkline.ts';

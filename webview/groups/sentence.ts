@@ -8,7 +8,7 @@ import type {
   PanelStrings,
   PartitionRow,
   Reading,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { reasonWords } from '../cluster/eventWords.ts';
 import { fill, type Numbers } from '../words.ts';
 

@@ -1,6 +1,6 @@
 /** The Groups view as the frame sees it: where its parts come from, its status line and keys. */
 import { html, type TemplateResult } from 'lit-html';
-import type { PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { draft } from '../publish/publishState.ts';
 import * as frame from '../state.ts';

@@ -10,7 +10,7 @@ import type {
   LessonList,
   Notice,
   OpenLesson,
-} from '../../src/ui/learn/learnProtocol.ts';
+} from '../../src/learn/learnProtocol.ts';
 import { icon } from '../icons.ts';
 
 declare function acquireVsCodeApi(): { postMessage(message: LearnRequest): void };

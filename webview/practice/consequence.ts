@@ -1,7 +1,7 @@
 /**
  * What a number of consumers means for a number of partitions, in the few words that stand beside it. Pure.
  */
-import type { PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { fill } from '../words.ts';
 
 /** `own` are members of the group that are no practice consumers. */

@@ -8,7 +8,7 @@ import type {
   PracticeRow,
   ProtocolSupport,
   Watch,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { choice, dropdown } from '../controls.ts';
 import { choosePracticeProtocol, setPracticeRate } from '../groups/groupsActions.ts';
 import { icon } from '../icons.ts';

@@ -1,6 +1,6 @@
 /** The headers of the form: a row each, and an empty one to type the next into. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
 import { fill } from '../words.ts';
 import { problemLines } from './draftProblems.ts';

@@ -3,7 +3,7 @@
  * one can do. It informs; only Kafka's own rule takes the way to send away.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { NameFinding, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { NameFinding, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { fill } from '../words.ts';

@@ -1,7 +1,7 @@
 /** What a person can do in the Publish view: each function changes the state and tells the host. It renders nothing. */
 import { computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
-import type { Draft, PanelNews, Send } from '../../src/ui/panel/panelProtocol.ts';
+import type { Draft, PanelNews, Send } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { fields } from '../saved.ts';

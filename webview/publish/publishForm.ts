@@ -11,7 +11,7 @@ import type {
   PanelStrings,
   Schedule,
   Send,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { startCluster } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';

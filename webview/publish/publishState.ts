@@ -7,7 +7,7 @@ import type {
   PanelNews,
   Schedule,
   Send,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 
 /** The form as a person meets it for the first time: a record that can be sent as it is. */
 export const firstDraft: Draft = {

@@ -9,7 +9,7 @@ import type {
   ProtocolSupport,
   Send,
   Watch,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { practiceCount, practise } from '../groups/groupsActions.ts';

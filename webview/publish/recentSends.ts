@@ -3,7 +3,7 @@
  * the form again and sends nothing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PanelStrings, Send } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { clock, fill, type Numbers } from '../words.ts';

@@ -1,6 +1,6 @@
 /** Under a key or value: its schema, examples of it, and what does not match it. Plain text is offered the topic's schema. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PanelStrings, SchemaFacts } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings, SchemaFacts } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { fill } from '../words.ts';

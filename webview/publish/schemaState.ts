@@ -6,7 +6,7 @@ import type {
   SchemaAction,
   SchemaFacts,
   SchemaField,
-} from '../../src/ui/panel/panelProtocol.ts';
+} from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 import { schemaFormatIn } from './formats.ts';
 import { isLarge } from './largeValue.ts';

@@ -1,7 +1,7 @@
 /**
  * What became of a send: how it is marked, one short line under the form, two in the list. Pure.
  */
-import type { PanelStrings, Send } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
 import type { IconName } from '../icons.ts';
 import { fill, type Numbers } from '../words.ts';
 

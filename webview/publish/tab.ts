@@ -1,6 +1,6 @@
 /** The Publish view as the frame sees it: where its parts come from, and its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { practiceTarget } from '../groups/groupsActions.ts';
 import { live, practice, protocol, support } from '../groups/groupsState.ts';
 import { icon } from '../icons.ts';

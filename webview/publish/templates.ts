@@ -1,5 +1,5 @@
 /** What in a text is filled in when it is sent, and what is not. Pure; as `src/kafkaFile/template.ts` has it, for colours and hints. */
-import type { Draft } from '../../src/ui/panel/panelProtocol.ts';
+import type { Draft } from '../../src/dashboard/panelProtocol.ts';
 
 /** `{{'{{name}}'}}`: sent as it stands between the quotes. */
 export const literalPattern = String.raw`\{\{'(?:\{\{|\}\})[^\n]{0,300}?'\}\}`;

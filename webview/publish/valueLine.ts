@@ -1,6 +1,6 @@
 /** The value with what is said of it: its size, whether it is JSON, in which form it is written. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { Draft, PanelStrings } from '../../src/ui/panel/panelProtocol.ts';
+import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { byteLength, fill, type Numbers } from '../words.ts';

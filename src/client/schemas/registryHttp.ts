@@ -1,10 +1,10 @@
 /** One request to a schema registry, with its login and TLS. No redirect is followed: credentials go to the given address only. */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
+import { tokenOf } from '../auth/tokens.ts';
+import { tlsOptions } from '../connection/tlsOptions.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile } from '../model.ts';
-import { tlsOptions } from '../tlsOptions.ts';
-import { tokenOf } from '../tokens.ts';
 import { RegistryError } from './registryService.ts';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';

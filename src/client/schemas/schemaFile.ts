@@ -4,9 +4,9 @@
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { decodeText } from '../../base/decodeText.ts';
 import { memberOf, parseJson } from '../../schema/exactJson.ts';
 import { limits, SchemaError, type SchemaKind, type SchemaSource } from '../../schema/schema.ts';
-import { decodeText } from '../../text/decodeText.ts';
 
 export interface SchemaFileOptions {
   /** Where imports are looked for after the file's folder and those above it. */

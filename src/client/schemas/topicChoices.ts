@@ -4,10 +4,10 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
+import { decodeText } from '../../base/decodeText.ts';
 import { type JsonNode, memberOf, parseJson, plainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
-import { decodeText } from '../../text/decodeText.ts';
 
 export const choicesPath = '.eddy/schemas.json';
 

@@ -1,5 +1,5 @@
 /** How a Kafka client logs in, from its settings: `sasl.*` and the login module in `sasl.jaas.config`. Pure. */
-import { endpointProblem } from '../../client/tokenEndpoint.ts';
+import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type SaslMechanism, saslMechanisms } from '../savedCluster.ts';
 import type { ImportedPart, Note } from './clientProperties.ts';
 import { type LoginModule, readJaas } from './jaas.ts';

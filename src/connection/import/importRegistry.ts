@@ -1,5 +1,5 @@
 /** What the settings of Confluent's serializers say about the schema registry: its URL, login and TLS. Pure. */
-import { endpointProblem } from '../../client/tokenEndpoint.ts';
+import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import {
   asRegistrySecrets,
   parseRegistryUrl,

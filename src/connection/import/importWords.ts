@@ -1,5 +1,5 @@
 /** What an import could not take over, in a sentence with the next step. Pure. */
-import type { Localizer } from '../localizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
 import type { Note } from './clientProperties.ts';
 
 /** @param where file and line, where they are known */

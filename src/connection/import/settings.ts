@@ -1,5 +1,5 @@
 /** Settings as files write them, and as they are once placeholders are gone. Types only. */
-import type { TextEncoding } from '../../text/decodeText.ts';
+import type { TextEncoding } from '../../base/decodeText.ts';
 
 /** What a value is worth without its place. */
 export type Settings = ReadonlyMap<string, string>;

@@ -3,6 +3,7 @@
  * stands. The worst names come first. `textReport.ts` has a line a place, for programs.
  */
 import { styleText } from 'node:util';
+import { printable } from '../../base/textWidth.ts';
 import {
   defaultConvention,
   type Finding,
@@ -13,7 +14,6 @@ import {
 import { english } from '../../naming/sentence.ts';
 import { shortPaths } from '../../naming/services.ts';
 import { teamConfigPath } from '../../naming/teamConfig.ts';
-import { printable } from '../../text/textWidth.ts';
 import { isDeparture, type JudgedName, type Report } from './judgedName.ts';
 import { type ListedName, nameLines, type Style } from './nameLines.ts';
 import { skippedLines } from './textReport.ts';

@@ -1,6 +1,7 @@
 /** Lets conditions see keys and values as the block's formats say: JSON by a schema, a number for `long`, text in its encoding. */
+
+import type { Localizer } from '../../base/localizer.ts';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
-import type { Localizer } from '../../connection/localizer.ts';
 import { decode, type Format } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/record.ts';
 import type { StoredRecord } from '../../messages/message.ts';

@@ -1,5 +1,5 @@
 /** Counts the messages that match an expectation, and says why it is not met. It keeps only a few of them. Pure. */
-import type { Localizer } from '../../connection/localizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type Condition, fieldText } from '../../messages/conditions.ts';
 import type { StoredRecord } from '../../messages/message.ts';

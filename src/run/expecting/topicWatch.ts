@@ -4,11 +4,11 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Localizer } from '../../base/localizer.ts';
 import type { Isolation } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
-import type { Localizer } from '../../connection/localizer.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RunError } from '../outcome.ts';
 import { missingPartitions } from '../preconditions.ts';

@@ -1,9 +1,9 @@
 /** Stops what goes on: from its row in the tree, or from the list that the status bar and the Command Palette open. */
 import * as vscode from 'vscode';
-import type { Target } from '../explorer/tree.ts';
-import { joined } from '../words.ts';
-import type { Activities } from './activities.ts';
-import { activityIcon, activityWords } from './activityWords.ts';
+import { joined } from '../../base/words.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
+import { activityIcon, activityWords } from '../../sidebar/activityWords.ts';
+import type { Target } from '../../sidebar/tree.ts';
 
 const contextKey = 'eddy.isActive';
 

@@ -1,10 +1,10 @@
 /** Says what a reload has stopped, and starts it again where that takes no more than a click. */
 import * as vscode from 'vscode';
+import { joined } from '../../base/words.ts';
+import type { Activity } from '../../clusters/live/activities.ts';
+import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
+import { activityWords } from '../../sidebar/activityWords.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import type { PracticePool } from '../panel/groups/practicePool.ts';
-import { joined } from '../words.ts';
-import type { Activity } from './activities.ts';
-import { activityWords } from './activityWords.ts';
 
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
 

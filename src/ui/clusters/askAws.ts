@@ -1,10 +1,11 @@
 /** The questions about Amazon MSK with IAM: whose keys, and where the cluster is. */
-import { readProfiles } from '../../client/awsProfiles.ts';
-import { regionOf } from '../../client/mskLogin.ts';
-import type { Localizer } from '../../connection/localizer.ts';
+
+import type { Localizer } from '../../base/localizer.ts';
+import { readProfiles } from '../../client/auth/awsProfiles.ts';
+import { regionOf } from '../../client/auth/mskLogin.ts';
+import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { type SavedCluster, usesSasl } from '../../connection/savedCluster.ts';
-import { askChoice, askText, type Choice } from '../steps.ts';
-import type { ClusterDraft } from './clusterDraft.ts';
+import { askChoice, askText, type Choice } from '../common/steps.ts';
 import { type ClusterStep, changed, secretStep } from './clusterStep.ts';
 
 export function awsSteps(words: Localizer): readonly ClusterStep[] {

@@ -1,11 +1,11 @@
 /** The questions about a cluster that is added or edited. It only asks: the caller tests and saves. */
-import type { Localizer } from '../../connection/localizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { parseServers, type SecurityProtocol } from '../../connection/savedCluster.ts';
-import { askChoice, askSteps, askText } from '../steps.ts';
+import { askChoice, askSteps, askText } from '../common/steps.ts';
 import { loginSteps } from './askLogin.ts';
 import { registrySteps } from './askRegistry.ts';
 import { tlsSteps } from './askTls.ts';
-import type { ClusterDraft } from './clusterDraft.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
 /** @returns undefined when the user changes their mind */

@@ -1,10 +1,10 @@
 /** Inject Fault as native steps: which requests, what happens to them, how often. It only asks: the caller injects. */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
+import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
+import { anyDelay, apiChoices, effectChoices } from '../../clusters/embedded/faultChoices.ts';
 import type { Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
-import { askChoice, askSteps, askText, mapped, type Step } from '../steps.ts';
-import { delayFault, usualDelayMs } from './delay.ts';
-import { anyDelay, apiChoices, effectChoices } from './faultChoices.ts';
+import { askChoice, askSteps, askText, mapped, type Step } from '../common/steps.ts';
 
 interface Known {
   readonly api?: FaultyApi;

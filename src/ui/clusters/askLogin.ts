@@ -1,10 +1,11 @@
 /** The questions about a login: SASL's mechanism, and what it needs. */
-import { endpointProblem } from '../../client/tokenEndpoint.ts';
-import type { Localizer } from '../../connection/localizer.ts';
+
+import type { Localizer } from '../../base/localizer.ts';
+import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
+import { type ClusterDraft, dependsOnEncoding } from '../../connection/clusterDraft.ts';
 import { type SaslMechanism, saslMechanisms, usesSasl } from '../../connection/savedCluster.ts';
-import { askChoice, askText } from '../steps.ts';
+import { askChoice, askText } from '../common/steps.ts';
 import { awsSteps } from './askAws.ts';
-import { type ClusterDraft, dependsOnEncoding } from './clusterDraft.ts';
 import { type ClusterStep, changed, optionalStep, secretStep } from './clusterStep.ts';
 
 export function loginSteps(words: Localizer): readonly ClusterStep[] {

@@ -1,12 +1,18 @@
 /** The questions about a cluster's schema registry: its URL, and then what that URL makes necessary. */
-import { endpointProblem } from '../../client/tokenEndpoint.ts';
-import type { Localizer } from '../../connection/localizer.ts';
+
+import type { Localizer } from '../../base/localizer.ts';
+import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
+import {
+  isApicurio,
+  registryDraft,
+  withRegistryDraft,
+  withRegistryUrl,
+} from '../../connection/registryDraft.ts';
 import { parseRegistryUrl, type SavedRegistry } from '../../connection/savedRegistry.ts';
-import { type Answer, askChoice, askText, mapped, type StepPlace } from '../steps.ts';
+import { type Answer, askChoice, askText, mapped, type StepPlace } from '../common/steps.ts';
 import { credentialSteps } from './askLogin.ts';
 import { authorityStep, identitySteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
-import { isApicurio, registryDraft, withRegistryDraft, withRegistryUrl } from './registryDraft.ts';
 
 export function registrySteps(words: Localizer): readonly ClusterStep[] {
   const asOfCluster = [

@@ -1,10 +1,10 @@
 /** The questions about TLS: whom to trust, under which name, and who the client is. */
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
-import type { Localizer } from '../../connection/localizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import { type ClusterDraft, hasSecret } from '../../connection/clusterDraft.ts';
 import { usesTls } from '../../connection/savedCluster.ts';
-import { askChoice, askText, type StepPlace } from '../steps.ts';
-import { type ClusterDraft, hasSecret } from './clusterDraft.ts';
+import { askChoice, askText, type StepPlace } from '../common/steps.ts';
 import { type ClusterAnswer, type ClusterStep, changed, secretStep } from './clusterStep.ts';
 
 export function tlsSteps(words: Localizer): readonly ClusterStep[] {

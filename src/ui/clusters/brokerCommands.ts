@@ -3,10 +3,10 @@
  * can be called by anybody, so every argument is looked at before it is used.
  */
 import * as vscode from 'vscode';
+import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import type { NodeRequest } from '../../server/control.ts';
 import { askForFault } from './askFault.ts';
 import type { Clusters } from './clusters.ts';
-import { delayFault, usualDelayMs } from './delay.ts';
 
 export function registerBrokerCommands(clusters: Clusters): vscode.Disposable {
   const types = {

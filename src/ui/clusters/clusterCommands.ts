@@ -3,9 +3,9 @@
  * `Clusters`' matter; here is what is asked and said.
  */
 import * as vscode from 'vscode';
+import { remoteBarView, type StatusBarView, statusBarView } from '../../clusters/embedded/clusterStatus.ts';
 import { registerAbortTransaction } from './abortTransaction.ts';
 import { registerBrokerCommands } from './brokerCommands.ts';
-import { remoteBarView, type StatusBarView, statusBarView } from './clusterStatus.ts';
 import type { Clusters } from './clusters.ts';
 import { watchRegistryPort } from './registryPort.ts';
 import { clusterSection } from './settings.ts';

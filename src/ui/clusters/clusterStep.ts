@@ -1,9 +1,9 @@
 /** The kinds of question that are asked about a cluster. */
-import type { Localizer } from '../../connection/localizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
-import { type Answer, askChoice, askText, type Step, type StepPlace } from '../steps.ts';
-import type { ClusterDraft } from './clusterDraft.ts';
-import { secretQuestion, withSecret } from './secretQuestion.ts';
+import { secretQuestion, withSecret } from '../../connection/secretQuestion.ts';
+import { type Answer, askChoice, askText, type Step, type StepPlace } from '../common/steps.ts';
 
 export type ClusterStep = Step<ClusterDraft>;
 export type ClusterAnswer = Answer<Partial<ClusterDraft>>;

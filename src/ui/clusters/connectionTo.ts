@@ -1,9 +1,9 @@
 /** A cluster as the views work with it: one that is read-only refuses what would change it. */
 import * as vscode from 'vscode';
 import { ClusterClient } from '../../client/clusterClient.ts';
+import { startPracticeConsumer } from '../../client/consume/practiceConsumer.ts';
 import { localError } from '../../client/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
-import { startPracticeConsumer } from '../../client/practiceConsumer.ts';
 import { readOnlyService } from '../../client/readOnly.ts';
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import type { ClusterConnection } from './clusterAccess.ts';

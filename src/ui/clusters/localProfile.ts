@@ -1,7 +1,7 @@
 /** How this window reaches the embedded cluster, or the one that it is attached to. */
 import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
-import type { ClusterStatus } from './clusterStatus.ts';
+import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 
 /** Undefined while there is none. */
 export function localProfile(status: ClusterStatus, security: ClusterSecurity): ClusterProfile | undefined {

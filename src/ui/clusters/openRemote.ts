@@ -1,11 +1,11 @@
 /** The added cluster that is worked with: it is opened here, and when it cannot be, the user hears why. */
 import * as vscode from 'vscode';
+import { Selection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 import { connectionTo } from './connectionTo.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
-import { Selection } from './selection.ts';
 
 export interface RemoteConnection {
   readonly saved: SavedCluster;

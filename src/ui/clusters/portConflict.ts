@@ -3,11 +3,11 @@
  * joined without a question: that is what a second window is for.
  */
 import * as vscode from 'vscode';
-import { isEddyCluster } from '../../client/metadata.ts';
+import { isEddyCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
-import type { AttachedCluster } from './attachment.ts';
-import { findPortHolder, type PortHolder } from './portHolder.ts';
-import { type FoundCluster, isThisMachine, probeCluster } from './probe.ts';
+import type { AttachedCluster } from '../../clusters/embedded/attachment.ts';
+import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHolder.ts';
+import { type FoundCluster, isThisMachine, probeCluster } from '../../clusters/embedded/probe.ts';
 import { clusterSection } from './settings.ts';
 
 export type Resolution =

@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import type * as vscode from 'vscode';
+import { decodeText } from '../../base/decodeText.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
   type ClusterSecrets,
@@ -15,7 +16,6 @@ import {
   type SecretField,
 } from '../../connection/savedCluster.ts';
 import { placeOf } from '../../connection/savedPlace.ts';
-import { decodeText } from '../../text/decodeText.ts';
 
 const listKey = 'eddy.clusters';
 const secretKey = (id: string): string => `eddy.cluster.${id}`;

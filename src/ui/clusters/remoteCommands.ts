@@ -1,15 +1,15 @@
 /** The commands about clusters that the user has added: connect, edit, test, remove, use. */
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
+import { type ClusterDraft, isComplete } from '../../connection/clusterDraft.ts';
 import { findingText } from '../../connection/doctorWords.ts';
 import { testCluster } from '../../connection/examination.ts';
+import { registryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
 import { askForCluster, askForRegistry, askNameAndRights } from './askCluster.ts';
-import { type ClusterDraft, isComplete } from './clusterDraft.ts';
 import type { Clusters } from './clusters.ts';
 import { importFromFile } from './import/importCluster.ts';
-import { registryDraft } from './registryDraft.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 
 export function registerRemoteCommands(

@@ -1,7 +1,7 @@
 /** The user's `eddy.cluster.*` settings as what the embedded cluster is started with. */
 import * as vscode from 'vscode';
+import { type ClusterSettings, serverOptions } from '../../clusters/embedded/serverOptions.ts';
 import type { ServerOptions } from '../../server/control.ts';
-import { type ClusterSettings, serverOptions } from './serverOptions.ts';
 
 export const clusterSection = 'eddy.cluster';
 

@@ -1,6 +1,6 @@
 /** Starts the embedded cluster by itself when a window first needs it, if the user has said so: most windows never do. */
 import * as vscode from 'vscode';
-import { languageId } from '../documents/blocks.ts';
+import { languageId } from '../common/blocks.ts';
 import { startsOnOpen } from './settings.ts';
 
 export interface VisibleView {

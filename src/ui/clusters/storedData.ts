@@ -2,8 +2,8 @@
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
+import { dataPlaces } from '../../clusters/embedded/dataPlaces.ts';
 import type { Clusters } from './clusters.ts';
-import { dataPlaces } from './dataPlaces.ts';
 
 export async function deleteStoredData(clusters: Clusters): Promise<void> {
   const { places, status } = clusters;

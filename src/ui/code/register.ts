@@ -1,7 +1,7 @@
 /** Ways between topics and the code that names them: links, hovers and a search. It holds no behaviour. */
 import * as vscode from 'vscode';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import type { LiveCluster } from '../clusters/liveCluster.ts';
 import type { NameSources } from '../naming/places.ts';
 import { findInCode } from './findInCode.ts';
 import { TopicHover } from './topicHover.ts';

@@ -4,12 +4,12 @@
  */
 
 import * as vscode from 'vscode';
-import { isKafkaFile } from '../documents/blocks.ts';
-import { readerText } from '../explorer/topicItems.ts';
+import { joined, wordsFor } from '../../base/words.ts';
+import { sizeText, type TopicFacts } from '../../sidebar/topicFacts.ts';
+import { readerText } from '../../sidebar/topicItems.ts';
+import { isKafkaFile } from '../common/blocks.ts';
+import { zoneOptions } from '../common/timeZone.ts';
 import { type NamedPlace, type NameSources, placesIn } from '../naming/places.ts';
-import { zoneOptions } from '../timeZone.ts';
-import { joined, wordsFor } from '../words.ts';
-import { sizeText, type TopicFacts } from './topicFacts.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 export class TopicHover implements vscode.HoverProvider {

@@ -3,12 +3,12 @@
  * topic. `.kafka` files have links of their own, and documentation is left in peace.
  */
 import * as vscode from 'vscode';
+import { joined, wordsFor } from '../../base/words.ts';
 import type { PlacedName } from '../../lint/control.ts';
-import { isKafkaFile } from '../documents/blocks.ts';
+import { readersText } from '../../sidebar/topicFacts.ts';
+import { isKafkaFile } from '../common/blocks.ts';
+import { zoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
-import { zoneOptions } from '../timeZone.ts';
-import { joined, wordsFor } from '../words.ts';
-import { readersText } from './topicFacts.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';

@@ -3,10 +3,10 @@
  * file that names one is visible.
  */
 import * as vscode from 'vscode';
+import { asOfText, noMajorityText, type Words } from '../../base/words.ts';
+import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import { factsOf, type TopicFacts } from '../../sidebar/topicFacts.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import type { Listening, LiveCluster } from '../clusters/liveCluster.ts';
-import { asOfText, noMajorityText, type Words } from '../words.ts';
-import { factsOf, type TopicFacts } from './topicFacts.ts';
 
 export class TopicWatch implements vscode.Disposable {
   readonly #live: LiveCluster;

@@ -3,14 +3,14 @@
  * who opens the Eddy view wants to know, so that the workspace is looked through then.
  */
 import * as vscode from 'vscode';
+import { wordsFor } from '../../base/words.ts';
 import { asyncApiDocument } from '../../naming/asyncApiDocument.ts';
 import { mermaidDiagram } from '../../naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';
+import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
 import { TreePane } from '../explorer/treePane.ts';
 import type { NameSources } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
-import { wordsFor } from '../words.ts';
-import { workspaceTopicsTree } from './workspaceTopicsTree.ts';
 
 const viewId = 'eddy.workspaceTopics';
 

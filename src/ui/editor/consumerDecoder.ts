@@ -5,7 +5,7 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
 import type { ConsumerPlan } from '../../kafkaFile/record.ts';
 import { consumerChoices } from '../../run/consumerChoices.ts';
-import { fileAccessOf } from './encoders.ts';
+import { fileAccessOf } from '../schemas/encoders.ts';
 
 /** @param file the `.kafka` file: paths are relative to it */
 export function consumerDecoder(

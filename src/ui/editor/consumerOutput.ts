@@ -4,8 +4,8 @@
  */
 import * as vscode from 'vscode';
 import type { ReceivedRecord } from '../../messages/message.ts';
-import { RecordHistory } from './recordHistory.ts';
-import type { RecordFormats } from './recordText.ts';
+import { RecordHistory } from '../../run/recordHistory.ts';
+import type { RecordFormats } from '../../run/recordText.ts';
 
 const scheme = 'eddy-consumer';
 /** Faster than this nobody reads, and every change sends the whole text to the editor. */

@@ -3,28 +3,28 @@
  * A consumer ends with its cluster.
  */
 import * as vscode from 'vscode';
-import { awaitTopic } from '../../client/awaitTopic.ts';
 import type { Consumption } from '../../client/clusterService.ts';
+import { awaitTopic } from '../../client/consume/awaitTopic.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { Scope, Variables } from '../../kafkaFile/variables/scope.ts';
 import { missingPartitions } from '../../run/preconditions.ts';
-import type { Activities } from '../activities/activities.ts';
+import { choosesPlace, readingHeader, readingOptions } from '../../run/reading.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { type BlockReference, idOf } from '../documents/blocks.ts';
-import { type OpenBlock, openBlock } from '../documents/openBlock.ts';
+import { type BlockReference, idOf } from '../common/blocks.ts';
+import { type OpenBlock, openBlock } from '../common/openBlock.ts';
+import { workspaceChoices } from '../common/schemaChoices.ts';
+import { showsUtc } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { workspaceChoices } from '../schemaChoices.ts';
-import { showsUtc } from '../timeZone.ts';
 import { consumerDecoder } from './consumerDecoder.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
 import type { ConsumerState } from './lenses.ts';
-import { choosesPlace, readingHeader, readingOptions } from './reading.ts';
 
 interface Running {
   readonly reference: BlockReference;

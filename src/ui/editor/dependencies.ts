@@ -1,7 +1,7 @@
 /** What the composition root hands to `registerKafkaFiles`. Types only. */
 
+import type { Activities } from '../../clusters/live/activities.ts';
 import type { Templates } from '../../run/templates.ts';
-import type { Activities } from '../activities/activities.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';

@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import { inSlices } from '../../base/slices.ts';
 import { callsFunctions, diagnose, examine } from '../../kafkaFile/diagnose.ts';
 import { fixes } from '../../kafkaFile/service/fixes.ts';
 import {
@@ -18,14 +19,13 @@ import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { expressionProblems } from '../../run/expecting/expressions.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
+import { problemText } from '../../run/recordText.ts';
 import type { Templates } from '../../run/templates.ts';
-import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
-import { DocumentWatch } from '../documents/documentWatch.ts';
-import { rangeOf } from '../documents/openBlock.ts';
-import { inSlices } from '../slices.ts';
+import { isKafkaFile, parseDocument } from '../common/blocks.ts';
+import { DocumentWatch } from '../common/documentWatch.ts';
+import { rangeOf } from '../common/openBlock.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
-import { problemText } from './recordText.ts';
 
 const source = 'Eddy';
 const unknownTopicCode = 'topic-unknown';

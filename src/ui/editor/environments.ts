@@ -19,10 +19,10 @@ import {
 } from '../../run/environments.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import { newVariables } from '../../run/variables.ts';
-import { parseDocument } from '../documents/blocks.ts';
-import type { OpenBlock } from '../documents/openBlock.ts';
+import { parseDocument } from '../common/blocks.ts';
+import type { OpenBlock } from '../common/openBlock.ts';
+import { fileAccessOf } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
-import { fileAccessOf } from './encoders.ts';
 
 export type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
 

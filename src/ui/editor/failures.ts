@@ -7,13 +7,13 @@ import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import { type Failure, failureOf } from '../../connection/failure.ts';
 import type { KafkaFileBlock, Problem } from '../../kafkaFile/syntax.ts';
+import { problemText } from '../../run/recordText.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
-import { type OpenBlock, showPlace } from '../documents/openBlock.ts';
+import { type OpenBlock, showPlace } from '../common/openBlock.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { registerCommand, registerTitle } from './encoders.ts';
-import { problemText } from './recordText.ts';
+import { registerCommand, registerTitle } from '../schemas/encoders.ts';
 
 export class Failures {
   readonly #clusters: ClusterAccess;

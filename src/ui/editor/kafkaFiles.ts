@@ -4,8 +4,8 @@
  */
 
 import * as vscode from 'vscode';
-import { asReference, type BlockReference, languageId } from '../documents/blocks.ts';
-import { blockAtCursor } from '../documents/openBlock.ts';
+import { asReference, type BlockReference, languageId } from '../common/blocks.ts';
+import { blockAtCursor } from '../common/openBlock.ts';
 import { registerTesting } from '../testing/register.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';

@@ -2,14 +2,14 @@
  * The lenses above a block: what they say and which command they run. A pure function of the block and of
  * what is running; the provider in `lensProvider.ts` hands them to the editor.
  */
-import type { Localizer } from '../../connection/localizer.ts';
+import type { Localizer } from '../../base/localizer.ts';
+import type { MessagesStart } from '../../dashboard/panelProtocol.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock } from '../../kafkaFile/syntax.ts';
 import { pragmaOf, propertyOf } from '../../kafkaFile/syntax.ts';
 import { readInterval } from '../../kafkaFile/values.ts';
 import { writtenRows } from '../../kafkaFile/variables/rows.ts';
-import type { BlockReference } from '../documents/blocks.ts';
-import type { MessagesStart } from '../panel/panelProtocol.ts';
+import type { BlockReference } from '../common/blocks.ts';
 
 export type ConsumerState = 'stopped' | 'starting' | 'running' | 'stopping';
 

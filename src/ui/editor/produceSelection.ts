@@ -5,12 +5,12 @@
 import * as vscode from 'vscode';
 import { toKafkaError } from '../../client/errors.ts';
 import { jsonLinesOf } from '../../messages/messageFile.ts';
+import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { withLateProgress } from '../progress.ts';
+import { withLateProgress } from '../common/progress.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { Failures } from './failures.ts';
 import { pickTopic } from './pickTopic.ts';
-import { sentSummary } from './sentSummary.ts';
 
 export async function produceSelection(
   dependencies: KafkaFileDependencies,

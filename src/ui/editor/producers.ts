@@ -3,6 +3,8 @@
  * schedule ends with its cluster.
  */
 import * as vscode from 'vscode';
+import { wordsFor } from '../../base/words.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopic } from '../../connection/failure.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
@@ -17,23 +19,21 @@ import {
   publish,
   type ReadyProducer,
 } from '../../run/producing.ts';
-import type { Activities } from '../activities/activities.ts';
+import { problemText } from '../../run/recordText.ts';
+import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { type BlockReference, idOf } from '../documents/blocks.ts';
-import { type OpenBlock, openBlock, showPlace } from '../documents/openBlock.ts';
+import { type BlockReference, idOf } from '../common/blocks.ts';
+import { type OpenBlock, openBlock, showPlace } from '../common/openBlock.ts';
+import { counting, withLateProgress } from '../common/progress.ts';
+import { showsUtc, zoneOptions } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { counting, withLateProgress } from '../progress.ts';
-import { showsUtc, zoneOptions } from '../timeZone.ts';
-import { wordsFor } from '../words.ts';
+import { producingContext } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
-import { producingContext } from './encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
 import { idleProducer, type ProducerState } from './lenses.ts';
-import { problemText } from './recordText.ts';
 import { sentList, startOf } from './sentList.ts';
-import { sentSummary } from './sentSummary.ts';
 
 interface Schedule {
   readonly reference: BlockReference;

@@ -3,7 +3,7 @@ import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { readRowFile } from '../../run/rowFile.ts';
-import { fileAccessOf } from './encoders.ts';
+import { fileAccessOf } from '../schemas/encoders.ts';
 
 type RowSummary =
   | { readonly count: number; readonly columns: readonly string[] }

@@ -6,6 +6,7 @@
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import type { EncoderFailure, TopicEncoder } from '../../client/schemas/encoder.ts';
+import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
 import { exampleText } from '../../kafkaFile/schemaExample.ts';
 import { namesSchemas, type SchemaUse, schemaUses, tryEncoding } from '../../kafkaFile/schemaUses.ts';
@@ -15,11 +16,9 @@ import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { writtenRows } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { isKafkaFile, languageId, parseDocument } from '../documents/blocks.ts';
-import { DocumentWatch } from '../documents/documentWatch.ts';
-import { rangeOf } from '../documents/openBlock.ts';
-import { openSchema } from '../schemas/openSchema.ts';
-import type { KafkaFileDependencies } from './dependencies.ts';
+import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
+import { DocumentWatch } from '../common/documentWatch.ts';
+import { rangeOf } from '../common/openBlock.ts';
 import {
   folderOf,
   openSchemaOf,
@@ -28,9 +27,10 @@ import {
   registerTitle,
   type ToRegister,
   workspaceEncoder,
-} from './encoders.ts';
+} from '../schemas/encoders.ts';
+import { openSchema } from '../schemas/openSchema.ts';
+import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
-import { RecentEncoders } from './recentEncoders.ts';
 
 /** Those below are checked when they are run. */
 const mostBlocks = 1000;

@@ -1,10 +1,11 @@
 /** What a block has published, listed as received messages are, and where the Messages view finds it. Pure. */
+
+import type { Localizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
-import type { Localizer } from '../../connection/localizer.ts';
+import type { MessagesStart } from '../../dashboard/panelProtocol.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import type { Published } from '../../run/producing.ts';
-import type { MessagesStart } from '../panel/panelProtocol.ts';
-import { recordText } from './recordText.ts';
+import { recordText } from '../../run/recordText.ts';
 
 export function sentList({ sent, messages }: Published, utc: boolean, l10n: Localizer): string {
   const bytes = (text: string | null) => (text === null ? null : Buffer.from(text));

@@ -4,12 +4,12 @@ import { type KafkaFile, type Problem, placed, problem } from '../../kafkaFile/s
 import { undefinedVariables, unknownColumns } from '../../kafkaFile/variables/problems.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
-import { isKafkaFile, languageId, parseDocument } from '../documents/blocks.ts';
-import { DocumentWatch } from '../documents/documentWatch.ts';
-import { rangeOf } from '../documents/openBlock.ts';
+import { problemText } from '../../run/recordText.ts';
+import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
+import { DocumentWatch } from '../common/documentWatch.ts';
+import { rangeOf } from '../common/openBlock.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { LensOwner } from './lensOwner.ts';
-import { problemText } from './recordText.ts';
 import type { RowFiles } from './rowFiles.ts';
 
 export interface OtherFiles {

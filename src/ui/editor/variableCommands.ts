@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { environmentsPath } from '../../run/environments.ts';
-import { parseDocument } from '../documents/blocks.ts';
-import { rangeOf } from '../documents/openBlock.ts';
-import { folderOf } from './encoders.ts';
+import { parseDocument } from '../common/blocks.ts';
+import { rangeOf } from '../common/openBlock.ts';
+import { folderOf } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type ShownVariable } from './fileVariables.ts';
 

@@ -11,7 +11,7 @@ import {
   type Step,
   type StepPlace,
   settle,
-} from '../steps.ts';
+} from '../common/steps.ts';
 
 export interface NewAcl extends AclHolding {
   readonly operations: readonly string[];

@@ -1,10 +1,10 @@
 /** Edit Configs of a broker, or of all of them: those that are set for all hold wherever a broker has none of its own. */
 import * as vscode from 'vscode';
+import { type Words, wordsFor } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { BrokerInfo } from '../../client/model.ts';
+import { allBrokers, brokerOwner, type ConfigOwner } from '../../sidebar/configOwner.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { type Words, wordsFor } from '../words.ts';
-import { allBrokers, brokerOwner, type ConfigOwner } from './configOwner.ts';
 import { editConfigs } from './editConfigs.ts';
 
 type Item = vscode.QuickPickItem & { readonly owner: ConfigOwner };

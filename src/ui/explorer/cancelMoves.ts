@@ -1,9 +1,9 @@
 /** Lists the partitions that are on their way to other brokers, and calls off those that are chosen. */
 import * as vscode from 'vscode';
+import { list, type Words } from '../../base/words.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
-import { list, type Words } from '../words.ts';
 import type { TopicActionDependencies } from './topicActions.ts';
 
 export function registerCancelMoves(

@@ -1,10 +1,10 @@
 /** Clone a topic with its messages: to which cluster, under which name, and then the copying with its progress. */
 import * as vscode from 'vscode';
-import { type CloneResult, cloneTopic } from '../../client/cloneTopic.ts';
+import { messagesText, type Words } from '../../base/words.ts';
+import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
-import { askChoice, askText } from '../steps.ts';
-import { messagesText, type Words } from '../words.ts';
+import { askChoice, askText } from '../common/steps.ts';
 
 interface Source {
   readonly service: ClusterService;

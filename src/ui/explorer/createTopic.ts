@@ -3,9 +3,11 @@
  * created before the last one. It only asks: the caller creates.
  */
 import * as vscode from 'vscode';
+import type { Words } from '../../base/words.ts';
+import { configText, parseConfigs } from '../../client/admin/configText.ts';
 import type { NewTopic } from '../../client/model.ts';
 import { gapIn } from '../../naming/legality.ts';
-import { completeName } from '../naming/completeName.ts';
+import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import {
   type Answer,
   askSteps,
@@ -15,10 +17,8 @@ import {
   type Step,
   type StepPlace,
   settle,
-} from '../steps.ts';
-import type { Words } from '../words.ts';
-import { configText, parseConfigs } from './configText.ts';
-import { type NameChoice, type NameRules, nameChoices } from './nameChoices.ts';
+} from '../common/steps.ts';
+import { completeName } from '../naming/completeName.ts';
 
 export interface CreateTopicOptions {
   readonly rules: NameRules;

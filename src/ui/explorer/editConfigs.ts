@@ -1,10 +1,10 @@
 /** The configs of a topic or of brokers as a list: what each is, whether it was changed from its default, and a field to change it. */
 import * as vscode from 'vscode';
+import type { Words } from '../../base/words.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import { askChoice, askText } from '../steps.ts';
-import type { Words } from '../words.ts';
-import type { ConfigOwner } from './configOwner.ts';
+import type { ConfigOwner } from '../../sidebar/configOwner.ts';
+import { askChoice, askText } from '../common/steps.ts';
 
 type Item = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 

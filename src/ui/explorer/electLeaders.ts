@@ -1,9 +1,9 @@
 /** Elect Preferred Leaders: of a topic's partitions, or of all, and says what came of it. */
 import * as vscode from 'vscode';
+import type { Words } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import { electionText } from '../../sidebar/electionWords.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
-import type { Words } from '../words.ts';
-import { electionText } from './electionWords.ts';
 import type { TopicActionDependencies } from './topicActions.ts';
 
 const viewId = 'eddy.explorer';

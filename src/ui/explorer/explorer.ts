@@ -3,24 +3,29 @@
  * `groupsTree`; what can be done with them by the topic, group and cluster commands.
  */
 import * as vscode from 'vscode';
+import { type Words, wordsFor } from '../../base/words.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
-import type { Activities } from '../activities/activities.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
+import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import { RegistryWatch, schemasTopic } from '../../clusters/live/registryWatch.ts';
+import type { KnownAcls } from '../../sidebar/aclItems.ts';
+import {
+  type Arrangement,
+  arrangeTopics,
+  plainArrangement,
+  topicsAtOnce,
+} from '../../sidebar/arrangement.ts';
+import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
+import { configsId, type KnownConfigs } from '../../sidebar/configItems.ts';
+import { brokerOwner, topicOwner } from '../../sidebar/configOwner.ts';
+import { groupsTree } from '../../sidebar/groupsTree.ts';
+import { schemasId } from '../../sidebar/schemaItems.ts';
+import type { NamingMark } from '../../sidebar/topicItems.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import type { Listening, LiveCluster } from '../clusters/liveCluster.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
-import { RegistryWatch, schemasTopic } from '../schemas/registryWatch.ts';
-import { zoneOptions } from '../timeZone.ts';
-import { type Words, wordsFor } from '../words.ts';
-import type { KnownAcls } from './aclItems.ts';
-import { type Arrangement, arrangeTopics, plainArrangement, topicsAtOnce } from './arrangement.ts';
-import { clusterTree, type ExplorerState } from './clusterTree.ts';
-import { configsId, type KnownConfigs } from './configItems.ts';
-import { brokerOwner, topicOwner } from './configOwner.ts';
-import { groupsTree } from './groupsTree.ts';
-import { schemasId } from './schemaItems.ts';
-import type { NamingMark } from './topicItems.ts';
+import { zoneOptions } from '../common/timeZone.ts';
 import { type Handle, TreePane } from './treePane.ts';
 
 export interface ExplorerNaming {

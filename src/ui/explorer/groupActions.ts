@@ -1,14 +1,19 @@
 /** What can be done to a consumer group: reset its offsets, after a look at what changes; delete those of a topic; remove a member; delete it. */
 import * as vscode from 'vscode';
+import { type Words, wordsFor } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import {
+  planReset,
+  type ResetPartition,
+  type ResetRow,
+  type ResetTarget,
+} from '../../client/groups/offsetReset.ts';
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
+import { isRemovable } from '../../dashboard/groups/groupKindRows.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
-import { isRemovable } from '../panel/groups/groupKindRows.ts';
-import { type Answer, askChoice, askText } from '../steps.ts';
-import { type Words, wordsFor } from '../words.ts';
-import { planReset, type ResetPartition, type ResetRow, type ResetTarget } from './offsetReset.ts';
+import { type Answer, askChoice, askText } from '../common/steps.ts';
 
 export interface GroupActionDependencies {
   readonly clusters: ClusterAccess;

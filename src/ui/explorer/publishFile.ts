@@ -1,13 +1,13 @@
 /** "Publish Messages from a File…": choose a file, see what is in it, send it. Nothing is sent from a file that cannot be read whole. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
+import { type DecodedText, decodeText, encodingNames } from '../../base/decodeText.ts';
+import type { Words } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { firstRows, type Outcome, readMessages, sendMessages } from '../../client/produce/fileMessages.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
 import type { MessageToSend } from '../../messages/message.ts';
-import { type DecodedText, decodeText, encodingNames } from '../../text/decodeText.ts';
-import { counting, withProgress } from '../progress.ts';
-import type { Words } from '../words.ts';
-import { firstRows, type Outcome, readMessages, sendMessages } from './fileMessages.ts';
+import { counting, withProgress } from '../common/progress.ts';
 
 /** MB: a text of 512 is more than the editor can hold. */
 const largest = 256;

@@ -1,8 +1,8 @@
 /** Says once when a topic comes back that was deleted here, and who had it created. */
 import * as vscode from 'vscode';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import { ReturnedTopics } from '../../clusters/live/returnedTopics.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import type { LiveCluster } from '../clusters/liveCluster.ts';
-import { ReturnedTopics } from './returnedTopics.ts';
 
 export class ReturnNotice implements vscode.Disposable {
   readonly #live: LiveCluster;

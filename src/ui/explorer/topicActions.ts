@@ -3,26 +3,26 @@
  * with its messages, and the topic as code. What brokers have in common with topics is registered here, too.
  */
 import * as vscode from 'vscode';
-import type { ClusterService } from '../../client/clusterService.ts';
-import { toKafkaError } from '../../client/errors.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
-import { askChoice, askText } from '../steps.ts';
-import { messagesText, type Words, wordsFor } from '../words.ts';
-import { registerBrokerConfigs } from './brokerConfigs.ts';
-import { registerCancelMoves } from './cancelMoves.ts';
-import { cloneBySteps } from './cloneBySteps.ts';
-import { topicOwner } from './configOwner.ts';
-import { editConfigs } from './editConfigs.ts';
-import { registerElectLeaders } from './electLeaders.ts';
-import { publishFile } from './publishFile.ts';
+import { messagesText, type Words, wordsFor } from '../../base/words.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
   strimziTopic,
   type TopicShape,
   terraformTopic,
-} from './topicAsCode.ts';
+} from '../../client/admin/topicAsCode.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import { toKafkaError } from '../../client/errors.ts';
+import { topicOwner } from '../../sidebar/configOwner.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { mayWrite } from '../clusters/mayWrite.ts';
+import { askChoice, askText } from '../common/steps.ts';
+import { registerBrokerConfigs } from './brokerConfigs.ts';
+import { registerCancelMoves } from './cancelMoves.ts';
+import { cloneBySteps } from './cloneBySteps.ts';
+import { editConfigs } from './editConfigs.ts';
+import { registerElectLeaders } from './electLeaders.ts';
+import { publishFile } from './publishFile.ts';
 
 export interface TopicActionDependencies {
   readonly clusters: ClusterAccess;

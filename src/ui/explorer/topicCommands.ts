@@ -3,15 +3,15 @@
  * group, refresh. Commands can be called by anybody, so every argument is looked at before it is used.
  */
 import * as vscode from 'vscode';
+import { type Words, wordsFor } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import type { NameRules } from '../../sidebar/nameChoices.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
-import { askText } from '../steps.ts';
-import { type Words, wordsFor } from '../words.ts';
+import { askText } from '../common/steps.ts';
 import { askForTopic } from './createTopic.ts';
 import type { Explorer } from './explorer.ts';
-import type { NameRules } from './nameChoices.ts';
 import type { ReturnNotice } from './returnNotice.ts';
 
 const viewId = 'eddy.explorer';

@@ -1,6 +1,6 @@
 /** One view of the side bar: draws rows that are plain data, and of the next ones only what differs. What they say is the caller's. */
 import * as vscode from 'vscode';
-import { changesBetween, indexTree, type Target, type TreeNode } from './tree.ts';
+import { changesBetween, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
 
 /** What VS Code holds of a row, and what commands get: the same object as long as the row is there. */
 export interface Handle extends Target {

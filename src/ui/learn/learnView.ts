@@ -1,11 +1,11 @@
 /** The Learn view in the side bar: its page, its commands, and what VS Code remembers of the lessons. */
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
-import { isObject } from '../panel/arrival.ts';
-import { pageOf } from '../panel/html.ts';
-import type { Learning } from './learning.ts';
-import { learnPage } from './learnPage.ts';
-import type { LearnNews, LearnRequest } from './learnProtocol.ts';
+import { isObject } from '../../dashboard/arrival.ts';
+import type { Learning } from '../../learn/learning.ts';
+import { learnPage } from '../../learn/learnPage.ts';
+import type { LearnNews, LearnRequest } from '../../learn/learnProtocol.ts';
+import { pageOf } from '../dashboard/html.ts';
 
 const viewId = 'eddy.learn';
 

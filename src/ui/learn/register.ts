@@ -1,15 +1,15 @@
 /** Puts the lessons together with the window's cluster, and their view into the side bar. */
 import * as vscode from 'vscode';
-import type { Activities } from '../activities/activities.ts';
+import { every } from '../../base/every.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
+import type { NameRules } from '../../dashboard/publish/draftFacts.ts';
+import type { ShownInPanel } from '../../dashboard/shownInPanel.ts';
+import { Learning } from '../../learn/learning.ts';
+import { allLessons } from '../../learn/lessons.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import type { LiveCluster } from '../clusters/liveCluster.ts';
-import { every } from '../every.ts';
-import type { PracticePool } from '../panel/groups/practicePool.ts';
-import type { NameRules } from '../panel/publish/draftFacts.ts';
-import type { ShownInPanel } from '../panel/shownInPanel.ts';
-import { Learning } from './learning.ts';
 import { registerLearnView } from './learnView.ts';
-import { allLessons } from './lessons.ts';
 
 export interface LearningParts {
   readonly clusters: Clusters;

@@ -4,14 +4,14 @@
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import * as vscode from 'vscode';
+import { wordsFor } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { type Audit, auditing } from '../../naming/audit.ts';
+import { type AuditFormat, type AuditSource, auditText } from '../../naming/auditExport.ts';
+import { auditReport } from '../../naming/auditReport.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { showsUtc, zoneOptions } from '../timeZone.ts';
-import { wordsFor } from '../words.ts';
-import { type AuditFormat, type AuditSource, auditText } from './auditExport.ts';
-import { auditReport } from './auditReport.ts';
+import { showsUtc, zoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
 
 const scheme = 'eddy-audit';

@@ -1,7 +1,7 @@
 /** A suggested name that is not complete: what only the person knows is selected in the field, one part after the other. */
 import * as vscode from 'vscode';
 import { gapIn } from '../../naming/legality.ts';
-import { type Answer, askText, type StepPlace } from '../steps.ts';
+import { type Answer, askText, type StepPlace } from '../common/steps.ts';
 
 /** @param refusal why a complete name cannot be used; undefined when it can */
 export function completeName(

@@ -1,8 +1,8 @@
 /** What the linter says, in the editor and in Problems: every finding where its segment stands. It decides nothing. */
 import * as vscode from 'vscode';
 import type { Finding, Severity } from '../../naming/convention.ts';
-import { isKafkaFile } from '../documents/blocks.ts';
-import { DocumentWatch } from '../documents/documentWatch.ts';
+import { isKafkaFile } from '../common/blocks.ts';
+import { DocumentWatch } from '../common/documentWatch.ts';
 import { type NamedPlace, type NameSources, placesInKafkaFile, placesInSource } from './places.ts';
 import { ruleLink } from './ruleLink.ts';
 import { findingText } from './settings.ts';

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { TopicInfo } from '../../client/model.ts';
-import type { Listening, LiveCluster } from '../clusters/liveCluster.ts';
+import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
 
 const freshMilliseconds = 3000;
 

@@ -1,6 +1,6 @@
 /** Text files of the workspace that the linter's commands read and change, through the editor where it has them. */
 import * as vscode from 'vscode';
-import { type DecodedText, decodeText } from '../../text/decodeText.ts';
+import { type DecodedText, decodeText } from '../../base/decodeText.ts';
 
 /** A file's text, where it is open that of the editor; undefined when there is no such file. */
 export async function textOf(file: vscode.Uri): Promise<string | undefined> {

@@ -3,17 +3,17 @@
  * the editor. What is right or wrong about a name is `naming/`'s matter.
  */
 import * as vscode from 'vscode';
+import { wordsFor } from '../../base/words.ts';
+import type { NameFinding } from '../../dashboard/panelProtocol.ts';
+import type { NameRules as PanelNameRules } from '../../dashboard/publish/draftFacts.ts';
 import { ruler } from '../../naming/check.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { isDeparture } from '../../naming/policy.ts';
+import type { NameRules } from '../../sidebar/nameChoices.ts';
+import { NamingMarks } from '../../sidebar/namingMarks.ts';
+import type { NamingMark } from '../../sidebar/topicItems.ts';
 import type { ExplorerNaming } from '../explorer/explorer.ts';
-import type { NameRules } from '../explorer/nameChoices.ts';
-import type { NamingMark } from '../explorer/topicItems.ts';
-import type { NameFinding } from '../panel/panelProtocol.ts';
-import type { NameRules as PanelNameRules } from '../panel/publish/draftFacts.ts';
-import { wordsFor } from '../words.ts';
 import type { Conventions } from './conventions.ts';
-import { NamingMarks } from './namingMarks.ts';
 import { findingText } from './settings.ts';
 
 export class TopicNaming implements ExplorerNaming, PanelNameRules, vscode.Disposable {

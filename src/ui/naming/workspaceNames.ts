@@ -3,6 +3,7 @@
  * files. A folder is looked through once something in it names a topic, a team config says so, or somebody asks.
  */
 import * as vscode from 'vscode';
+import { inSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
 import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
 import { Judge, type Judgement } from '../../naming/judge.ts';
@@ -11,8 +12,7 @@ import { type TopicPlace, topicPlaces } from '../../naming/topicMap.ts';
 import { type ScannedFolder, TopicOrigins } from '../../naming/topicOrigins.ts';
 import { unresolvedPlaces } from '../../naming/unresolvedPlaces.ts';
 import { oneSidedTopics } from '../../naming/usage.ts';
-import { DocumentWatch } from '../documents/documentWatch.ts';
-import { inSlices } from '../slices.ts';
+import { DocumentWatch } from '../common/documentWatch.ts';
 import type { Conventions } from './conventions.ts';
 import { scannedFolder } from './scannedFolder.ts';
 import { ScanReport } from './scanReport.ts';

@@ -3,17 +3,17 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { linkSource, registerSource } from '../../client/schemas/registerSource.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { type Standing, standingOf } from '../../client/schemas/standing.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
+import { workspaceChoices } from '../common/schemaChoices.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { workspaceChoices } from '../schemaChoices.ts';
 import { placeText } from '../schemas/findSchema.ts';
 import { sentenceOf, type TopicRemark } from './marks.ts';
 import { pickFile, pickSubject } from './questions.ts';
 import { isNamedAsSchema, schemaIn } from './schemaDocument.ts';
 import type { SchemaFiles } from './schemaFiles.ts';
-import { type Standing, standingOf } from './standing.ts';
 
 export interface FileCommandParts {
   readonly clusters: Clusters;

@@ -1,9 +1,9 @@
 /** What the editor shows of a schema file: the links above it, and its problems. */
 import * as vscode from 'vscode';
+import type { Standing } from '../../client/schemas/standing.ts';
 import type { TextPlace } from '../../schema/schema.ts';
 import { placeText } from '../schemas/findSchema.ts';
 import type { FileFacts } from './schemaFiles.ts';
-import type { Standing } from './standing.ts';
 
 /** What the naming linter says of the topic that a subject leads to. */
 export type TopicRemark = (subject: string) => string | undefined;

@@ -1,14 +1,14 @@
 /** Connects schema files to the editor: when they are looked at, their links and problems, and their commands. */
 import * as vscode from 'vscode';
+import { topicOfSubject } from '../../client/schemas/schemaNames.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
 import { isDeparture } from '../../naming/policy.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import type { LiveCluster } from '../clusters/liveCluster.ts';
-import { DocumentWatch } from '../documents/documentWatch.ts';
+import { DocumentWatch } from '../common/documentWatch.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
-import type { RegistryWatch } from '../schemas/registryWatch.ts';
-import { topicOfSubject } from '../schemas/schemaNames.ts';
 import { withRegistry } from '../schemas/subjectCommands.ts';
 import { checkFile, registerFile } from './fileCommands.ts';
 import { diagnosticsOf, linksOf } from './marks.ts';

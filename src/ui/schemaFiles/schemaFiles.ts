@@ -4,12 +4,12 @@
  */
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { type Standing, standingOf } from '../../client/schemas/standing.ts';
+import { chosenSubjects, SubjectSearch } from '../../client/schemas/subjectSearch.ts';
 import type { SchemaProblem, SchemaSource } from '../../schema/schema.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { workspaceChoices } from '../schemaChoices.ts';
+import { workspaceChoices } from '../common/schemaChoices.ts';
 import { isNamedAsSchema, maybeSchema, schemaIn } from './schemaDocument.ts';
-import { type Standing, standingOf } from './standing.ts';
-import { chosenSubjects, SubjectSearch } from './subjectSearch.ts';
 
 export const setting = 'eddy.code.schemaFiles';
 

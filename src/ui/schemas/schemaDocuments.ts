@@ -1,9 +1,9 @@
 /** Registered schemas as read-only documents, alone or side by side. An address names its registry: ids mean nothing in another. */
 import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
+import { fileNameOf } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { findSchema, placeIn, type SchemaPlace, type SubjectPlace } from './findSchema.ts';
-import { fileNameOf } from './schemaNames.ts';
 
 const scheme = 'eddy-schema';
 

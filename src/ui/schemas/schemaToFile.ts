@@ -2,10 +2,10 @@
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { languageId } from '../documents/blocks.ts';
+import { blocksFor, fileNameOf, topicOfSubject } from '../../client/schemas/schemaNames.ts';
+import { languageId } from '../common/blocks.ts';
 import { findVersion, type SubjectPlace } from './findSchema.ts';
 import { textOf } from './schemaDocuments.ts';
-import { blocksFor, fileNameOf, topicOfSubject } from './schemaNames.ts';
 
 export async function saveSchema(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
   const schema = await findVersion(registry, place);

@@ -1,11 +1,11 @@
 /** The commands about what is in the selected cluster's schema registry. Each works from a row of the tree, most also without one. */
 import * as vscode from 'vscode';
 import { type RegistryAdmin, RegistryError } from '../../client/schemas/registryService.ts';
+import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
 import { deletePermanently, deleteSoftly, setLevel } from './changeSubjects.ts';
 import { pickSubject, placeIn, type SchemaPlace, type SubjectPlace } from './findSchema.ts';
-import type { RegistryWatch } from './registryWatch.ts';
 import { SchemaDocuments } from './schemaDocuments.ts';
 import { generateBlocks, saveSchema } from './schemaToFile.ts';
 

@@ -1,11 +1,16 @@
 /** The lines with which an application connects to the embedded cluster, as documents that nobody has to save. */
 import * as vscode from 'vscode';
+import {
+  accessOf,
+  type ChosenLogin,
+  type EmbeddedSecurity,
+  hasUsers,
+} from '../../clusters/embedded/securityOf.ts';
 import { clientSetup, type SetupFormat, setupFormats } from '../../connection/clientSetup.ts';
 import { usesSasl } from '../../connection/savedCluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import { askChoice, askSteps, mapped, type Step } from '../steps.ts';
+import { askChoice, askSteps, mapped, type Step } from '../common/steps.ts';
 import type { KeyStore } from './keyStore.ts';
-import { accessOf, type ChosenLogin, type EmbeddedSecurity, hasUsers } from './securityOf.ts';
 
 const scheme = 'eddy-client';
 

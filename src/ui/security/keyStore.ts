@@ -6,9 +6,14 @@ import { randomBytes, X509Certificate } from 'node:crypto';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type * as vscode from 'vscode';
+import {
+  ownUser,
+  type SecurityKeys,
+  type SecuritySettings,
+  wantsCertificates,
+} from '../../clusters/embedded/securityOf.ts';
 import type { Certified } from '../../connection/certificate.ts';
 import { usesSasl, usesTls } from '../../connection/savedCluster.ts';
-import { ownUser, type SecurityKeys, type SecuritySettings, wantsCertificates } from './securityOf.ts';
 
 const secretKey = 'eddy.embedded.passwords';
 const hosts = ['localhost', '127.0.0.1'];

@@ -1,10 +1,10 @@
 /** Security of the embedded cluster in the editor: its commands, and the question that a changed setting asks. */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
+import { type EmbeddedSecurity, securityOf } from '../../clusters/embedded/securityOf.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { ClientSetups } from './clientSetups.ts';
 import type { KeyStore } from './keyStore.ts';
-import { type EmbeddedSecurity, securityOf } from './securityOf.ts';
 import { changesSecurity, readSecuritySettings } from './settings.ts';
 
 /** As the settings are now. @throws {Error} when certificates cannot be written */

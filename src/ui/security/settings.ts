@@ -1,7 +1,7 @@
 /** The user's settings for the security of the embedded cluster. */
 import * as vscode from 'vscode';
+import { type SecuritySettings, safeSettings } from '../../clusters/embedded/securityOf.ts';
 import { clusterSection } from '../clusters/settings.ts';
-import { type SecuritySettings, safeSettings } from './securityOf.ts';
 
 /** Each as it is called in `eddy.cluster`. */
 const names = {

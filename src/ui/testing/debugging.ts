@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import type { Action } from '../../run/actions.ts';
-import { type DebugRequest, Stepper } from './stepper.ts';
+import { type DebugRequest, Stepper } from '../../run/stepper.ts';
 
 const type = 'eddy';
 

@@ -1,6 +1,6 @@
 /** `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the same for any file. */
 import * as vscode from 'vscode';
-import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
+import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import type { KafkaFileDependencies } from '../editor/dependencies.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
 import { Debugging } from './debugging.ts';

@@ -7,10 +7,10 @@ import type { RunContext } from '../../run/runContext.ts';
 import { notRun, runFile } from '../../run/runFile.ts';
 import { shownVariables } from '../../run/shownVariables.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { parseDocument } from '../documents/blocks.ts';
-import { fileAccessOf } from '../editor/encoders.ts';
+import { parseDocument } from '../common/blocks.ts';
+import { workspaceChoices } from '../common/schemaChoices.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
-import { workspaceChoices } from '../schemaChoices.ts';
+import { fileAccessOf } from '../schemas/encoders.ts';
 import type { Debugging } from './debugging.ts';
 import type { TestTree } from './testTree.ts';
 

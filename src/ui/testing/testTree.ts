@@ -1,11 +1,11 @@
 /** The items of the Test Explorer: each `.kafka` file that has expectations, and below it the blocks that have them. */
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
+import { decodeText } from '../../base/decodeText.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import type { KafkaFile } from '../../kafkaFile/syntax.ts';
 import { actionsOf } from '../../run/actions.ts';
-import { decodeText } from '../../text/decodeText.ts';
-import { isKafkaFile, parseDocument } from '../documents/blocks.ts';
+import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 
 const pattern = '**/*.kafka';
 const typingPauseMs = 300;

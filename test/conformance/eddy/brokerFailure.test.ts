@@ -1,7 +1,7 @@
 /** The product's client while brokers die: nothing acknowledged is lost or doubled, and views keep their data. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startPracticeConsumer } from '../../../src/client/practiceConsumer.ts';
+import { startPracticeConsumer } from '../../../src/client/consume/practiceConsumer.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { crashBrokers, killBroker, mayStopBrokers, startBrokers } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';

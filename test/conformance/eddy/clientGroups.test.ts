@@ -1,6 +1,6 @@
 /** What the product's client changes of groups from outside. */
 import assert from 'node:assert/strict';
-import { groupsByTopic } from '../../../src/client/groupsOfTopic.ts';
+import { groupsByTopic } from '../../../src/client/groups/groupsOfTopic.ts';
 import { isSince } from '../cluster.ts';
 import { collect, openConsumer } from '../platformatic/clients.ts';
 import { cleanUp, eventually, unique } from '../support.ts';

@@ -1,6 +1,6 @@
 /** A topic's copy: what it keeps, where it ends, how it is stopped. */
 import assert from 'node:assert/strict';
-import { type CloneProgress, cloneTopic } from '../../../src/client/cloneTopic.ts';
+import { type CloneProgress, cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, failureOf, unique } from '../support.ts';

@@ -1,8 +1,8 @@
 /** Dead letters go back to real topics: the same messages, where their keys belong. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { type SendBackPlan, sendBack } from '../../../src/dashboard/messages/sendBack.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
-import { type SendBackPlan, sendBack } from '../../../src/ui/panel/records/sendBack.ts';
 import { cleanUp, unique } from '../support.ts';
 import { bytes, newTopic, openClient } from './clients.ts';
 

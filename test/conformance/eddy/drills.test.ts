@@ -4,9 +4,9 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
+import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import type { ClusterReading } from '../../../src/ui/clusters/clusterReading.ts';
-import { LiveCluster } from '../../../src/ui/clusters/liveCluster.ts';
 import {
   aliveBrokers,
   bootstrapServers,

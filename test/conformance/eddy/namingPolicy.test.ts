@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { type Admin, Kafka, logLevel } from 'kafkajs';
+import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { EmbeddedCluster } from '../../../src/ui/clusters/embeddedCluster.ts';
 import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
 import { KeptCluster } from './keptCluster.ts';
 

@@ -2,13 +2,13 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import type { GroupDetail } from '../../../src/client/model.ts';
 import {
   type PracticeConsumer,
   type PracticeConsumerOptions,
   type PracticePhase,
   startPracticeConsumer,
-} from '../../../src/client/practiceConsumer.ts';
+} from '../../../src/client/consume/practiceConsumer.ts';
+import type { GroupDetail } from '../../../src/client/model.ts';
 import { isSince } from '../cluster.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, profile } from './clients.ts';

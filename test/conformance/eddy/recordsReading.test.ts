@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
+import type { RecordsFrom } from '../../../src/dashboard/messages/recordsProtocol.ts';
+import { RecordsReading } from '../../../src/dashboard/messages/recordsReading.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { RecordStore } from '../../../src/ui/panel/records/recordStore.ts';
-import type { RecordsFrom } from '../../../src/ui/panel/records/recordsProtocol.ts';
-import { RecordsReading } from '../../../src/ui/panel/records/recordsReading.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, text } from './clients.ts';
 

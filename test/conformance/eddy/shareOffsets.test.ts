@@ -1,8 +1,8 @@
 /** A share group as the explorer sees it: start offsets and no committed ones, which an administrator sets and removes. */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { Coordinator } from '../../../src/client/coordinator.ts';
-import { Wire } from '../../../src/client/wire.ts';
+import { Wire } from '../../../src/client/connection/wire.ts';
+import { Coordinator } from '../../../src/client/groups/coordinator.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import { isSince } from '../cluster.ts';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';

@@ -1,6 +1,6 @@
 /** OAUTHBEARER frame by frame: what a broker answers to good and bad tokens. The same against Eddy and Apache Kafka. */
 import assert from 'node:assert/strict';
-import { signToken } from '../../../src/client/signToken.ts';
+import { signToken } from '../../../src/client/auth/signToken.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../src/protocol/messages/saslAuthenticate.ts';

@@ -1,9 +1,9 @@
 /** What the Messages view and consumers in `.kafka` files read of a topic with transactions: Apache Kafka keeps them, KafkaJS writes them. */
 import assert from 'node:assert/strict';
 import type { Transaction } from 'kafkajs';
+import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
+import { RecordsReading } from '../../../src/dashboard/messages/recordsReading.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { RecordStore } from '../../../src/ui/panel/records/recordStore.ts';
-import { RecordsReading } from '../../../src/ui/panel/records/recordsReading.ts';
 import { newTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
 import { connectProducer } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';

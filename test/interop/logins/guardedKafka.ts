@@ -12,8 +12,8 @@ import {
   ResourceTypes,
 } from '@platformatic/kafka';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { Wire } from '../../../src/client/connection/wire.ts';
 import type { SaslOptions } from '../../../src/client/model.ts';
-import { Wire } from '../../../src/client/wire.ts';
 import { alterUserScramCredentialsApi } from '../../../src/protocol/messages/alterUserScramCredentials.ts';
 import type { CleanUp } from '../../conformance/support.ts';
 import { type ApacheKafka, startApacheKafka } from '../apacheKafka.ts';

@@ -6,7 +6,7 @@ import { blocksOf, linesIn } from '../../../src/cli/lines.ts';
 import { Publishing } from '../../../src/cli/publishing.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { localError } from '../../../src/client/errors.ts';
-import { SendError } from '../../../src/client/sendError.ts';
+import { SendError } from '../../../src/client/produce/sendError.ts';
 import type { RecordToSend } from '../../../src/messages/message.ts';
 
 async function* chunks(...texts: readonly string[]): AsyncGenerator<Buffer> {

@@ -1,10 +1,10 @@
 /** Lists and messages on a terminal, and for any other reader. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
+import { cut, widthOf } from '../../../src/base/textWidth.ts';
 import { messageText } from '../../../src/cli/messageText.ts';
 import { tableText } from '../../../src/cli/table.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { cut, widthOf } from '../../../src/text/textWidth.ts';
 
 const screen = { columns: 60, isColoured: false };
 

@@ -6,9 +6,13 @@ import { type AddressInfo, createServer, type Server, type Socket } from 'node:n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
+import {
+  offeredMechanisms,
+  readFrame,
+  saslHandshakeRequest,
+} from '../../../src/client/connection/probeFrames.ts';
 import { diagnose } from '../../../src/client/doctor.ts';
 import type { ClusterSecurity } from '../../../src/client/model.ts';
-import { offeredMechanisms, readFrame, saslHandshakeRequest } from '../../../src/client/probeFrames.ts';
 
 describe('the connection doctor', function () {
   this.timeout(30_000);

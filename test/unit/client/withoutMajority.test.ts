@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import type { SendError } from '../../../src/client/sendError.ts';
+import type { SendError } from '../../../src/client/produce/sendError.ts';
+import { areMajority } from '../../../src/clusters/embedded/majority.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
-import { areMajority } from '../../../src/ui/clusters/majority.ts';
 import { answers, FakeBroker } from './fakeBroker.ts';
 
 const value = Buffer.from('x');

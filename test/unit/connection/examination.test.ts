@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { findingText } from '../../../src/connection/doctorWords.ts';
 import { testCluster } from '../../../src/connection/examination.ts';
 import { profileOf, type SavedCluster } from '../../../src/connection/savedCluster.ts';
-import { words } from '../ui/explorer/support.ts';
+import { words } from '../sidebar/support.ts';
 
 const saved: SavedCluster = {
   id: 'x',

@@ -1,8 +1,8 @@
 /** A long Java or Scala file is parsed only in part. It must yield the same names, at the same places, as the whole file. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { minExcerptedLength } from '../../../src/naming/source/code/codeRecogniser.ts';
-import { recogniserOf } from '../../../src/naming/source/recognisers.ts';
+import { minExcerptedLength } from '../../../src/scan/code/codeRecogniser.ts';
+import { recogniserOf } from '../../../src/scan/recognisers.ts';
 import { projects } from '../../corpus/projects.ts';
 import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';

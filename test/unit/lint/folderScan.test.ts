@@ -6,9 +6,9 @@ import iconv from 'iconv-lite';
 import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { Grammars } from '../../../src/lint/grammars.ts';
 import { placedNames } from '../../../src/lint/placedName.ts';
-import type { GrammarName } from '../../../src/naming/source/recogniser.ts';
-import { recogniserOf } from '../../../src/naming/source/recognisers.ts';
-import type { SyntaxTree } from '../../../src/naming/source/syntaxTree.ts';
+import type { GrammarName } from '../../../src/scan/recogniser.ts';
+import { recogniserOf } from '../../../src/scan/recognisers.ts';
+import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
 import { producerOf, TestFolder, whileClosed } from './files.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
 

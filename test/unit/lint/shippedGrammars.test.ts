@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { recogniserOf } from '../../../src/naming/source/recognisers.ts';
+import { recogniserOf } from '../../../src/scan/recognisers.ts';
 import { projects } from '../../corpus/projects.ts';
 
 const root = join(import.meta.dirname, '../../..');

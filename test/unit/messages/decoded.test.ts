@@ -1,11 +1,11 @@
 /** Filters see what was decoded, and exports show it without losing the bytes. */
 import assert from 'node:assert/strict';
+import { writeRecords } from '../../../src/dashboard/messages/exportRecords.ts';
 import { compileFilter, type RecordsFilter } from '../../../src/messages/filter.ts';
 import { isMessageLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { messagesIn } from '../../../src/messages/messageFile.ts';
-import { writeRecords } from '../../../src/ui/panel/records/exportRecords.ts';
-import { record } from '../ui/panel/records/story.ts';
+import { record } from '../dashboard/messages/story.ts';
 
 const json = '{"id":"9007199254740993","price":"12.50","low":"9","high":"10","ids":["7"],"name":"Kim"}';
 const decoded: StoredRecord = {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
+import type { FilterError, RecordsFilter } from '../../../src/dashboard/messages/recordsProtocol.ts';
 import { compileFilter } from '../../../src/messages/filter.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import type { FilterError, RecordsFilter } from '../../../src/ui/panel/records/recordsProtocol.ts';
-import { record } from '../ui/panel/records/story.ts';
+import { record } from '../dashboard/messages/story.ts';
 
 const order = record(20_149, {
   partition: 2,

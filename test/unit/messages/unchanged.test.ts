@@ -1,6 +1,8 @@
 /** Nothing changes on the way: a message that is written in any form and read again has the same key, value and headers. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { decodeText } from '../../../src/base/decodeText.ts';
+import { jsonOf } from '../../../src/dashboard/messages/exportRecords.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
 import { type ProducerPlan, planProducer } from '../../../src/kafkaFile/record.ts';
@@ -10,10 +12,8 @@ import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { messagesIn } from '../../../src/messages/messageFile.ts';
 import { producerTextOf } from '../../../src/messages/producerForm.ts';
-import { decodeText } from '../../../src/text/decodeText.ts';
-import { jsonOf } from '../../../src/ui/panel/records/exportRecords.ts';
+import { record } from '../dashboard/messages/story.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
-import { record } from '../ui/panel/records/story.ts';
 import { anyMessage, bytesOfMessage, type RandomMessage } from './randomMessages.ts';
 
 const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<typeof bytesOfMessage>[0]>> = {

@@ -1,10 +1,10 @@
 /** The convention as the cluster enforces it: the same verdict and the same sentence as in Create Topic, changed while it runs. */
 import assert from 'node:assert/strict';
+import { wordsFor } from '../../../src/base/words.ts';
 import { check } from '../../../src/naming/check.ts';
 import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingGuard } from '../../../src/server/namingGuard.ts';
-import { nameChoices } from '../../../src/ui/explorer/nameChoices.ts';
-import { wordsFor } from '../../../src/ui/words.ts';
+import { nameChoices } from '../../../src/sidebar/nameChoices.ts';
 
 const english = wordsFor(
   {

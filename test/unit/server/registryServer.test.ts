@@ -5,6 +5,7 @@ import { type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
+import { findRegistry } from '../../../src/clusters/embedded/probe.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { violation } from '../../../src/naming/policy.ts';
 import type { Fields } from '../../../src/registry/model.ts';
@@ -12,7 +13,6 @@ import type { ServerOptions } from '../../../src/server/control.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
 import { MemoryPlace } from '../../../src/server/memoryPlace.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
-import { findRegistry } from '../../../src/ui/clusters/probe.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 describe('the embedded schema registry', function () {

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { createSecretKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { checkToken, type TokenRules } from '../../../src/broker/sasl/tokenRules.ts';
-import { signToken } from '../../../src/client/signToken.ts';
-import { tokenKeysIn } from '../../../src/client/tokenKeys.ts';
+import { signToken } from '../../../src/client/auth/signToken.ts';
+import { tokenKeysIn } from '../../../src/client/auth/tokenKeys.ts';
 import { signatureCheck } from '../../../src/server/tokenKeys.ts';
 
 const now = Date.parse('2026-05-04T10:00:00Z');

@@ -1,8 +1,8 @@
 /** The thread that holds a cluster, as the editor starts and stops it. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
+import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { openWorker } from '../../../src/host/controlChannel.ts';
-import { EmbeddedCluster } from '../../../src/ui/clusters/embeddedCluster.ts';
 import { Wire } from '../../storedData/wire.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 

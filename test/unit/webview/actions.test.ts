@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
-import type { Draft, PanelNews, PanelRequest, RecordsState } from '../../../src/ui/panel/panelProtocol.ts';
+import type { Draft, PanelNews, PanelRequest, RecordsState } from '../../../src/dashboard/panelProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
 import { held, live, wantedPractice, watch } from '../../../webview/groups/groupsState.ts';
+import { openMessage } from '../../../webview/messages/openMessage.ts';
+import * as records from '../../../webview/messages/recordsActions.ts';
+import * as list from '../../../webview/messages/recordsState.ts';
 import * as publishing from '../../../webview/publish/publishActions.ts';
 import {
   draft,
@@ -12,9 +15,6 @@ import {
   sending,
   sends,
 } from '../../../webview/publish/publishState.ts';
-import { openMessage } from '../../../webview/records/openMessage.ts';
-import * as records from '../../../webview/records/recordsActions.ts';
-import * as list from '../../../webview/records/recordsState.ts';
 import { cluster, view } from '../../../webview/state.ts';
 import { storyMessages, storySnapshot, topicName } from './fixtures/story.ts';
 

@@ -4,6 +4,8 @@
  */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
+import type { Localizer } from '../../../base/localizer.ts';
+import type { ClusterDraft } from '../../../connection/clusterDraft.ts';
 import {
   type ImportedCluster,
   importCluster,
@@ -19,9 +21,7 @@ import { lookUp, resolvePlaceholders } from '../../../connection/import/placehol
 import type { ConfigFile, Settings } from '../../../connection/import/settings.ts';
 import { isSpring } from '../../../connection/import/springConfig.ts';
 import { YamlFault } from '../../../connection/import/yamlFile.ts';
-import type { Localizer } from '../../../connection/localizer.ts';
 import type { SavedCluster } from '../../../connection/savedCluster.ts';
-import type { ClusterDraft } from '../clusterDraft.ts';
 import { besides, kindOf, type OpenedConfig, openConfig } from './openConfig.ts';
 import { sayOfFile } from './sayOfFile.ts';
 

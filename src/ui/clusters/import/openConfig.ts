@@ -1,6 +1,7 @@
 /** Reads a configuration file and what belongs to it: the common one below a profile's, and those that Spring imports. */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
+import { decodeText, encodingNames } from '../../../base/decodeText.ts';
 import type { Note } from '../../../connection/import/clientProperties.ts';
 import {
   baseFiles,
@@ -10,7 +11,6 @@ import {
 } from '../../../connection/import/configFile.ts';
 import { type PlaceKind, type Places, placesOf } from '../../../connection/import/filePlaces.ts';
 import type { ConfigFile } from '../../../connection/import/settings.ts';
-import { decodeText, encodingNames } from '../../../text/decodeText.ts';
 import { sayOfFile } from './sayOfFile.ts';
 
 export interface OpenedConfig {

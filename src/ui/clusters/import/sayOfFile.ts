@@ -1,6 +1,6 @@
 /** Says something about a file, and opens it for who wants to mend it. With a button the editor shows the whole sentence. */
 import * as vscode from 'vscode';
-import type { TextEncoding } from '../../../text/decodeText.ts';
+import type { TextEncoding } from '../../../base/decodeText.ts';
 
 export interface FilePlace {
   readonly uri: vscode.Uri;

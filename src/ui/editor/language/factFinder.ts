@@ -4,6 +4,7 @@
  */
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
+import { wordsFor } from '../../../base/words.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
@@ -18,11 +19,10 @@ import { rowFileOf } from '../../../kafkaFile/variables/rows.ts';
 import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
 import { newVariables } from '../../../run/variables.ts';
-import { workspaceChoices } from '../../schemaChoices.ts';
-import { zoneOptions } from '../../timeZone.ts';
-import { wordsFor } from '../../words.ts';
+import { workspaceChoices } from '../../common/schemaChoices.ts';
+import { zoneOptions } from '../../common/timeZone.ts';
+import { fileAccessOf, workspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
-import { fileAccessOf, workspaceEncoder } from '../encoders.ts';
 import type { ClusterName, WorkspaceEnvironments } from '../environments.ts';
 import { lastMessages, topicLines, topicShapes } from './clusterFacts.ts';
 

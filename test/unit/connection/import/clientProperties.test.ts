@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { importCluster, type Note } from '../../../../src/connection/import/clientProperties.ts';
 import { noteText } from '../../../../src/connection/import/importWords.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
-import { words } from '../../ui/explorer/support.ts';
+import { words } from '../../sidebar/support.ts';
 import { textsOf } from './texts.ts';
 
 function read(text: string) {

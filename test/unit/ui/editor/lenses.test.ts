@@ -1,7 +1,7 @@
 /** What the links above a block say and run, whatever the block is doing. */
 import assert from 'node:assert/strict';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { asReference, idOf, keyedBlocks } from '../../../../src/ui/documents/blocks.ts';
+import { asReference, idOf, keyedBlocks } from '../../../../src/ui/common/blocks.ts';
 import { type BlockState, idleProducer, lensesOf } from '../../../../src/ui/editor/lenses.ts';
 import { english } from './localizer.ts';
 

@@ -1,5 +1,5 @@
 /** A localizer that gives English: what `vscode.l10n` does without a translation. */
-import type { Localizer } from '../../../../src/connection/localizer.ts';
+import type { Localizer } from '../../../../src/base/localizer.ts';
 
 export const english: Localizer = {
   t: (message, ...values) =>

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { GroupEvent, GroupSnapshot, Reading } from '../../../../src/ui/panel/panelProtocol.ts';
+import type { GroupEvent, GroupSnapshot, Reading } from '../../../../src/dashboard/panelProtocol.ts';
 import { removedWords, sentenceOf } from '../../../../webview/groups/sentence.ts';
 import { Numbers } from '../../../../webview/words.ts';
 import { storySnapshot, strings } from '../fixtures/story.ts';

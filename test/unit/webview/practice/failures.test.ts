@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { PracticeRow } from '../../../../src/ui/panel/panelProtocol.ts';
-import { panelStrings } from '../../../../src/ui/panel/strings.ts';
+import type { PracticeRow } from '../../../../src/dashboard/panelProtocol.ts';
+import { panelStrings } from '../../../../src/dashboard/strings.ts';
 import { failuresOf } from '../../../../webview/practice/failures.ts';
 
 const strings = panelStrings({ t: (message) => message });

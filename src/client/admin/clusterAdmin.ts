@@ -1,0 +1,46 @@
+/** The administrator's calls over the connections of a client; each call is made in a file of its own. */
+
+import type { AdminService } from '../adminService.ts';
+import { featureLevel } from '../connection/features.ts';
+import * as groups from '../groups/groupAdmin.ts';
+import * as shares from '../groups/shareOffsets.ts';
+import type { OpenCluster } from '../openCluster.ts';
+import * as acls from './acls.ts';
+import * as configs from './configs.ts';
+import * as elections from './elections.ts';
+import * as inspect from './inspect.ts';
+import * as moves from './moves.ts';
+import * as topics from './topicAdmin.ts';
+import * as transactions from './transactions.ts';
+
+/** @param open the connections; opens them at the first call */
+export function clusterAdmin(open: () => OpenCluster): AdminService {
+  return {
+    describeTopicConfigs: async (...args) => await configs.describeTopicConfigs(open(), ...args),
+    describeBrokerConfigs: async (...args) => await configs.describeBrokerConfigs(open(), ...args),
+    describeGroupConfigs: async (...args) => await configs.describeGroupConfigs(open(), ...args),
+    alterTopicConfigs: async (...args) => await configs.alterTopicConfigs(open(), ...args),
+    alterBrokerConfigs: async (...args) => await configs.alterBrokerConfigs(open(), ...args),
+    createPartitions: async (...args) => await topics.createPartitions(open(), ...args),
+    deleteRecords: async (...args) => await topics.deleteRecords(open(), ...args),
+    describeMoves: async () => await moves.describeMoves(open()),
+    cancelMoves: async (...args) => await moves.cancelMoves(open(), ...args),
+    electPreferredLeaders: async (...args) => await elections.electPreferredLeaders(open(), ...args),
+    offsetsForTimes: async (...args) => await inspect.offsetsForTimes(open(), ...args),
+    alterGroupOffsets: async (...args) => await groups.alterGroupOffsets(open().wire, ...args),
+    deleteGroupOffsets: async (...args) => await groups.deleteGroupOffsets(open().wire, ...args),
+    alterShareOffsets: async (...args) => await shares.alterShareOffsets(open().wire, ...args),
+    deleteShareOffsets: async (...args) => await shares.deleteShareOffsets(open().wire, ...args),
+    deleteGroups: async (...args) => await groups.deleteGroups(open().wire, ...args),
+    removeMembers: async (...args) => await groups.removeMembers(open().wire, ...args),
+    featureLevel: async (feature) => await featureLevel(open().wire, feature),
+    describeAcls: async () => await acls.describeAcls(open()),
+    createAcls: async (...args) => await acls.createAcls(open(), ...args),
+    deleteAcls: async (...args) => await acls.deleteAcls(open(), ...args),
+    describeQuorum: async () => await inspect.describeQuorum(open()),
+    describeLogDirs: async (...args) => await inspect.describeLogDirs(open(), ...args),
+    describeProducers: async (...args) => await inspect.describeProducers(open(), ...args),
+    describeOpenTransactions: async (...args) => await transactions.describeOpenTransactions(open(), ...args),
+    abortTransaction: async (...args) => await transactions.abortTransaction(open(), ...args),
+  };
+}

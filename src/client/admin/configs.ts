@@ -1,0 +1,250 @@
+/** Configs of topics and brokers: what holds, where it comes from, and how to change it. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describeConfigsApi } from '../../protocol/messages/describeConfigs.ts';
+import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
+import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import type {
+  ConfigChange,
+  ConfigEntry,
+  ConfigSource,
+  ConfigType,
+  DescribeConfigsOptions,
+  Parts,
+  ValidateOption,
+} from '../adminService.ts';
+import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import type { Wire } from '../connection/wire.ts';
+import { type KafkaError, localError, toKafkaError } from '../errors.ts';
+import type { OpenCluster } from '../openCluster.ts';
+
+/** Milliseconds until a change is taken as seen, whatever the brokers say. */
+const settleTimeout = 1_000;
+const resourceTypes = { topic: 2, broker: 4, group: 32 } as const;
+const operations = { set: 0, delete: 1 } as const;
+const documentedFrom = 3;
+/** Topics a request asks for: a broker describes all 35 configs of each in one go, whatever it was asked for. */
+const topicsPerRequest = 100;
+
+/** Kafka's numbers (ConfigEntry.ConfigSource, ConfigEntry.ConfigType). */
+const sources: readonly ConfigSource[] = [
+  'unknown',
+  'dynamic-topic',
+  'dynamic-broker',
+  'dynamic-default-broker',
+  'static-broker',
+  'default',
+  'dynamic-broker-logger',
+  'dynamic-client-metrics',
+  'group',
+];
+const types: readonly ConfigType[] = [
+  'unknown',
+  'boolean',
+  'string',
+  'int',
+  'short',
+  'long',
+  'double',
+  'list',
+  'class',
+  'password',
+];
+
+export async function describeTopicConfigs(
+  open: OpenCluster,
+  topics: readonly string[],
+  options: DescribeConfigsOptions = {},
+): Promise<Parts<string, readonly ConfigEntry[]>> {
+  const values = new Map<string, readonly ConfigEntry[]>();
+  const errors = new Map<string, KafkaError>();
+  for (let start = 0; start < topics.length; start += topicsPerRequest) {
+    const names = topics.slice(start, start + topicsPerRequest);
+    try {
+      const results = await describe(open.wire, 'any', resourceTypes.topic, names, options);
+      for (const result of results) {
+        const needed = { operation: 'DescribeConfigs', topic: result.resourceName } as const;
+        const error = open.wire.error(result.errorCode, result.errorMessage, needed);
+        if (error === undefined) {
+          values.set(result.resourceName, configEntries(result.configs));
+        } else {
+          errors.set(result.resourceName, error);
+        }
+      }
+    } catch (reason) {
+      const error = toKafkaError(reason);
+      if (values.size === 0 && errors.size === 0) throw error;
+      // Nobody answers any more: the rest would wait for the same failure.
+      for (const name of topics.slice(start)) errors.set(name, error);
+      break;
+    }
+  }
+  return { values, errors };
+}
+
+export async function describeBrokerConfigs(
+  open: OpenCluster,
+  brokers: readonly number[],
+  options: DescribeConfigsOptions = {},
+): Promise<Parts<number, readonly ConfigEntry[]>> {
+  const values = new Map<number, readonly ConfigEntry[]>();
+  const errors = new Map<number, KafkaError>();
+  await Promise.all(
+    brokers.map(async (id) => {
+      try {
+        const address = await brokerAddress(open, id);
+        const [result] = await describe(open.wire, address, resourceTypes.broker, [`${id}`], options);
+        const needed = { operation: 'DescribeConfigs' } as const;
+        open.wire.check(result?.errorCode ?? -1, result?.errorMessage, needed);
+        values.set(id, configEntries(result?.configs ?? []));
+      } catch (error) {
+        errors.set(id, toKafkaError(error));
+      }
+    }),
+  );
+  return { values, errors };
+}
+
+export async function describeGroupConfigs(
+  { wire }: Pick<OpenCluster, 'wire'>,
+  group: string,
+  options: DescribeConfigsOptions = {},
+): Promise<readonly ConfigEntry[]> {
+  const [result] = await describe(wire, 'any', resourceTypes.group, [group], options);
+  wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'DescribeConfigs', group });
+  return configEntries(result?.configs ?? []);
+}
+
+export async function alterTopicConfigs(
+  open: OpenCluster,
+  topic: string,
+  change: ConfigChange,
+  options: ValidateOption = {},
+): Promise<void> {
+  await open.atController((controller) =>
+    alter(open.wire, controller, { resourceType: resourceTypes.topic, resourceName: topic }, change, options),
+  );
+}
+
+export async function alterBrokerConfigs(
+  open: OpenCluster,
+  broker: number | 'all',
+  change: ConfigChange,
+  options: ValidateOption = {},
+): Promise<void> {
+  // Only the broker itself knows what it can change while it runs.
+  const to = broker === 'all' ? 'any' : await brokerAddress(open, broker);
+  const resourceName = broker === 'all' ? '' : `${broker}`;
+  await alter(open.wire, to, { resourceType: resourceTypes.broker, resourceName }, change, options);
+}
+
+type Result = Decoded<typeof describeConfigsApi.response>['results'][number];
+
+/** Kafka's configs as ours, sorted by name. */
+export function configEntries(configs: Result['configs']): readonly ConfigEntry[] {
+  return configs
+    .map((config) => ({
+      name: config.name,
+      value: config.value ?? undefined,
+      source: sources[config.configSource] ?? 'unknown',
+      isDefault: sources[config.configSource] === 'default',
+      sensitive: config.isSensitive,
+      readOnly: config.readOnly,
+      type: types[config.configType] ?? 'unknown',
+      synonyms: config.synonyms.map((synonym) => ({
+        name: synonym.name,
+        value: synonym.value ?? undefined,
+        source: sources[synonym.source] ?? 'unknown',
+      })),
+      documentation: config.documentation || undefined,
+    }))
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+async function describe(
+  wire: Wire,
+  to: BrokerAddress | 'any',
+  resourceType: Result['resourceType'],
+  names: readonly string[],
+  options: DescribeConfigsOptions,
+): Promise<readonly Result[]> {
+  const configurationKeys = options.names === undefined ? null : [...options.names];
+  const resources = names.map((resourceName) => ({ resourceType, resourceName, configurationKeys }));
+  // Brokers before 2.6 have no documentation to give.
+  const includeDocumentation =
+    options.documentation === true && (await wire.version(describeConfigsApi, to)) >= documentedFrom;
+  const response = await wire.request(describeConfigsApi, to, {
+    resources,
+    includeSynonyms: true,
+    includeDocumentation,
+  });
+  return response.results;
+}
+
+type Resource = Pick<Result, 'resourceType' | 'resourceName'>;
+type Alteration = Encodable<typeof incrementalAlterConfigsApi.request>['resources'][number];
+
+/** Resolves when the broker that is asked next sees the change. */
+async function alter(
+  wire: Wire,
+  to: BrokerAddress | 'any',
+  resource: Resource,
+  change: ConfigChange,
+  { validateOnly = false }: ValidateOption,
+): Promise<void> {
+  const configs: Alteration['configs'] = [
+    ...Object.entries(change.set ?? {}).map(([name, value]) => ({
+      name,
+      configOperation: operations.set,
+      value,
+    })),
+    ...(change.delete ?? []).map((name) => ({ name, configOperation: operations.delete, value: null })),
+  ];
+  const response = await wire.request(incrementalAlterConfigsApi, to, {
+    resources: [{ ...resource, configs }],
+    validateOnly,
+  });
+  const [answer] = response.responses;
+  const needed = { operation: 'AlterConfigs', topic: resource.resourceName } as const;
+  wire.check(answer?.errorCode ?? -1, answer?.errorMessage, needed);
+  if (!validateOnly) {
+    // It is done; who cannot see that yet will see it later.
+    await seen(wire, resource.resourceType === resourceTypes.topic ? 'any' : to, resource, change).catch(
+      () => undefined,
+    );
+  }
+}
+
+/** A change is the controller's, and reaches the brokers a moment later. Kafka may write a value otherwise: then time ends it. */
+async function seen(
+  wire: Wire,
+  from: BrokerAddress | 'any',
+  { resourceType, resourceName }: Resource,
+  change: ConfigChange,
+): Promise<void> {
+  const ofBroker = resourceName === '' ? 'dynamic-default-broker' : 'dynamic-broker';
+  const source = resourceType === resourceTypes.topic ? 'dynamic-topic' : ofBroker;
+  const names = [...Object.keys(change.set ?? {}), ...(change.delete ?? [])];
+  const deadline = Date.now() + settleTimeout;
+  while (Date.now() < deadline) {
+    const [result] = await describe(wire, from, resourceType, [resourceName], { names });
+    const own = new Map(
+      configEntries(result?.configs ?? [])
+        .filter((entry) => entry.source === source)
+        .map((entry) => [entry.name, entry]),
+    );
+    const isSet = ([name, value]: readonly [string, string]): boolean =>
+      own.get(name)?.sensitive === true || own.get(name)?.value === value;
+    const isDeleted = (name: string): boolean => !own.has(name);
+    if (Object.entries(change.set ?? {}).every(isSet) && (change.delete ?? []).every(isDeleted)) return;
+    await sleep(50);
+  }
+}
+
+async function brokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {
+  const cluster = await open.recent();
+  const broker = cluster.brokers.find((candidate) => candidate.id === id);
+  if (broker === undefined) {
+    throw localError('NETWORK', `Broker ${id} is not running. Start it and try again.`);
+  }
+  return broker;
+}

@@ -1,0 +1,50 @@
+/** Partitions on their way to other brokers (KIP-455), and how to call that off. */
+import { errorCodes } from '../../protocol/errors.ts';
+import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
+import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
+import type { PartitionFailure, PartitionMove, PartitionParts } from '../adminService.ts';
+import { partitionParts } from '../connection/leaders.ts';
+import { byTopic } from '../connection/metadata.ts';
+import type { TopicPartition } from '../model.ts';
+import type { OpenCluster } from '../openCluster.ts';
+
+const timeoutMs = 10_000;
+
+export async function describeMoves(open: OpenCluster): Promise<readonly PartitionMove[]> {
+  return await open.atController(async (controller) => {
+    const response = await open.wire.request(listPartitionReassignmentsApi, controller, { timeoutMs });
+    open.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
+    return response.topics.flatMap(({ name: topic, partitions }) =>
+      partitions.map(({ partitionIndex: partition, addingReplicas: to, removingReplicas: from }) => ({
+        topic,
+        partition,
+        to,
+        from,
+      })),
+    );
+  });
+}
+
+export async function cancelMoves(
+  open: OpenCluster,
+  moves: readonly TopicPartition[],
+): Promise<PartitionParts<TopicPartition>> {
+  const topics = byTopic(moves).map(({ topic, items }) => ({
+    name: topic,
+    partitions: items.map(({ partition }) => ({ partitionIndex: partition, replicas: null })),
+  }));
+  return await open.atController(async (controller, mayBeDone) => {
+    const response = await open.wire.request(alterPartitionReassignmentsApi, controller, {
+      timeoutMs,
+      topics,
+    });
+    open.wire.check(response.errorCode, response.errorMessage, { operation: 'Alter' });
+    const { items, failures } = partitionParts(open.wire, response.responses, 'Alter', () => ({}));
+    const isDone = ({ error }: PartitionFailure): boolean =>
+      mayBeDone && error.code === errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
+    return {
+      items: [...items, ...failures.filter(isDone)],
+      failures: failures.filter((one) => !isDone(one)),
+    };
+  });
+}

@@ -1,0 +1,106 @@
+/** What changes topics: create, delete, more partitions, fewer records. */
+import { errorCodes } from '../../protocol/errors.ts';
+import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';
+import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
+import { deleteRecordsApi } from '../../protocol/messages/deleteRecords.ts';
+import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
+import type { LowWatermark, PartitionParts, ValidateOption } from '../adminService.ts';
+import { askLeaders, partitionParts } from '../connection/leaders.ts';
+import { byTopic, topicInfoOf } from '../connection/metadata.ts';
+import type { NewTopic, PartitionOffset, TopicInfo } from '../model.ts';
+import type { OpenCluster } from '../openCluster.ts';
+
+/** Milliseconds a controller or leader may take. */
+const timeoutMs = 10_000;
+
+/** Resolves when the topic can be seen and has leaders. */
+export async function createTopic(
+  open: OpenCluster,
+  topic: NewTopic,
+  { validateOnly = false }: ValidateOption = {},
+): Promise<void> {
+  const request = {
+    name: topic.name,
+    numPartitions: topic.partitions,
+    replicationFactor: topic.replicationFactor,
+    configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
+  };
+  const existed = topicInfoOf(await open.recent(), topic.name) !== undefined;
+  await open.atController(async (controller, mayBeDone) => {
+    const response = await open.wire.request(createTopicsApi, controller, {
+      topics: [request],
+      timeoutMs,
+      validateOnly,
+    });
+    const answer = response.topics[0];
+    const isOurs = mayBeDone && !existed && answer?.errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
+    if (isOurs) return;
+    const needed = { operation: 'Create', topic: topic.name } as const;
+    open.wire.check(answer?.errorCode ?? -1, answer?.errorMessage, needed);
+  });
+  if (!validateOnly) {
+    await hasPartitions(open, topic.name, topic.partitions);
+  }
+}
+
+/** Resolves when none of them can be seen; one that a client has created again since is another, by its id. */
+export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
+  const ids = new Map((await open.recent()).topics.map(({ name, id }) => [name, id]));
+  await open.atController(async (controller, mayBeDone) => {
+    const response = await open.wire.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
+    const isGone = (code: number): boolean => mayBeDone && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    const failed = response.responses.find(({ errorCode }) => errorCode !== 0 && !isGone(errorCode));
+    const needed = { operation: 'Delete', topic: failed?.name } as const;
+    open.wire.check(failed?.errorCode ?? 0, failed?.errorMessage ?? failed?.name, needed);
+  });
+  const isThere = ({ name, id }: TopicInfo): boolean => names.includes(name) && (ids.get(name) ?? id) === id;
+  await open.settled((cluster) => !cluster.topics.some(isThere));
+}
+
+/** Resolves when the new partitions can be seen and have leaders. */
+export async function createPartitions(
+  open: OpenCluster,
+  topic: string,
+  total: number,
+  { validateOnly = false }: ValidateOption = {},
+): Promise<void> {
+  const request = { name: topic, count: total, assignments: null };
+  await open.atController(async (controller, mayBeDone) => {
+    const response = await open.wire.request(createPartitionsApi, controller, {
+      topics: [request],
+      timeoutMs,
+      validateOnly,
+    });
+    const answer = response.results[0];
+    if (mayBeDone && answer?.errorCode === errorCodes.INVALID_PARTITIONS) {
+      const now = topicInfoOf(await open.recent(), topic)?.partitions.length;
+      if (now === total) return;
+    }
+    open.wire.check(answer?.errorCode ?? -1, answer?.errorMessage, { operation: 'Alter', topic });
+  });
+  if (!validateOnly) {
+    await hasPartitions(open, topic, total);
+  }
+}
+
+export async function deleteRecords(
+  open: OpenCluster,
+  offsets: readonly PartitionOffset[],
+): Promise<PartitionParts<LowWatermark>> {
+  return await askLeaders(open, offsets, async (broker, items) => {
+    const topics = byTopic(items).map(({ topic, items: own }) => ({
+      name: topic,
+      partitions: own.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
+    }));
+    const response = await open.wire.request(deleteRecordsApi, broker, { topics, timeoutMs });
+    return partitionParts(open.wire, response.topics, 'Delete', ({ lowWatermark }) => ({ lowWatermark }));
+  });
+}
+
+/** `count` may be -1: as many as the cluster gives by default. */
+async function hasPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
+  await open.settled((cluster) => {
+    const partitions = topicInfoOf(cluster, topic)?.partitions ?? [];
+    return partitions.length >= Math.max(count, 1) && partitions.every((partition) => partition.leader >= 0);
+  });
+}

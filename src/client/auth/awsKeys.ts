@@ -1,0 +1,79 @@
+/**
+ * Keys for Amazon's services, from where Amazon's own tools take them: the environment, or a profile in their files. They end, and so
+ * they are looked up for each login. No service of Amazon is asked: a profile that needs that names a program that does it.
+ */
+
+import { localError } from '../errors.ts';
+import type { AwsKeys, IamOptions } from '../model.ts';
+import { type AwsProfile, readProfiles } from './awsProfiles.ts';
+import { issuedKeys } from './credentialProcess.ts';
+
+export interface FoundKeys {
+  readonly keys: AwsKeys;
+  /** Whose they are, behind "the AWS credentials". */
+  readonly from: string;
+}
+
+/** @throws {KafkaError} `AUTHENTICATION`, with what to do about it */
+export async function findKeys(
+  { keys, profile }: Pick<IamOptions, 'keys' | 'profile'>,
+  environment: NodeJS.ProcessEnv = process.env,
+): Promise<FoundKeys> {
+  if (keys !== undefined) return { keys, from: 'stored for this cluster' };
+  const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_PROFILE } = environment;
+  if (profile === undefined && AWS_ACCESS_KEY_ID && AWS_SECRET_ACCESS_KEY) {
+    refuseExpired(environment.AWS_CREDENTIAL_EXPIRATION);
+    const found = {
+      accessKeyId: AWS_ACCESS_KEY_ID,
+      secretAccessKey: AWS_SECRET_ACCESS_KEY,
+      sessionToken: AWS_SESSION_TOKEN,
+    };
+    return { keys: found, from: 'in the environment' };
+  }
+  const name = profile ?? (AWS_PROFILE || 'default');
+  const profiles = await readProfiles(environment);
+  const settings = profiles.get(name);
+  if (settings === undefined) throw noSuchProfile(name, [...profiles.keys()]);
+  return { keys: await keysOfProfile(name, settings), from: `of the profile "${name}"` };
+}
+
+async function keysOfProfile(name: string, settings: AwsProfile): Promise<AwsKeys> {
+  const accessKeyId = settings.get('aws_access_key_id');
+  const secretAccessKey = settings.get('aws_secret_access_key');
+  // The keys of such a profile only serve to get those of the role.
+  const isRole = settings.has('role_arn');
+  if (!isRole && accessKeyId && secretAccessKey) {
+    return { accessKeyId, secretAccessKey, sessionToken: settings.get('aws_session_token') };
+  }
+  const command = settings.get('credential_process');
+  if (!isRole && command) return await issuedKeys(command, name);
+  const asked = ['role_arn', 'sso_session', 'sso_start_url', 'login_session'].find((key) =>
+    settings.has(key),
+  );
+  throw localError(
+    'AUTHENTICATION',
+    asked === undefined
+      ? `The AWS profile "${name}" has no access key. Add one with: aws configure --profile ${name}`
+      : `The AWS profile "${name}" uses ${asked}, which is not supported here. Add a profile with this line to ~/.aws/config and choose it: credential_process = aws configure export-credentials --profile ${name}`,
+  );
+}
+
+/** The environment of the editor stays as it was at its start. */
+function refuseExpired(expiration = ''): void {
+  if (!(Date.parse(expiration) <= Date.now())) return;
+  throw localError(
+    'AUTHENTICATION',
+    `The AWS credentials in the environment expired at ${expiration}. Restart the editor with new ones, or choose a profile.`,
+  );
+}
+
+const mostNames = 20;
+
+function noSuchProfile(name: string, names: readonly string[]): Error {
+  const others = names.slice(0, mostNames).join(', ') + (names.length > mostNames ? ', …' : '');
+  const next =
+    names.length === 0
+      ? `There is none in ~/.aws. Create it with: aws configure --profile ${name}`
+      : `Choose one of these: ${others}.`;
+  return localError('AUTHENTICATION', `The AWS profile "${name}" does not exist. ${next}`);
+}

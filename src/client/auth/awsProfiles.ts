@@ -1,0 +1,48 @@
+/** The profiles in the files that Amazon's tools share, `~/.aws/config` and `~/.aws/credentials`. They are only read. */
+import { readFile } from 'node:fs/promises';
+import { homedir } from 'node:os';
+import { localError } from '../errors.ts';
+
+/** By name, such as `aws_access_key_id`. */
+export type AwsProfile = ReadonlyMap<string, string>;
+
+/** By name. A file that is not there has none. @throws {KafkaError} `AUTHENTICATION` when one cannot be read */
+export async function readProfiles(
+  environment: NodeJS.ProcessEnv = process.env,
+): Promise<ReadonlyMap<string, AwsProfile>> {
+  const { AWS_CONFIG_FILE = '~/.aws/config', AWS_SHARED_CREDENTIALS_FILE = '~/.aws/credentials' } =
+    environment;
+  const texts = await Promise.all([AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE].map(read));
+  const [config = [], credentials = []] = texts.map(sectionsOf);
+  const ofConfig = config.flatMap(([name, profile]): [string, AwsProfile][] => {
+    // Other sections say how to log in by SSO, for example.
+    const [, named = name === 'default' ? name : undefined] = /^profile\s+["']?(.+?)["']?$/.exec(name) ?? [];
+    return named === undefined ? [] : [[named, profile]];
+  });
+  const profiles = new Map<string, AwsProfile>();
+  // What both say counts as the credentials have it.
+  for (const [name, profile] of [...ofConfig, ...credentials]) {
+    profiles.set(name, new Map([...(profiles.get(name) ?? []), ...profile]));
+  }
+  return profiles;
+}
+
+async function read(path: string): Promise<string> {
+  const file = path.replace(/^~(?=[/\\])/, homedir());
+  return await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
+    if (error.code === 'ENOENT') return '';
+    throw localError('AUTHENTICATION', `The file ${file} cannot be read: ${error.message}.`, error);
+  });
+}
+
+function sectionsOf(text: string): readonly (readonly [name: string, profile: AwsProfile])[] {
+  const sections: [string, Map<string, string>][] = [];
+  for (const line of text.split(/\r?\n/)) {
+    const [, section] = /^\s*\[\s*([^\]]+?)\s*\]/.exec(line) ?? [];
+    if (section !== undefined) sections.push([section, new Map()]);
+    const [, name, value = ''] = /^\s*([\w-]+)\s*=\s*(.*)$/.exec(line) ?? [];
+    if (name !== undefined)
+      sections.at(-1)?.[1].set(name.toLowerCase(), value.replace(/\s[#;].*$/, '').trim());
+  }
+  return sections;
+}

@@ -1,0 +1,75 @@
+/** The client's side of SCRAM (RFC 5802, 7677): it proves that it knows the password, and checks that the broker does. */
+import { createHash, createHmac, pbkdf2, timingSafeEqual } from 'node:crypto';
+import { promisify } from 'node:util';
+import { localError } from '../errors.ts';
+
+interface Credentials {
+  readonly username: string;
+  readonly password: string;
+}
+
+/** Of RFC 7677; a broker that wants fewer may be somebody who collects passwords. */
+const fewestIterations = 4_096;
+
+export class ScramClient {
+  readonly #password: string;
+  readonly #digest: 'sha256' | 'sha512';
+  readonly #nonce: string;
+  readonly #bare: string;
+  #signature = Buffer.alloc(0);
+
+  /** @param nonce printable, without commas, new each time */
+  constructor(
+    mechanism: 'SCRAM-SHA-256' | 'SCRAM-SHA-512',
+    { username, password }: Credentials,
+    nonce: string,
+  ) {
+    this.#password = password;
+    this.#digest = mechanism === 'SCRAM-SHA-256' ? 'sha256' : 'sha512';
+    this.#nonce = nonce;
+    this.#bare = `n=${username.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${nonce}`;
+  }
+
+  begin(): string {
+    return `n,,${this.#bare}`;
+  }
+
+  /** @throws {KafkaError} `AUTHENTICATION` when the challenge is none */
+  async answer(challenge: string): Promise<string> {
+    const [, nonce = '', salt = '', iterations = ''] = /^r=([^,]+),s=([^,]+),i=(\d+)/.exec(challenge) ?? [];
+    if (!nonce.startsWith(this.#nonce) || Number(iterations) < fewestIterations) {
+      throw localError(
+        'AUTHENTICATION',
+        'The broker answers the login with a challenge that makes no sense.',
+      );
+    }
+    const length = this.#digest === 'sha256' ? 32 : 64;
+    const salted = await promisify(pbkdf2)(
+      this.#password,
+      Buffer.from(salt, 'base64'),
+      Number(iterations),
+      length,
+      this.#digest,
+    );
+    const withoutProof = `c=biws,r=${nonce}`;
+    const exchanged = `${this.#bare},${challenge},${withoutProof}`;
+    const clientKey = this.#hmac(salted, 'Client Key');
+    const storedKey = createHash(this.#digest).update(clientKey).digest();
+    const signature = this.#hmac(storedKey, exchanged);
+    const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (signature[index] ?? 0)));
+    this.#signature = this.#hmac(this.#hmac(salted, 'Server Key'), exchanged);
+    return `${withoutProof},p=${proof.toString('base64')}`;
+  }
+
+  /** @throws {KafkaError} `AUTHENTICATION` when the broker does not know the password either */
+  check(verdict: string): void {
+    const said = Buffer.from(/^v=([^,]+)/.exec(verdict)?.[1] ?? '', 'base64');
+    if (said.length !== this.#signature.length || !timingSafeEqual(said, this.#signature)) {
+      throw localError('AUTHENTICATION', 'The broker cannot show that it knows the password.');
+    }
+  }
+
+  #hmac(key: Buffer, text: string): Buffer<ArrayBuffer> {
+    return createHmac(this.#digest, key).update(text).digest();
+  }
+}

@@ -1,0 +1,80 @@
+/** Fetches a token for OAUTHBEARER with client credentials (RFC 6749, 4.4). */
+import { isIP } from 'node:net';
+import { KafkaError, localError } from '../errors.ts';
+import type { SaslOptions } from '../model.ts';
+
+const tooManyRequests = 429;
+
+type TokenEndpoint = Extract<SaslOptions, { readonly tokenEndpoint: string }>;
+
+/**
+ * What keeps an address from being asked: RFC 6749 (3.2) demands TLS, since the client's secret goes there and the token
+ * comes back in plain text. On this machine nobody is in between.
+ */
+export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | undefined {
+  const url = URL.canParse(address) ? new URL(address) : undefined;
+  if (url?.protocol === 'https:') return undefined;
+  if (url?.protocol !== 'http:') return 'noAddress';
+  return isThisMachine(url.hostname) ? undefined : 'unencrypted';
+}
+
+/** @throws {KafkaError} `AUTHENTICATION`, with what the endpoint says, or why it is not asked; retriable while it is out of order */
+export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
+  const { tokenEndpoint, clientId, clientSecret, scope, headerUrlencode = true } = endpoint;
+  refuseUnsafe(tokenEndpoint);
+  const body = new URLSearchParams({
+    grant_type: 'client_credentials',
+    ...(scope === undefined ? {} : { scope }),
+  });
+  // RFC 6749 (2.3.1) wants them encoded, many endpoints do not.
+  const written = headerUrlencode ? encodeURIComponent : String;
+  const credentials = `${written(clientId)}:${written(clientSecret)}`;
+  const response = await fetch(tokenEndpoint, {
+    method: 'POST',
+    headers: {
+      authorization: `Basic ${Buffer.from(credentials).toString('base64')}`,
+      accept: 'application/json',
+    },
+    body,
+    // Nobody has looked at where a redirect leads to.
+    redirect: 'manual',
+    signal: AbortSignal.timeout(10_000),
+  }).catch((error: unknown) => {
+    throw outOfOrder(`Cannot reach the token endpoint ${tokenEndpoint}.`, error);
+  });
+  const answer = (await response.json().catch(() => ({}))) as {
+    readonly access_token?: unknown;
+    readonly error_description?: unknown;
+    readonly error?: unknown;
+  };
+  if (!response.ok || typeof answer.access_token !== 'string') {
+    const reason = answer.error_description ?? answer.error ?? `HTTP ${response.status}`;
+    const message = `The token endpoint returned no token: ${String(reason)}`;
+    const { status } = response;
+    throw status >= 500 || status === tooManyRequests
+      ? outOfOrder(message)
+      : localError('AUTHENTICATION', message);
+  }
+  return answer.access_token;
+}
+
+/** No broker was asked, so that it is no `NETWORK`: another broker would need the same token. */
+function outOfOrder(message: string, cause?: unknown): KafkaError {
+  return new KafkaError({ code: -1, name: 'AUTHENTICATION', retriable: true, message }, cause);
+}
+
+function refuseUnsafe(tokenEndpoint: string): void {
+  const problem = endpointProblem(tokenEndpoint);
+  if (problem === undefined) return;
+  const reason =
+    problem === 'noAddress'
+      ? `${tokenEndpoint} is not a valid token endpoint URL.`
+      : `The URL of the token endpoint ${tokenEndpoint} must start with https://. Otherwise, the client secret can be intercepted.`;
+  throw localError('AUTHENTICATION', reason);
+}
+
+function isThisMachine(hostname: string): boolean {
+  const host = hostname.replace(/^\[|\]$/g, '');
+  if (isIP(host) === 4) return host.startsWith('127.');
+  return host === '::1' || host === 'localhost' || host.endsWith('.localhost');
+}

@@ -1,0 +1,26 @@
+/** Waits for a topic that does not exist yet, without creating it. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { ClusterService } from '../clusterService.ts';
+import type { TopicInfo } from '../model.ts';
+
+const lookEvery = 1_000;
+
+/** Resolves as soon as each partition of the topic has a leader; with undefined when nobody wants it any more. */
+export async function awaitTopic(
+  service: Pick<ClusterService, 'metadata'>,
+  name: string,
+  isWanted: () => boolean,
+  every = lookEvery,
+): Promise<TopicInfo | undefined> {
+  while (isWanted()) {
+    // A cluster that does not answer now may do so later.
+    const topics = await service.metadata().then(
+      (cluster) => cluster.topics,
+      () => [],
+    );
+    const topic = topics.find((one) => one.name === name);
+    if (topic?.partitions.every(({ leader }) => leader >= 0)) return isWanted() ? topic : undefined;
+    await sleep(every, undefined, { ref: false });
+  }
+  return undefined;
+}

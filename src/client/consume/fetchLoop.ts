@@ -1,0 +1,375 @@
+/**
+ * Reads partitions from their leaders, one loop per broker, and follows them when they move. It joins no
+ * group and commits nothing: who adds the positions decides about that.
+ */
+import type { StoredRecord } from '../../messages/message.ts';
+import { zeroUuid } from '../../protocol/bytes.ts';
+import { fetchApi } from '../../protocol/messages/fetch.ts';
+import type { Decoded } from '../../protocol/schema.ts';
+import type { Isolation } from '../adminService.ts';
+import type { OpenTransactions, ReadRange } from '../clusterService.ts';
+import {
+  byBroker,
+  byTopic,
+  describeCluster,
+  leaderOf,
+  partitionKey,
+  topicError,
+  topicInfoOf,
+} from '../connection/metadata.ts';
+import type { Wire } from '../connection/wire.ts';
+import { KafkaError, toKafkaError } from '../errors.ts';
+import type { BrokerInfo, ClusterInfo, PartitionOffset, TopicPartition } from '../model.ts';
+import { isolationLevels, listOffsets } from './offsets.ts';
+import { readableRecords } from './recordReader.ts';
+
+export interface FetchHandlers {
+  /** Awaited before each record, and the record is dropped if its partition was taken away meanwhile. */
+  readonly turn?: () => Promise<void> | undefined;
+  onRecord(record: StoredRecord): void;
+  /** Asked before each request: false while no more of a partition can be taken. Asked again once something was delivered. */
+  wants?(partition: TopicPartition): boolean;
+  /** Behind what was delivered came only what no consumer gets, such as the end of a transaction: reading goes on at `offset`. */
+  onPassedOver?(position: PartitionOffset): void;
+  /** All of an answer has been delivered; awaited before the broker is asked again. */
+  onFetched?(): Promise<void> | undefined;
+  /** Nothing more is read of these: they have reached their `until`, or failed for good. */
+  onEnd?(partition: TopicPartition): void;
+  onError(error: KafkaError): void;
+  /** After errors that have passed: every position is being read again. */
+  onRecovered?(): void;
+}
+
+interface FetchOptions {
+  readonly isolation?: Isolation | undefined;
+  readonly transactions?: OpenTransactions | undefined;
+  /** Bytes of an answer. */
+  readonly maxBytes?: number | undefined;
+  /** Bytes of one partition in an answer. */
+  readonly maxPartitionBytes?: number | undefined;
+}
+
+/** Milliseconds a broker may hold a request when there is nothing new. */
+const maxWait = 500;
+const defaultPartitionBytes = 256 * 1024;
+const defaultBytes = 4 * 1024 * 1024;
+const retryDelay = 250;
+const nothing = Buffer.alloc(0);
+/** So long (ms) a missing topic may be news that has not reached every broker. */
+const missingGrace = 5_000;
+
+type FetchAnswer = Decoded<typeof fetchApi.response>;
+
+/** The next offset to read. Replaced, never reused, when partitions are assigned anew. */
+interface Position {
+  readonly topic: string;
+  readonly partition: number;
+  /** Where to end; undefined = never. */
+  readonly until?: number | undefined;
+  offset: number;
+  /** The number of the answer that brought something last. */
+  served: number;
+  /** What was told of it has not passed yet. */
+  failing?: boolean;
+}
+
+/** What an answer holds of one partition. */
+interface Source {
+  readonly position: Position;
+  readonly records: Iterator<StoredRecord>;
+  /** The offset behind the last record that was delivered. */
+  delivered: number;
+}
+
+export class FetchLoop {
+  readonly #wire: Wire;
+  readonly #handlers: FetchHandlers;
+  readonly #options: FetchOptions;
+  readonly #running = new Map<number, Promise<void>>();
+  #positions: ReadonlyMap<string, Position> = new Map();
+  #cluster: ClusterInfo | undefined;
+  #refreshing: Promise<void> | undefined;
+  #answers = 0;
+  /** Loops of brokers of which nothing more can be taken for now. */
+  #waiting: (() => void)[] = [];
+  #closed = false;
+
+  /** The wire is the loop's own (its requests wait at the broker) and is closed with it. */
+  constructor(wire: Wire, handlers: FetchHandlers, options: FetchOptions = {}) {
+    this.#wire = wire;
+    this.#options = options;
+    this.#handlers = handlers;
+  }
+
+  /** From now on reads these, too, each from its offset. */
+  add(positions: readonly ReadRange[]): void {
+    const all = new Map(this.#positions);
+    for (const position of positions) {
+      all.set(partitionKey(position.topic, position.partition), { ...position, served: 0 });
+    }
+    this.#positions = all;
+    this.#refresh();
+  }
+
+  /** Nothing more of these is delivered. @param partitions all unless told */
+  remove(partitions: readonly TopicPartition[] = [...this.#positions.values()]): void {
+    const removed = new Set(partitions.map(({ topic, partition }) => partitionKey(topic, partition)));
+    this.#positions = new Map([...this.#positions].filter(([key]) => !removed.has(key)));
+  }
+
+  /** Resolves when no more handler will be called. */
+  async close(): Promise<void> {
+    this.#closed = true;
+    this.#positions = new Map();
+    this.#wake();
+    await this.#wire.close();
+    await Promise.all([...this.#running.values(), this.#refreshing]);
+  }
+
+  #refresh(): void {
+    if (this.#positions.size > 0 && !this.#closed) {
+      this.#refreshing ??= this.#findLeaders().finally(() => {
+        this.#refreshing = undefined;
+      });
+    }
+  }
+
+  /** Learns who leads what, until every position has a leader whose loop runs. */
+  async #findLeaders(): Promise<void> {
+    const missingSince = new Map<string, number>();
+    while (!this.#closed && this.#positions.size > 0) {
+      const topics = [...new Set([...this.#positions.values()].map((position) => position.topic))];
+      try {
+        const { cluster, errors } = await describeCluster(this.#wire, topics);
+        this.#cluster = cluster;
+        this.#dropMissing(errors, missingSince);
+        if (this.#spawn()) {
+          return;
+        }
+      } catch (error) {
+        this.#fail(error, [...this.#positions.values()]);
+      }
+      await this.#pause(retryDelay);
+    }
+  }
+
+  #dropMissing(errors: ReadonlyMap<string, KafkaError>, since: Map<string, number>): void {
+    for (const [topic, error] of errors) {
+      const start = since.get(topic) ?? Date.now();
+      since.set(topic, start);
+      if (!error.retriable || Date.now() - start > missingGrace) {
+        const gone = [...this.#positions.values()].filter((position) => position.topic === topic);
+        const { code, name, message } = topicError(error, topic, 'Read');
+        this.#report(new KafkaError({ code, name, retriable: false, message }, error));
+        for (const position of gone) this.#end(position);
+      }
+    }
+  }
+
+  /** Starts a loop for each leader that has none; false when a position has no leader to read from. */
+  #spawn(): boolean {
+    const cluster = this.#cluster;
+    if (cluster === undefined) {
+      return false;
+    }
+    this.#wake();
+    const positions = [...this.#positions.values()];
+    const leaders = byBroker(positions, (position) => leaderOf(cluster, position.topic, position.partition));
+    for (const { broker } of leaders) {
+      if (!this.#running.has(broker.id)) {
+        const loop = this.#follow(broker);
+        this.#running.set(broker.id, loop);
+        void loop.finally(() => {
+          this.#running.delete(broker.id);
+          this.#refresh();
+        });
+      }
+    }
+    return leaders.reduce((count, leader) => count + leader.items.length, 0) === positions.length;
+  }
+
+  /** Reads from one broker until it leads none of the positions, or something shows that leaders changed. */
+  async #follow(broker: BrokerInfo): Promise<void> {
+    while (!this.#closed) {
+      const cluster = this.#cluster;
+      const positions = [...this.#positions.values()].filter(
+        (position) =>
+          cluster !== undefined && leaderOf(cluster, position.topic, position.partition)?.id === broker.id,
+      );
+      // An answer may be full before it comes to the last ones (KIP-74): who was served last is asked for last, as
+      // Kafka's consumer does it.
+      const led = positions.sort((one, other) => one.served - other.served);
+      if (cluster === undefined || led.length === 0) {
+        return;
+      }
+      const wanted = led.filter((position) => this.#handlers.wants?.(position) !== false);
+      if (wanted.length === 0) {
+        await new Promise<void>((resolve) => this.#waiting.push(resolve));
+        continue;
+      }
+      try {
+        const response = await this.#fetch(broker, cluster, wanted);
+        const good = await this.#take(response, cluster, wanted);
+        this.#wake();
+        this.#recovered(wanted);
+        if (!good) {
+          await this.#pause(retryDelay);
+          return;
+        }
+      } catch (error) {
+        this.#fail(error, wanted);
+        await this.#pause(retryDelay);
+        return;
+      }
+    }
+  }
+
+  #wake(): void {
+    for (const wake of this.#waiting.splice(0)) wake();
+  }
+
+  async #fetch(broker: BrokerInfo, cluster: ClusterInfo, led: readonly Position[]): Promise<FetchAnswer> {
+    const topics = byTopic(led).map(({ topic, items }) => ({
+      topic,
+      topicId: topicInfoOf(cluster, topic)?.id ?? zeroUuid,
+      partitions: items.map((position) => ({
+        partition: position.partition,
+        fetchOffset: position.offset,
+        partitionMaxBytes: this.#options.maxPartitionBytes ?? defaultPartitionBytes,
+      })),
+    }));
+    return await this.#wire.request(fetchApi, broker, {
+      maxWaitMs: maxWait,
+      minBytes: 1,
+      maxBytes: this.#options.maxBytes ?? defaultBytes,
+      isolationLevel: isolationLevels[this.#options.isolation ?? 'read_uncommitted'],
+      topics,
+      forgottenTopicsData: [],
+    });
+  }
+
+  /** Delivers what came, partitions by turns; false when leaders have to be looked up again. */
+  async #take(response: FetchAnswer, cluster: ClusterInfo, led: readonly Position[]): Promise<boolean> {
+    this.#wire.check(response.errorCode);
+    let good = true;
+    this.#answers++;
+    const sources: Source[] = [];
+    for (const topic of response.responses) {
+      // Older versions tell the name, newer ones the id.
+      const name = topic.topic || cluster.topics.find((candidate) => candidate.id === topic.topicId)?.name;
+      for (const answer of topic.partitions) {
+        const position = led.find((item) => item.topic === name && item.partition === answer.partitionIndex);
+        const error = this.#wire.error(answer.errorCode, undefined, { operation: 'Read', topic: name });
+        if (position === undefined) {
+          continue;
+        }
+        if (error === undefined) {
+          if ((answer.records?.length ?? 0) > 0) position.served = this.#answers;
+          const { isolation, transactions } = this.#options;
+          const records = readableRecords(position, answer.records ?? nothing, {
+            aborted: answer.abortedTransactions ?? [],
+            open: transactions,
+            isolation,
+          });
+          sources.push({ position, records, delivered: position.offset });
+        } else {
+          good = (await this.#recover(position, cluster, error)) && good;
+        }
+      }
+    }
+    await this.#deliver(sources);
+    await this.#handlers.onFetched?.();
+    for (const position of led.filter(hasEnded)) this.#end(position);
+    return good;
+  }
+
+  async #deliver(sources: readonly Source[]): Promise<void> {
+    const assigned = this.#positions;
+    let open = sources.filter(({ position }) => this.#owns(position));
+    while (open.length > 0) {
+      const left: (typeof open)[number][] = [];
+      for (const source of open) {
+        const { done, value } = source.records.next();
+        const { topic, partition, offset } = source.position;
+        if (done === true) {
+          if (offset > source.delivered && this.#owns(source.position)) {
+            this.#handlers.onPassedOver?.({ topic, partition, offset });
+          }
+          continue;
+        }
+        const turn = this.#handlers.turn?.();
+        if (turn !== undefined) await turn;
+        if (assigned === this.#positions || this.#owns(source.position)) {
+          this.#handlers.onRecord(value);
+          source.position.offset = value.offset + 1;
+          source.delivered = source.position.offset;
+          left.push(source);
+        }
+      }
+      open = left;
+    }
+  }
+
+  #owns(position: Position): boolean {
+    return this.#positions.get(partitionKey(position.topic, position.partition)) === position;
+  }
+
+  /** True when reading can go on with the leaders we know. */
+  async #recover(position: Position, cluster: ClusterInfo, error: KafkaError): Promise<boolean> {
+    if (error.name !== 'OFFSET_OUT_OF_RANGE') {
+      if (!error.retriable) {
+        this.#report(error);
+        this.#end(position);
+      }
+      return !error.retriable;
+    }
+    const [range] = await listOffsets(this.#wire, cluster, [position]);
+    if (range === undefined) return false;
+    const offset = Math.min(Math.max(position.offset, range.low), range.high);
+    // A new leader may not have had it yet: nothing is lost then, and nothing is read twice.
+    if (offset === position.offset) return false;
+    this.#report(error);
+    position.offset = offset;
+    return true;
+  }
+
+  /** What a batch holds may be unreadable, and the next one not; what the broker refuses, it will refuse again. */
+  #fail(error: unknown, positions: readonly Position[]): void {
+    this.#report(error);
+    for (const position of positions) {
+      position.failing = true;
+      if (error instanceof KafkaError && !error.retriable) this.#end(position);
+    }
+  }
+
+  #recovered(positions: readonly Position[]): void {
+    const failing = positions.filter((position) => position.failing);
+    for (const position of failing) position.failing = false;
+    const isWell = failing.length > 0 && ![...this.#positions.values()].some((position) => position.failing);
+    if (isWell && !this.#closed) this.#handlers.onRecovered?.();
+  }
+
+  #end(position: Position): void {
+    if (this.#owns(position)) {
+      const { topic, partition } = position;
+      this.#positions = new Map([...this.#positions].filter(([, item]) => item !== position));
+      this.#handlers.onEnd?.({ topic, partition });
+      this.#wake();
+    }
+  }
+
+  #report(error: unknown): void {
+    if (!this.#closed) {
+      this.#handlers.onError(toKafkaError(error));
+    }
+  }
+
+  /** Short, so that closing does not have to cut it. */
+  async #pause(milliseconds: number): Promise<void> {
+    if (!this.#closed) await new Promise((resolve) => setTimeout(resolve, milliseconds));
+  }
+}
+
+function hasEnded({ offset, until }: Position): boolean {
+  return until !== undefined && offset >= until;
+}

@@ -1,0 +1,93 @@
+/**
+ * Low and high offsets of partitions, asked from their leaders. Partitions whose leader is missing or does
+ * not answer are left out: the next look will have them.
+ */
+import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
+import type { Isolation } from '../adminService.ts';
+import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import { byBroker, byTopic, leaderOf, partitionKey } from '../connection/metadata.ts';
+import type { Wire } from '../connection/wire.ts';
+import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
+
+/** Kafka's special timestamps. */
+const earliestTimestamp = -2;
+const latestTimestamp = -1;
+
+/** Kafka's number for who asks without being a replica. */
+export const consumerReplica = -1;
+
+/** Kafka's numbers. */
+export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
+
+/** One answer about more partitions would hold up whoever reads it. */
+const partitionsOfRequest = 1_000;
+
+/**
+ * @param isolation for a reader of committed records a partition ends where its oldest open transaction begins
+ * @throws {KafkaError} only when every broker that was asked failed to answer
+ */
+export async function listOffsets(
+  wire: Wire,
+  cluster: ClusterInfo,
+  partitions: readonly TopicPartition[],
+  isolation: Isolation = 'read_uncommitted',
+): Promise<readonly PartitionOffsets[]> {
+  const byLeader = byBroker(partitions, (item) => leaderOf(cluster, item.topic, item.partition));
+  const asked = byLeader.map(async ({ broker, items }) => {
+    const offsets: PartitionOffsets[] = [];
+    for (let from = 0; from < items.length; from += partitionsOfRequest) {
+      const some = items.slice(from, from + partitionsOfRequest);
+      const [low, high] = await Promise.all([
+        ask(wire, broker, some, earliestTimestamp, isolation),
+        ask(wire, broker, some, latestTimestamp, isolation),
+      ]);
+      offsets.push(...join(low, high));
+    }
+    return offsets;
+  });
+  const settled = await Promise.allSettled(asked);
+  const answers = settled.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
+  const failure = settled.find((answer) => answer.status === 'rejected');
+  if (answers.length === 0 && failure !== undefined) {
+    throw failure.reason;
+  }
+  return answers.flat();
+}
+
+async function ask(
+  wire: Wire,
+  broker: BrokerAddress,
+  partitions: readonly TopicPartition[],
+  timestamp: number,
+  isolation: Isolation,
+): Promise<readonly PartitionOffset[]> {
+  const topics = byTopic(partitions).map(({ topic, items }) => ({
+    name: topic,
+    partitions: items.map((item) => ({ partitionIndex: item.partition, currentLeaderEpoch: -1, timestamp })),
+  }));
+  const response = await wire.request(listOffsetsApi, broker, {
+    replicaId: consumerReplica,
+    isolationLevel: isolationLevels[isolation],
+    topics,
+  });
+  return response.topics.flatMap((topic) =>
+    topic.partitions
+      .filter((partition) => partition.errorCode === 0)
+      .map((partition) => ({
+        topic: topic.name,
+        partition: partition.partitionIndex,
+        offset: partition.offset,
+      })),
+  );
+}
+
+function join(
+  low: readonly PartitionOffset[],
+  high: readonly PartitionOffset[],
+): readonly PartitionOffsets[] {
+  const ends = new Map(high.map((item) => [partitionKey(item.topic, item.partition), item.offset]));
+  return low.flatMap(({ topic, partition, offset }) => {
+    const end = ends.get(partitionKey(topic, partition));
+    return end === undefined ? [] : [{ topic, partition, low: offset, high: end }];
+  });
+}

@@ -1,0 +1,110 @@
+/**
+ * Record batches of a Fetch answer, turned into our records. Control batches (the marks of transactions) and what lies before
+ * the asked offset are skipped, as every consumer must.
+ */
+import { codecs } from '../../compression/codecs.ts';
+import type { StoredBatch, StoredRecord, Transaction } from '../../messages/message.ts';
+import { compressionCodec, compressionName } from '../../protocol/compression.ts';
+import {
+  batchPositions,
+  batchView,
+  isControl,
+  isLogAppendTime,
+  isTransactional,
+  readBaseOffset,
+  readBatchSize,
+  readCompressionCodec,
+  readLastOffset,
+  readLeaderEpoch,
+  readMagic,
+  readProducerId,
+  readRecordCount,
+} from '../../protocol/recordBatch.ts';
+import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
+import { type TransactionOptions, transactionReader } from './transactionReader.ts';
+
+/**
+ * Yields the records at and after `position.offset`, and before `position.until`, in order. At the end of each
+ * batch the position moves behind it, also past offsets that compaction or control batches left empty.
+ * @param batches whole batches, and perhaps the beginning of one more
+ * @param transactions aborted records are left out, unless `open` ones are asked for: then each record tells its transaction
+ * @throws {RecordError} for a batch that cannot be read; the position stands behind it then
+ */
+export function* readableRecords(
+  position: {
+    readonly topic: string;
+    readonly partition: number;
+    offset: number;
+    readonly until?: number | undefined;
+  },
+  batches: Buffer,
+  transactions: TransactionOptions = {},
+): Iterator<StoredRecord> {
+  const { topic, partition, until = Number.POSITIVE_INFINITY } = position;
+  const transactionOf = transactionReader(position, transactions);
+  for (const at of batchPositions(batches)) {
+    const batch = batchView(batches, at);
+    const from = position.offset;
+    const end = endOf(batch);
+    try {
+      const transaction = transactionOf(batch);
+      const isLeftOut = transaction?.outcome === 'aborted' && transactions.open === undefined;
+      if (!isLeftOut && !isControl(batch, 0)) {
+        const info = batchInfo(batch);
+        for (const record of decodeRecords(batch, codecs)) {
+          if (record.offset < from) continue;
+          if (record.offset >= until) break;
+          yield storedRecord(topic, partition, record, info, transaction);
+        }
+      }
+    } finally {
+      position.offset = Math.max(position.offset, end);
+    }
+  }
+}
+
+/** Formats before Kafka 0.11 have no last offset in front: there the first one is the last. */
+function endOf(batch: Buffer): number {
+  return (readMagic(batch, 0) < 2 ? readBaseOffset(batch, 0) : readLastOffset(batch, 0)) + 1;
+}
+
+function storedRecord(
+  topic: string,
+  partition: number,
+  { offset, timestamp, key, value, headers, storedSize }: DecodedRecord,
+  batch: StoredBatch,
+  transaction: Transaction | undefined,
+): StoredRecord {
+  let size = (key?.length ?? 0) + (value?.length ?? 0);
+  for (const header of headers) size += Buffer.byteLength(header.key) + (header.value?.length ?? 0);
+  return {
+    topic,
+    partition,
+    offset,
+    timestamp,
+    key,
+    value,
+    headers,
+    size,
+    storedSize,
+    batch,
+    ...(transaction === undefined ? {} : { transaction }),
+  };
+}
+
+function batchInfo(batch: Buffer): StoredBatch {
+  const codec = readCompressionCodec(batch, 0);
+  const known = compressionCodec(codec);
+  const producerId = readProducerId(batch, 0);
+  return {
+    baseOffset: readBaseOffset(batch, 0),
+    lastOffset: readLastOffset(batch, 0),
+    records: readRecordCount(batch, 0),
+    bytes: readBatchSize(batch, 0),
+    compression: codec === 0 ? 'none' : known === undefined ? 'unknown' : compressionName(known),
+    leaderEpoch: readLeaderEpoch(batch, 0),
+    timestampType: isLogAppendTime(batch, 0) ? 'LogAppendTime' : 'CreateTime',
+    producerId: producerId < 0 ? undefined : producerId,
+    transactional: isTransactional(batch, 0),
+  };
+}

@@ -1,0 +1,30 @@
+/** What groups have committed, in one question for all of them, or in one for each where brokers are older (before 3.0). */
+import { zeroUuid } from '../../protocol/bytes.ts';
+import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
+import type { Decoded } from '../../protocol/schema.ts';
+import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import type { Wire } from '../connection/wire.ts';
+
+/** The first version that asks for several groups (KIP-709). */
+const manyGroups = 8;
+
+export type CommittedOffsets = Decoded<typeof offsetFetchApi.response>['groups'][number];
+
+/** @param broker the groups' coordinator @returns each group with its own error code */
+export async function committedOffsets(
+  wire: Wire,
+  broker: BrokerAddress,
+  groupIds: readonly string[],
+): Promise<readonly CommittedOffsets[]> {
+  if (groupIds.length === 0) return [];
+  if ((await wire.version(offsetFetchApi, broker)) >= manyGroups) {
+    const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
+    return (await wire.request(offsetFetchApi, broker, { groups })).groups;
+  }
+  return await Promise.all(
+    groupIds.map(async (groupId) => {
+      const { topics, errorCode } = await wire.request(offsetFetchApi, broker, { groupId, topics: null });
+      return { groupId, errorCode, topics: topics.map((topic) => ({ ...topic, topicId: zeroUuid })) };
+    }),
+  );
+}

@@ -1,0 +1,138 @@
+/**
+ * What changes groups from outside: their offsets, their members, their existence. It acts as nobody's member.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { zeroUuid } from '../../protocol/bytes.ts';
+import { errorCodes } from '../../protocol/errors.ts';
+import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
+import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
+import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
+import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
+import type { MemberIdentity, PartitionParts } from '../adminService.ts';
+import { partitionParts } from '../connection/leaders.ts';
+import { byTopic } from '../connection/metadata.ts';
+import type { Wire } from '../connection/wire.ts';
+import { KafkaError, type Operation, toKafkaError } from '../errors.ts';
+import type { PartitionOffset, TopicPartition } from '../model.ts';
+import { Coordinator, coordinatorErrors } from './coordinator.ts';
+
+const attempts = 8;
+/** Milliseconds. */
+const retryDelay = 300;
+
+/** Somebody who is no member: Kafka then wants the group to have none at all. */
+const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
+
+export async function alterGroupOffsets(
+  wire: Wire,
+  groupId: string,
+  offsets: readonly PartitionOffset[],
+): Promise<PartitionParts<TopicPartition>> {
+  const topics = byTopic(offsets).map(({ topic, items }) => ({
+    name: topic,
+    topicId: zeroUuid,
+    partitions: items.map(({ partition, offset }) => ({
+      partitionIndex: partition,
+      committedOffset: offset,
+      committedMetadata: '',
+    })),
+  }));
+  const { items, failures } = await atCoordinator(wire, groupId, 'Read', async (coordinator) => {
+    const response = await coordinator.request(offsetCommitApi, { groupId, ...noMember, topics });
+    const parts = partitionParts(wire, response.topics, 'Read', () => ({}));
+    // The coordinator answers for the whole group: where it has moved, every partition says so.
+    const moved = parts.failures.find(({ error }) => coordinatorErrors.has(error.name));
+    if (moved !== undefined) coordinator.check(moved.error.code);
+    return parts;
+  });
+  return { items, failures: failures.map(({ error, ...item }) => ({ ...item, error: inWords(error) })) };
+}
+
+export async function deleteGroupOffsets(
+  wire: Wire,
+  groupId: string,
+  partitions: readonly TopicPartition[],
+): Promise<PartitionParts<TopicPartition>> {
+  const topics = byTopic(partitions).map(({ topic, items }) => ({
+    name: topic,
+    partitions: items.map(({ partition }) => ({ partitionIndex: partition })),
+  }));
+  return await atCoordinator(wire, groupId, 'Delete', async (coordinator) => {
+    const response = await coordinator.request(offsetDeleteApi, { groupId, topics });
+    coordinator.check(response.errorCode);
+    return partitionParts(wire, response.topics, 'Read', () => ({}));
+  });
+}
+
+/** Groups are deleted one by one: each has a coordinator of its own. */
+export async function deleteGroups(
+  wire: Wire,
+  groupIds: readonly string[],
+): Promise<ReadonlyMap<string, KafkaError>> {
+  const errors = new Map<string, KafkaError>();
+  const remove = async (groupId: string): Promise<void> => {
+    await atCoordinator(wire, groupId, 'Delete', async (coordinator, mayBeDone) => {
+      const response = await coordinator.request(deleteGroupsApi, { groupsNames: [groupId] });
+      const errorCode = response.results[0]?.errorCode ?? -1;
+      if (mayBeDone && errorCode === errorCodes.GROUP_ID_NOT_FOUND) return;
+      coordinator.check(errorCode);
+    }).catch((error: unknown) => errors.set(groupId, toKafkaError(error)));
+  };
+  await Promise.all(groupIds.map(remove));
+  return errors;
+}
+
+export async function removeMembers(
+  wire: Wire,
+  groupId: string,
+  members: readonly MemberIdentity[],
+  reason = '',
+): Promise<readonly (MemberIdentity & { readonly error: KafkaError })[]> {
+  const leaving = members.map(({ memberId, groupInstanceId }) => ({
+    memberId: groupInstanceId === undefined ? (memberId ?? '') : '',
+    groupInstanceId: groupInstanceId ?? null,
+    reason: reason || null,
+  }));
+  const answers = await atCoordinator(wire, groupId, 'Read', async (coordinator, mayBeDone) => {
+    const response = await coordinator.request(leaveGroupApi, { groupId, members: leaving });
+    coordinator.check(response.errorCode);
+    const isGone = (code: number): boolean => mayBeDone && code === errorCodes.UNKNOWN_MEMBER_ID;
+    return response.members.map(({ errorCode }) => (isGone(errorCode) ? errorCodes.NONE : errorCode));
+  });
+  return members.flatMap((member, index) => {
+    const error = wire.error(answers[index] ?? -1);
+    return error === undefined ? [] : [{ ...member, error }];
+  });
+}
+
+/**
+ * Asks again while the coordinator moves, loads, or comes into being.
+ * @param ask is told whether it has asked before and only the answer may have been lost
+ */
+export async function atCoordinator<Answer>(
+  wire: Wire,
+  groupId: string,
+  operation: Operation,
+  ask: (coordinator: Coordinator, mayBeDone: boolean) => Promise<Answer>,
+): Promise<Answer> {
+  const coordinator = new Coordinator(wire, groupId, operation);
+  let mayBeDone = false;
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await ask(coordinator, mayBeDone);
+    } catch (reason) {
+      const error = toKafkaError(reason);
+      const moved = coordinatorErrors.has(error.name) || error.name === 'NETWORK';
+      if (!moved || attempt >= attempts) throw error;
+      mayBeDone ||= error.name === 'NETWORK';
+      await sleep(retryDelay);
+    }
+  }
+}
+
+/** Kafka speaks of a member id that nobody gave: it means that the group is in use. */
+function inWords(error: KafkaError): KafkaError {
+  if (error.name !== 'UNKNOWN_MEMBER_ID') return error;
+  const message = 'The group has active members. Stop its consumers or remove its members, then try again.';
+  return new KafkaError({ code: error.code, name: error.name, retriable: false, message }, error);
+}

@@ -1,0 +1,203 @@
+/**
+ * Consumer groups as the cluster sees them: who is a member, who owns what, what is committed. Each group is
+ * asked from its coordinator, which is the broker that lists it; end offsets come from the caller.
+ */
+import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
+import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import { partitionKey } from '../connection/metadata.ts';
+import type { Wire } from '../connection/wire.ts';
+import { type KafkaError, toKafkaError } from '../errors.ts';
+import type {
+  BrokerInfo,
+  GroupDetail,
+  GroupPartition,
+  GroupSummary,
+  PartitionOffset,
+  PartitionOffsets,
+  TopicPartition,
+} from '../model.ts';
+import { committedOffsets } from './committedOffsets.ts';
+import { describers, type GroupKind, groupKind, groupKinds, type Serves } from './groupKinds.ts';
+import { lagOf, removedOf } from './lag.ts';
+import { describeShareOffsets, type ShareProgress } from './shareOffsets.ts';
+
+/** A group before the ends of its partitions are known. */
+export type GroupState = Omit<GroupDetail, 'partitions'> & {
+  readonly committed: readonly PartitionOffset[];
+  /** Of a share group. */
+  readonly shared?: readonly ShareProgress[];
+};
+
+interface ListedGroup extends GroupSummary {
+  readonly coordinator: BrokerInfo;
+  readonly type: GroupKind;
+}
+
+/** @throws {KafkaError} only when no broker answered */
+export async function listGroups(
+  wire: Wire,
+  brokers: readonly BrokerInfo[],
+): Promise<readonly ListedGroup[]> {
+  const settled = await Promise.allSettled(brokers.map((broker) => groupsOf(wire, broker)));
+  const lists = settled.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
+  const failure = settled.find((answer) => answer.status === 'rejected');
+  if (lists.length === 0 && failure !== undefined) {
+    throw failure.reason;
+  }
+  return lists.flat().toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
+}
+
+/** A group that cannot be described is there as it is listed, with its `failure`; one that is gone is left out. */
+export async function describeListed(
+  wire: Wire,
+  listed: readonly ListedGroup[],
+): Promise<readonly GroupState[]> {
+  const byCoordinator = new Map<number, ListedGroup[]>();
+  for (const group of listed) {
+    byCoordinator.set(group.coordinator.id, [...(byCoordinator.get(group.coordinator.id) ?? []), group]);
+  }
+  const described = [...byCoordinator].map(async ([id, groups]) => {
+    const broker = (groups[0] as ListedGroup).coordinator;
+    const failures = new Map<string, KafkaError>();
+    const onError = (error: KafkaError, groupId: string) => void failures.set(groupId, error);
+    const found = await describeAt(wire, broker, id, groups, onError).catch((error: unknown) => {
+      for (const { groupId } of groups) onError(toKafkaError(error), groupId);
+      return [];
+    });
+    for (const { groupId } of found) failures.delete(groupId);
+    return [...found, ...groups.flatMap((group) => asListed(group, failures.get(group.groupId)))];
+  });
+  return (await Promise.all(described)).flat();
+}
+
+function asListed(
+  { groupId, state, protocolType, type, coordinator }: ListedGroup,
+  error: KafkaError | undefined,
+): readonly GroupState[] {
+  if (error === undefined) return [];
+  const { name, message, retriable } = error;
+  const known = { groupId, state, protocolType, type, coordinator: coordinator.id, protocol: '' };
+  return [{ ...known, members: [], committed: [], failure: { name, message, retriable } }];
+}
+
+/**
+ * Describes groups at their coordinator. Those that the broker may not speak for are left out and their errors told; a group
+ * that is gone is left out, too, and is no error.
+ */
+export async function describeAt(
+  wire: Wire,
+  broker: BrokerAddress,
+  coordinator: number,
+  groups: readonly { readonly groupId: string; readonly type: GroupKind }[],
+  onError: (error: KafkaError, groupId: string) => void,
+): Promise<readonly GroupState[]> {
+  const serves: Serves = ({ errorCode, groupId: group }) => {
+    const error = wire.error(errorCode, undefined, { operation: 'Describe', group });
+    if (error !== undefined && error.name !== 'GROUP_ID_NOT_FOUND') onError(error, group);
+    return error === undefined;
+  };
+  const named = (...kinds: readonly GroupKind[]): readonly string[] =>
+    groups.filter(({ type }) => kinds.includes(type)).map(({ groupId }) => groupId);
+  const described = groupKinds.map(async (kind) => {
+    const groupIds = named(kind);
+    if (groupIds.length === 0) return [];
+    // A broker that lists groups of a kind may still be unable to describe them: the others are no worse for it.
+    return await describers[kind]({ wire, broker, coordinator, groupIds, serves }).catch((error: unknown) => {
+      for (const groupId of groupIds) onError(toKafkaError(error), groupId);
+      return [];
+    });
+  });
+  const [found, committed, shared] = await Promise.all([
+    Promise.all(described),
+    fetchCommitted(wire, broker, named('classic', 'consumer', 'streams'), serves),
+    // Early brokers with share groups cannot say how far they are.
+    describeShareOffsets(wire, broker, named('share'), serves).catch(() => new Map<string, never>()),
+  ]);
+  return found.flat().map((group) => ({
+    ...group,
+    committed: committed.get(group.groupId) ?? [],
+    ...(group.type === 'share' ? { shared: shared.get(group.groupId) ?? [] } : {}),
+  }));
+}
+
+/** The partitions a group has to do with: owned, or committed once. */
+export function partitionsOf(group: GroupState): readonly TopicPartition[] {
+  const found = new Map<string, TopicPartition>();
+  for (const { topic, partition } of [...group.committed, ...(group.shared ?? [])]) {
+    found.set(partitionKey(topic, partition), { topic, partition });
+  }
+  for (const { topic, partitions } of group.members.flatMap((member) => member.assignment)) {
+    for (const partition of partitions) {
+      found.set(partitionKey(topic, partition), { topic, partition });
+    }
+  }
+  return [...found.values()].toSorted((a, b) =>
+    a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1,
+  );
+}
+
+/** Joins what the coordinator knows with the offsets that the leaders know. @param ranges asked for after the commits */
+export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]): GroupDetail {
+  const { committed, shared = [], ...rest } = group;
+  const rangeOf = new Map(ranges.map((range) => [partitionKey(range.topic, range.partition), range]));
+  const committedOf = new Map(
+    committed.map((item) => [partitionKey(item.topic, item.partition), item.offset]),
+  );
+  const sharedOf = new Map(shared.map((item) => [partitionKey(item.topic, item.partition), item]));
+  const ownerOf = new Map<string, string>();
+  for (const { memberId, assignment } of group.members) {
+    for (const { topic, partitions } of assignment) {
+      for (const partition of partitions) ownerOf.set(partitionKey(topic, partition), memberId);
+    }
+  }
+  const partitions = partitionsOf(group).map(({ topic, partition }): GroupPartition => {
+    const key = partitionKey(topic, partition);
+    const range = rangeOf.get(key);
+    const progress = { start: range?.low, end: range?.high, committed: committedOf.get(key) };
+    return {
+      topic,
+      partition,
+      ...progress,
+      ...(group.type === 'share' ? { startOffset: sharedOf.get(key)?.offset } : {}),
+      lag: sharedOf.get(key)?.lag ?? lagOf(progress),
+      removed: removedOf(progress),
+      memberId: ownerOf.get(key),
+    };
+  });
+  return { ...rest, partitions };
+}
+
+async function groupsOf(wire: Wire, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
+  const response = await wire.request(listGroupsApi, broker, {});
+  wire.check(response.errorCode);
+  return response.groups.map((group) => ({
+    groupId: group.groupId,
+    state: group.groupState,
+    protocolType: group.protocolType,
+    coordinator: broker,
+    type: groupKind(group.groupType),
+  }));
+}
+
+async function fetchCommitted(
+  wire: Wire,
+  broker: BrokerAddress,
+  groupIds: readonly string[],
+  serves: Serves,
+): Promise<ReadonlyMap<string, GroupState['committed']>> {
+  const groups = await committedOffsets(wire, broker, groupIds);
+  return new Map(
+    groups.filter(serves).map((group) => [
+      group.groupId,
+      group.topics.flatMap((topic) =>
+        topic.partitions
+          .filter((partition) => partition.errorCode === 0 && partition.committedOffset >= 0)
+          .map((partition) => ({
+            topic: topic.name,
+            partition: partition.partitionIndex,
+            offset: partition.committedOffset,
+          })),
+      ),
+    ]),
+  );
+}

@@ -1,0 +1,74 @@
+/**
+ * The seam between the two protocols of consumer groups: what a member says to its coordinator is in `classicMember.ts` and
+ * `consumerMember.ts`, and what it does in both, `membership.ts` does.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Wire } from '../connection/wire.ts';
+import { toKafkaError } from '../errors.ts';
+import type { TopicPartition } from '../model.ts';
+import type { Coordinator } from './coordinator.ts';
+
+export interface MembershipOptions {
+  readonly groupId: string;
+  readonly topics: readonly string[];
+  /** `group.instance.id`: the group keeps its partitions for it while it is away (KIP-345). */
+  readonly instanceId?: string | undefined;
+  /** Milliseconds, as Kafka's settings of these names. The new protocol has both timings from the coordinator. */
+  readonly sessionTimeout: number;
+  readonly rebalanceTimeout: number;
+  readonly heartbeatInterval: number;
+}
+
+/** What `membership.ts` lends to a protocol. */
+export interface MemberLink {
+  readonly options: MembershipOptions;
+  readonly coordinator: Coordinator;
+  readonly wire: Wire;
+  /** For requests that wait for the other members: whatever follows on a connection waits with them. */
+  readonly joinWire: Wire;
+  /** Aborted when the member leaves or falls silent. */
+  readonly end: AbortSignal;
+  /**
+   * From now on the member has these partitions and no others, and commits in this generation or member epoch. Resolves when
+   * it has given up what it lost and taken what it gained. @returns whether that was anything
+   */
+  own(epoch: number, partitions: readonly TopicPartition[]): Promise<boolean>;
+}
+
+export interface MemberProtocol {
+  /** Empty until there is one. */
+  readonly memberId: string;
+  /** Joins, and stays in. Returns or throws when the member has to join again. */
+  join(): Promise<void>;
+  /** Tells the coordinator, once. */
+  leave(): Promise<void>;
+}
+
+/** Asks for as long as a session lasts: a coordinator that moves does not make a member join again. */
+export class Heartbeats {
+  readonly #sessionTimeout: number;
+  #heard = Date.now();
+
+  constructor({ sessionTimeout }: MembershipOptions) {
+    this.#sessionTimeout = sessionTimeout;
+  }
+
+  /** @returns undefined when nobody has answered this time */
+  async beat<Answer>(ask: () => Promise<Answer>): Promise<Answer | undefined> {
+    try {
+      const answer = await ask();
+      this.#heard = Date.now();
+      return answer;
+    } catch (error) {
+      const reason = toKafkaError(error);
+      const isLost = Date.now() - this.#heard > this.#sessionTimeout;
+      if (isLost || !reason.retriable) throw reason;
+      return undefined;
+    }
+  }
+}
+
+/** Shorter when the member ends meanwhile. */
+export async function pause(milliseconds: number, end: AbortSignal): Promise<void> {
+  await sleep(milliseconds, undefined, { signal: end }).catch(() => undefined);
+}

@@ -1,0 +1,76 @@
+/**
+ * How far share groups are (KIP-932). They commit no offsets: of each partition there is a start offset, before which every record is
+ * done with, and behind it some may be done with, too. Only the cluster can say how many are left.
+ */
+import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
+import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
+import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
+import type { PartitionParts } from '../adminService.ts';
+import type { BrokerAddress } from '../connection/brokerConnection.ts';
+import { partitionParts } from '../connection/leaders.ts';
+import { byTopic } from '../connection/metadata.ts';
+import type { Wire } from '../connection/wire.ts';
+import type { PartitionOffset, TopicPartition } from '../model.ts';
+import { atCoordinator } from './groupAdmin.ts';
+import type { Serves } from './groupKinds.ts';
+
+export interface ShareProgress extends PartitionOffset {
+  /** Records that are not done with; undefined before Kafka 4.2. */
+  readonly lag: number | undefined;
+}
+
+/** @param broker the groups' coordinator @returns by group id; a partition that nobody has read yet is left out */
+export async function describeShareOffsets(
+  wire: Wire,
+  broker: BrokerAddress,
+  groupIds: readonly string[],
+  serves: Serves,
+): Promise<ReadonlyMap<string, readonly ShareProgress[]>> {
+  if (groupIds.length === 0) return new Map();
+  const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
+  const answer = await wire.request(describeShareGroupOffsetsApi, broker, { groups });
+  return new Map(
+    answer.groups.filter(serves).map(({ groupId, topics }) => [
+      groupId,
+      topics.flatMap(({ topicName: topic, partitions }) =>
+        partitions
+          .filter(({ errorCode, startOffset }) => errorCode === 0 && startOffset >= 0)
+          .map(({ partitionIndex: partition, startOffset: offset, lag }) => {
+            return { topic, partition, offset, lag: lag < 0 ? undefined : lag };
+          }),
+      ),
+    ]),
+  );
+}
+
+/** A group that has members refuses, with `NON_EMPTY_GROUP`. */
+export async function alterShareOffsets(
+  wire: Wire,
+  groupId: string,
+  offsets: readonly PartitionOffset[],
+): Promise<PartitionParts<TopicPartition>> {
+  const topics = byTopic(offsets).map(({ topic, items }) => ({
+    topicName: topic,
+    partitions: items.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
+  }));
+  return await atCoordinator(wire, groupId, 'Read', async (coordinator) => {
+    const answer = await coordinator.request(alterShareGroupOffsetsApi, { groupId, topics });
+    coordinator.check(answer.errorCode);
+    const responses = answer.responses.map(({ topicName: name, partitions }) => ({ name, partitions }));
+    return partitionParts(wire, responses, 'Read', () => ({}));
+  });
+}
+
+/** The group forgets whole topics. @throws {KafkaError} `NON_EMPTY_GROUP` while it has members */
+export async function deleteShareOffsets(
+  wire: Wire,
+  groupId: string,
+  topics: readonly string[],
+): Promise<void> {
+  await atCoordinator(wire, groupId, 'Delete', async (coordinator) => {
+    const body = { groupId, topics: topics.map((topicName) => ({ topicName })) };
+    const answer = await coordinator.request(deleteShareGroupOffsetsApi, body);
+    coordinator.check(answer.errorCode);
+    for (const { errorCode, topicName } of answer.responses) coordinator.check(errorCode, topicName);
+  });
+}

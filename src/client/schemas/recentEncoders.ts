@@ -1,0 +1,23 @@
+/** What was loaded a moment ago, so that typing asks no registry at each pause. Publishing never takes from here. */
+import type { LoadedEncoder } from './encoder.ts';
+
+const freshMilliseconds = 10_000;
+
+export class RecentEncoders {
+  readonly #loaded = new Map<string, Promise<LoadedEncoder>>();
+  #since = 0;
+
+  /** @param key all that the result depends on, as plain data */
+  get(key: unknown, now: number, load: () => Promise<LoadedEncoder>): Promise<LoadedEncoder> {
+    if (now - this.#since > freshMilliseconds) this.clear();
+    if (this.#loaded.size === 0) this.#since = now;
+    const name = JSON.stringify(key);
+    const loaded = this.#loaded.get(name) ?? load();
+    this.#loaded.set(name, loaded);
+    return loaded;
+  }
+
+  clear(): void {
+    this.#loaded.clear();
+  }
+}

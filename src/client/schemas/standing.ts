@@ -1,0 +1,67 @@
+/** How a local schema stands to a subject: registered, compatible, or refused and where. It changes nothing and knows no VS Code. */
+
+import { type Incompatibility, SchemaError, type SchemaSource, type TextPlace } from '../../schema/schema.ts';
+import { linkSource } from './registerSource.ts';
+import type { RegistryAdmin } from './registryService.ts';
+
+export type Standing = { readonly subject: string } & (
+  | { readonly state: 'new' }
+  | { readonly state: 'registered'; readonly version: number; readonly latest: number }
+  | { readonly state: 'compatible'; readonly version: number }
+  | { readonly state: 'incompatible'; readonly version: number; readonly reasons: readonly Reason[] }
+  /** A registry compares only schemas whose references it has. */
+  | { readonly state: 'unlinked'; readonly version: number; readonly missing: readonly string[] }
+);
+
+interface Reason {
+  readonly message: string;
+  readonly place?: TextPlace | undefined;
+}
+
+export async function standingOf(
+  registry: RegistryAdmin,
+  subject: string,
+  source: SchemaSource,
+): Promise<Standing> {
+  const latest = await registry.version(subject, 'latest');
+  if (latest === undefined) return { subject, state: 'new' };
+  const { version } = latest;
+  const { schema, missing } = await linkSource(registry, subject, source);
+  if (missing.length > 0) return { subject, state: 'unlinked', version, missing };
+  const same = await registry.lookUp(subject, schema);
+  if (same !== undefined) return { subject, state: 'registered', version: same.version, latest: version };
+  const messages = await registry.incompatibilities(subject, schema);
+  if (messages.length === 0) return { subject, state: 'compatible', version };
+  const own = (await checksBackward(registry, subject))
+    ? await compare(source, await registry.source(latest))
+    : [];
+  return { subject, state: 'incompatible', version, reasons: placed(messages, own) };
+}
+
+/** A login may be allowed to read schemas and not levels. */
+async function checksBackward(registry: RegistryAdmin, subject: string): Promise<boolean> {
+  const level = await registry
+    .level(subject)
+    .then((own) => own ?? registry.level())
+    .catch(() => undefined);
+  return !level?.startsWith('FORWARD');
+}
+
+async function compare(reader: SchemaSource, writer: SchemaSource): Promise<readonly Incompatibility[]> {
+  const { findIncompatibilities } = await import('../../schema/kinds.ts');
+  try {
+    return findIncompatibilities(reader, writer);
+  } catch (error) {
+    if (error instanceof SchemaError) return [];
+    throw error;
+  }
+}
+
+/** The verdict is the registry's, but it names no places. Those come from Eddy's own comparison. */
+function placed(messages: readonly string[], own: readonly Incompatibility[]): readonly Reason[] {
+  const shown = own.filter(
+    ({ type, message }) => type !== 'KEYWORD_NOT_COMPARED' || messages.some((one) => one.endsWith(message)),
+  );
+  const others = messages.filter((one) => !shown.some(({ message }) => one.endsWith(message)));
+  return [...shown, ...others.map((message) => ({ message }))];
+}

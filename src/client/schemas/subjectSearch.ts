@@ -1,0 +1,73 @@
+/** Finds the subjects of a schema file: by `.eddy/schemas.json`, or by the name of its type in a registry. It knows no VS Code. */
+import { basename, relative } from 'node:path';
+import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
+import { RegistryError, type RegistryService } from './registryService.ts';
+import type { TopicChoices } from './topicChoices.ts';
+
+/** Undefined when no choice names the file. A pattern of topics leads to no subject. */
+export function chosenSubjects({ choices }: TopicChoices, path: string): readonly string[] | undefined {
+  const own = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
+  if (own.length === 0) return undefined;
+  return own.flatMap(
+    ({ subject, topic, side }) => subject ?? (topic.includes('*') ? [] : `${topic}-${side}`),
+  );
+}
+
+/** Each takes a request, and hosted registries limit their rate. */
+const mostRead = 20;
+
+/** It keeps what it has read: make a new one when the registry may have changed. */
+export class SubjectSearch {
+  readonly #registry: RegistryService;
+  readonly #names = new Map<string, Promise<string | undefined>>();
+  #subjects: Promise<readonly string[]> | undefined;
+
+  constructor(registry: RegistryService) {
+    this.#registry = registry;
+  }
+
+  /** Those whose latest version has the same type. Of many, only those named like the type or file are read. */
+  async find(source: SchemaSource, path: string): Promise<readonly string[]> {
+    const name = await typeNameOf(source);
+    if (name === undefined) return [];
+    this.#subjects ??= this.#registry.subjects();
+    const all = await this.#subjects;
+    const words = [name.split(/[:.]/).at(-1), basename(path).split('.')[0]].map(lettersOf);
+    const likely = all.filter(
+      (one) => all.length <= mostRead || words.some((word) => lettersOf(one).includes(word)),
+    );
+    const found: string[] = [];
+    for (const subject of likely.sort((one, other) => one.length - other.length).slice(0, mostRead)) {
+      if (!this.#names.has(subject)) this.#names.set(subject, this.#read(subject));
+      if ((await this.#names.get(subject)) === name) found.push(subject);
+    }
+    return found;
+  }
+
+  /** A login may list subjects that it may not read. */
+  async #read(subject: string): Promise<string | undefined> {
+    try {
+      const latest = await this.#registry.version(subject, 'latest');
+      return latest && (await typeNameOf(await this.#registry.source(latest)));
+    } catch (error) {
+      if (error instanceof RegistryError && error.failure !== 'unreachable') return undefined;
+      throw error;
+    }
+  }
+}
+
+/** Such as `AVRO:shop.Order`. */
+async function typeNameOf(source: SchemaSource): Promise<string | undefined> {
+  const { readSchema } = await import('../../schema/kinds.ts');
+  try {
+    const { kind, name } = readSchema(source);
+    return name ? `${kind}:${name}` : undefined;
+  } catch (error) {
+    if (error instanceof SchemaError) return undefined;
+    throw error;
+  }
+}
+
+function lettersOf(text = ''): string {
+  return text.toLowerCase().replaceAll(/[-_. ]/g, '');
+}

@@ -1,0 +1,136 @@
+/**
+ * What the cluster is doing, as every view sees it, and how the status bar says it. Pure: the words come
+ * through the localizer that is handed in.
+ */
+import type { Localizer } from '../../base/localizer.ts';
+import type { SavedCluster } from '../../connection/savedCluster.ts';
+import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
+import type { AttachedCluster } from './attachment.ts';
+import { isDrilled } from './drilled.ts';
+import { areMajority } from './majority.ts';
+
+export type ClusterStatus =
+  | { readonly kind: 'stopped' }
+  | { readonly kind: 'starting' }
+  | {
+      readonly kind: 'running';
+      readonly bootstrapServers: readonly string[];
+      readonly nodes: readonly NodeStatus[];
+      readonly memory: MemoryStatus | undefined;
+      /** Left out when the settings turn it off. */
+      readonly schemaRegistry?: RegistryStatus;
+    }
+  /** A cluster that somebody else runs: another window, or a Kafka on the configured port. */
+  | ({ readonly kind: 'attached' } & AttachedCluster)
+  /** The cluster that this window was attached to: its owner has closed it. */
+  | { readonly kind: 'gone'; readonly owner: string }
+  | { readonly kind: 'failed'; readonly reason: string };
+
+export interface StatusBarView {
+  readonly text: string;
+  readonly tooltip: string;
+  readonly severity: 'none' | 'warning' | 'error';
+}
+
+export function statusBarView(status: ClusterStatus, l10n: Localizer): StatusBarView {
+  switch (status.kind) {
+    case 'stopped':
+      return quiet(
+        '$(circle-slash) Kafka',
+        l10n.t('Eddy: The Kafka cluster is not running. Select to start it.'),
+      );
+    case 'starting':
+      return quiet('$(loading~spin) Kafka', l10n.t('Eddy: Starting the Kafka cluster…'));
+    case 'attached': {
+      const servers = status.bootstrapServers.join(',');
+      return quiet(
+        '$(plug) Kafka',
+        l10n.t('Eddy: Attached to the Kafka cluster at {1}, run by {0}', status.owner, servers),
+      );
+    }
+    case 'gone':
+      return {
+        text: '$(debug-disconnect) Kafka',
+        tooltip: l10n.t(
+          'Eddy: The Kafka cluster run by {0} has stopped. Select to start one in this window.',
+          status.owner,
+        ),
+        severity: 'warning',
+      };
+    case 'running':
+      return runningView(status, l10n);
+    case 'failed':
+      return {
+        text: '$(error) Kafka',
+        tooltip: l10n.t('Eddy: The Kafka cluster failed: {0}. Select to restart it.', status.reason),
+        severity: 'error',
+      };
+  }
+}
+
+/** While an added cluster is worked with, the embedded one is not what matters. */
+export function remoteBarView(
+  { name, readOnly, bootstrapServers }: SavedCluster,
+  l10n: Localizer,
+): StatusBarView {
+  const servers = bootstrapServers.join(',');
+  return readOnly
+    ? quiet(
+        `$(lock) ${name}`,
+        l10n.t('Eddy: Connected to {0} at {1} (read-only). Select to switch clusters.', name, servers),
+      )
+    : quiet(
+        `$(remote) ${name}`,
+        l10n.t('Eddy: Connected to {0} at {1}. Select to switch clusters.', name, servers),
+      );
+}
+
+function quiet(text: string, tooltip: string): StatusBarView {
+  return { text, tooltip, severity: 'none' };
+}
+
+function runningView(
+  { nodes, bootstrapServers, memory }: Extract<ClusterStatus, { readonly kind: 'running' }>,
+  l10n: Localizer,
+): StatusBarView {
+  const up = nodes.filter((node) => node.state === 'running').length;
+  const drills = nodes.filter(isDrilled).length;
+  const servers = bootstrapServers.join(',');
+  const tooltip = [
+    l10n.t('Eddy: {0} of {1} brokers running at {2}', up, nodes.length, servers),
+    ...(areMajority(nodes) ? [] : [l10n.t('No majority: no leader can be elected')]),
+    ...(drills === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', drills)]),
+    ...(memory === undefined ? [] : [memoryInWords(memory, l10n)]),
+  ].join('\n');
+  if (up < nodes.length)
+    return { text: `$(warning) Kafka ${up}/${nodes.length}`, tooltip, severity: 'warning' };
+  if (memory?.refusing === true) {
+    return { text: `$(warning) ${l10n.t('Kafka: memory full')}`, tooltip, severity: 'warning' };
+  }
+  if (drills > 0) {
+    const text =
+      drills === 1 ? l10n.t('Kafka: 1 faulty broker') : l10n.t('Kafka: {0} faulty brokers', drills);
+    return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
+  }
+  return quiet(`$(server) Kafka ${up}`, tooltip);
+}
+
+/** One sentence: how much of the memory is in use, and what that has led to. */
+export function memoryInWords(memory: MemoryStatus, l10n: Localizer): string {
+  const held = toMebibytes(memory.heldBytes);
+  const limit = toMebibytes(memory.limitBytes);
+  if (memory.refusing) {
+    return l10n.t(
+      'Memory: {0} of {1} MiB. Memory is full, and producers get errors. Delete topics or messages to free space.',
+      held,
+      limit,
+    );
+  }
+  return memory.droppedBytes > 0
+    ? l10n.t('Memory: {0} of {1} MiB. The oldest messages were deleted to free space.', held, limit)
+    : l10n.t('Memory: {0} of {1} MiB', held, limit);
+}
+
+function toMebibytes(bytes: number): number {
+  return Math.round(bytes / (1024 * 1024));
+}

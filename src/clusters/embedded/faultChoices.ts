@@ -1,0 +1,141 @@
+/** Which faults are worth trying on which API, and what each does to an application, in words. Pure; the cluster checks a fault again. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { ErrorName, Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
+
+/** Errors that Kafka itself answers this API with, the most instructive first. */
+const errorsOf: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
+  Produce: [
+    'NOT_ENOUGH_REPLICAS',
+    'NOT_LEADER_OR_FOLLOWER',
+    'REQUEST_TIMED_OUT',
+    'MESSAGE_TOO_LARGE',
+    'TOPIC_AUTHORIZATION_FAILED',
+    'OUT_OF_ORDER_SEQUENCE_NUMBER',
+    'KAFKA_STORAGE_ERROR',
+  ],
+  Fetch: [
+    'NOT_LEADER_OR_FOLLOWER',
+    'OFFSET_OUT_OF_RANGE',
+    'TOPIC_AUTHORIZATION_FAILED',
+    'CORRUPT_MESSAGE',
+    'KAFKA_STORAGE_ERROR',
+  ],
+  ListOffsets: ['NOT_LEADER_OR_FOLLOWER', 'UNKNOWN_TOPIC_OR_PARTITION', 'TOPIC_AUTHORIZATION_FAILED'],
+  Metadata: [],
+  FindCoordinator: ['COORDINATOR_NOT_AVAILABLE', 'GROUP_AUTHORIZATION_FAILED'],
+  JoinGroup: [
+    'COORDINATOR_LOAD_IN_PROGRESS',
+    'NOT_COORDINATOR',
+    'UNKNOWN_MEMBER_ID',
+    'GROUP_MAX_SIZE_REACHED',
+    'GROUP_AUTHORIZATION_FAILED',
+  ],
+  SyncGroup: ['REBALANCE_IN_PROGRESS', 'UNKNOWN_MEMBER_ID', 'NOT_COORDINATOR'],
+  Heartbeat: ['REBALANCE_IN_PROGRESS', 'UNKNOWN_MEMBER_ID', 'ILLEGAL_GENERATION', 'NOT_COORDINATOR'],
+  OffsetCommit: ['REBALANCE_IN_PROGRESS', 'ILLEGAL_GENERATION', 'UNKNOWN_MEMBER_ID', 'NOT_COORDINATOR'],
+  OffsetFetch: ['COORDINATOR_LOAD_IN_PROGRESS', 'NOT_COORDINATOR', 'GROUP_AUTHORIZATION_FAILED'],
+  InitProducerId: ['COORDINATOR_LOAD_IN_PROGRESS', 'CLUSTER_AUTHORIZATION_FAILED'],
+  CreateTopics: ['POLICY_VIOLATION', 'TOPIC_AUTHORIZATION_FAILED', 'REQUEST_TIMED_OUT'],
+  DeleteTopics: ['TOPIC_AUTHORIZATION_FAILED', 'TOPIC_DELETION_DISABLED', 'REQUEST_TIMED_OUT'],
+};
+
+/** Kafka marks them as retriable, and clients repeat the request by themselves. */
+const retried: ReadonlySet<ErrorName> = new Set([
+  'NOT_ENOUGH_REPLICAS',
+  'NOT_LEADER_OR_FOLLOWER',
+  'REQUEST_TIMED_OUT',
+  'KAFKA_STORAGE_ERROR',
+  'CORRUPT_MESSAGE',
+  'UNKNOWN_TOPIC_OR_PARTITION',
+  'COORDINATOR_NOT_AVAILABLE',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+  'NOT_COORDINATOR',
+]);
+
+/** The client joins the group again. */
+const rejoins: ReadonlySet<ErrorName> = new Set([
+  'REBALANCE_IN_PROGRESS',
+  'UNKNOWN_MEMBER_ID',
+  'ILLEGAL_GENERATION',
+]);
+
+/** What stands for a delay until the person says how long it is to be. */
+export const anyDelay = { kind: 'delay', delayMs: 0 } as const;
+
+export interface EffectChoice {
+  readonly effect: FaultEffect;
+  readonly label: string;
+  readonly means: string;
+}
+
+/** APIs in the order in which they are offered, with who asks by them. */
+export function apiChoices(l10n: Localizer): readonly { readonly api: FaultyApi; readonly means: string }[] {
+  const means: Readonly<Record<FaultyApi, string>> = {
+    Produce: l10n.t('producers send messages'),
+    Fetch: l10n.t('consumers read messages'),
+    JoinGroup: l10n.t('consumers join a group'),
+    SyncGroup: l10n.t('consumers get their partition assignment'),
+    Heartbeat: l10n.t('consumers send heartbeats'),
+    OffsetCommit: l10n.t('consumers commit offsets'),
+    OffsetFetch: l10n.t('consumers fetch their committed offsets'),
+    FindCoordinator: l10n.t('clients find the group coordinator'),
+    Metadata: l10n.t('clients fetch topics, partition leaders, and brokers'),
+    ListOffsets: l10n.t('clients look up offsets: earliest, latest, or by time'),
+    InitProducerId: l10n.t('idempotent producers get a producer ID'),
+    CreateTopics: l10n.t('admin clients create topics'),
+    DeleteTopics: l10n.t('admin clients delete topics'),
+  };
+  return Object.entries(means).map(([api, words]) => ({ api: api as FaultyApi, means: words }));
+}
+
+export function effectChoices(api: FaultyApi, l10n: Localizer): readonly EffectChoice[] {
+  const others: readonly EffectChoice[] = [
+    {
+      effect: { kind: 'lostAnswer' },
+      label: l10n.t('Drop the response'),
+      means: l10n.t('the request is processed, but the client gets no response'),
+    },
+    {
+      effect: { kind: 'cut' },
+      label: l10n.t('Close the connection'),
+      means: l10n.t('the request is not processed; the client reconnects and retries'),
+    },
+    {
+      effect: anyDelay,
+      label: l10n.t('Delay the request…'),
+      means: l10n.t('shows whether client timeouts are long enough'),
+    },
+  ];
+  const errors = errorsOf[api].map(
+    (error): EffectChoice => ({
+      effect: { kind: 'error', error },
+      label: error,
+      means: meaning(error, l10n),
+    }),
+  );
+  return [...errors, ...others];
+}
+
+/** A running fault in one line: the API, what happens, and how often yet. */
+export function faultWords({ api, effect, times }: Fault, l10n: Localizer): string {
+  const what = effectWords(effect, l10n);
+  return times === undefined ? `${api}: ${what}` : l10n.t('{0}: {1} ({2} left)', api, what, times);
+}
+
+function effectWords(effect: FaultEffect, l10n: Localizer): string {
+  switch (effect.kind) {
+    case 'error':
+      return effect.error;
+    case 'cut':
+      return l10n.t('connection closed');
+    case 'lostAnswer':
+      return l10n.t('response dropped');
+    case 'delay':
+      return l10n.t('delayed {0} ms', effect.delayMs);
+  }
+}
+
+function meaning(error: ErrorName, l10n: Localizer): string {
+  if (rejoins.has(error)) return l10n.t('the client rejoins its group');
+  return retried.has(error) ? l10n.t('clients retry automatically') : l10n.t('returned to the application');
+}

@@ -1,0 +1,142 @@
+/**
+ * Security of the embedded cluster: what its settings and keys make of it, for the cluster and for those who connect. Eddy has a user of
+ * its own, who may do everything, so that its views go on working. Pure but for the token that this user may need.
+ */
+
+import { signToken } from '../../client/auth/signToken.ts';
+import type { ClusterSecurity, SaslOptions } from '../../client/model.ts';
+import type { Certified } from '../../connection/certificate.ts';
+import type { ClientAccess } from '../../connection/clientSetup.ts';
+import {
+  type SecurityProtocol,
+  securityProtocols,
+  usesSasl,
+  usesTls,
+} from '../../connection/savedCluster.ts';
+import type { ListenerSecurity, SaslMechanismName } from '../../server/control.ts';
+
+export interface SecuritySettings {
+  readonly protocol: SecurityProtocol;
+  readonly clientCertificates: boolean;
+  readonly mechanisms: readonly SaslMechanismName[];
+  readonly users: readonly string[];
+  readonly authorizer: boolean;
+  readonly superUsers: readonly string[];
+  readonly allowsWithoutAcl: boolean;
+}
+
+/** What is kept, by user. */
+export interface SecurityKeys {
+  readonly cluster: Certified | undefined;
+  readonly certificates: ReadonlyMap<string, Certified>;
+  readonly passwords: ReadonlyMap<string, string>;
+}
+
+export interface EmbeddedSecurity {
+  readonly settings: SecuritySettings;
+  readonly keys: SecurityKeys;
+  /** What the cluster is started with. */
+  readonly listener: ListenerSecurity;
+  /** How Eddy's own user gets in. */
+  readonly own: ClusterSecurity;
+}
+
+/** By the strength of their proof. */
+export const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN', 'OAUTHBEARER'] as const;
+export const ownUser = 'eddy';
+const ownTokenMs = 10 * 365 * 24 * 60 * 60_000;
+
+/** Settings made safe: a settings file may hold anything. */
+export function safeSettings(
+  given: { readonly [Name in keyof SecuritySettings]?: unknown },
+): SecuritySettings {
+  const chosen = mechanisms.filter((one) => textsIn(given.mechanisms).includes(one));
+  return {
+    protocol: securityProtocols.find((one) => one === given.protocol) ?? 'PLAINTEXT',
+    clientCertificates: given.clientCertificates === true,
+    mechanisms: chosen.length === 0 ? ['SCRAM-SHA-512'] : chosen,
+    users: textsIn(given.users).filter((name) => name !== ownUser),
+    authorizer: given.authorizer === true,
+    superUsers: textsIn(given.superUsers),
+    allowsWithoutAcl: given.allowsWithoutAcl === true,
+  };
+}
+
+function textsIn(value: unknown): readonly string[] {
+  const texts = Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
+  return [...new Set(texts.map((text) => text.trim()).filter((text) => text !== ''))];
+}
+
+/** Whether clients show a certificate, by which they are known. */
+export function wantsCertificates(settings: SecuritySettings): boolean {
+  return usesTls(settings) && settings.clientCertificates;
+}
+
+/** Everybody on this machine is served, in plain text. */
+export const noSecurity: EmbeddedSecurity = securityOf(
+  safeSettings({}),
+  { cluster: undefined, certificates: new Map(), passwords: new Map() },
+  0,
+);
+
+export function securityOf(settings: SecuritySettings, keys: SecurityKeys, now: number): EmbeddedSecurity {
+  const { mechanisms: chosen, superUsers, allowsWithoutAcl } = settings;
+  const users = [...keys.passwords].map(([name, password]) => ({ name, password }));
+  const clientCa = [...keys.certificates.values()].map(({ cert }) => cert).join('');
+  const tls = keys.cluster && { ...keys.cluster, ...(clientCa !== '' && { clientCa }) };
+  const principal = (name: string): string =>
+    name.startsWith('User:') ? name : `User:${usesSasl(settings) ? '' : 'CN='}${name}`;
+  return {
+    settings,
+    keys,
+    listener: {
+      ...(tls && { tls }),
+      ...(usesSasl(settings) && { sasl: { mechanisms: chosen, users, maxReauthMs: 0 } }),
+      // Without a login or a certificate everybody is the same user, and so is Eddy.
+      ...(settings.authorizer &&
+        hasUsers(settings) && {
+          authorizer: { superUsers: [ownUser, ...superUsers].map(principal), allowsWithoutAcl },
+        }),
+    },
+    own: {
+      ...(keys.cluster && { tls: { ca: keys.cluster.cert, ...keys.certificates.get(ownUser) } }),
+      ...(usesSasl(settings) && { sasl: ownLogin(settings, keys, now) }),
+    },
+  };
+}
+
+function ownLogin(
+  { mechanisms: [mechanism] }: SecuritySettings,
+  { passwords }: SecurityKeys,
+  now: number,
+): SaslOptions {
+  if (mechanism !== undefined && mechanism !== 'OAUTHBEARER')
+    return { mechanism, username: ownUser, password: passwords.get(ownUser) ?? '' };
+  const token = signToken({ issuedAt: now, expiresAt: now + ownTokenMs, others: { sub: ownUser } });
+  return { mechanism: 'OAUTHBEARER', token };
+}
+
+/** Who logs in how. */
+export interface ChosenLogin {
+  readonly user: string;
+  readonly mechanism: SaslMechanismName;
+}
+
+/** How an application gets in. @param files of the cluster's certificate and the user's own */
+export function accessOf(
+  { settings, keys }: EmbeddedSecurity,
+  { user: username, mechanism }: ChosenLogin,
+  { caFile, clientFile }: { readonly caFile: string; readonly clientFile: string },
+): Omit<ClientAccess, 'bootstrapServers'> {
+  const password = keys.passwords.get(username) ?? '';
+  const login = mechanism === 'OAUTHBEARER' ? { mechanism, username } : { mechanism, username, password };
+  return {
+    ...(usesTls(settings) && { tls: { caFile, ...(wantsCertificates(settings) && { clientFile }) } }),
+    ...(usesSasl(settings) && { login }),
+  };
+}
+
+/** Whether clients are known by name. */
+export function hasUsers(settings: SecuritySettings): boolean {
+  return usesSasl(settings) || wantsCertificates(settings);
+}

@@ -1,0 +1,60 @@
+/**
+ * What goes on until somebody stops it, whether its view is open or not: the one list that the tree and the status bar show.
+ * Whoever begins something enters it here. It knows no VS Code.
+ */
+import type { GroupProtocol } from '../../client/groups/membership.ts';
+import type { Listening } from './liveCluster.ts';
+
+export type Activity =
+  /** Publishing that repeats itself; the interval in milliseconds. */
+  | { readonly kind: 'schedule'; readonly topic: string; readonly interval: number }
+  | {
+      readonly kind: 'practice';
+      readonly group: string;
+      readonly topic: string;
+      readonly protocol: GroupProtocol;
+      readonly consumers: number;
+      readonly messagesPerSecond: number;
+    }
+  | { readonly kind: 'example'; readonly messagesPerSecond: number }
+  /** A consumer of a `.kafka` file. */
+  | { readonly kind: 'consumer'; readonly topic: string };
+
+export interface RunningActivity {
+  readonly id: string;
+  readonly activity: Activity;
+  stop(): void;
+}
+
+export class Activities {
+  readonly #running = new Map<string, RunningActivity>();
+  readonly #listeners = new Set<() => void>();
+
+  /** In the order in which they have begun. */
+  get running(): readonly RunningActivity[] {
+    return [...this.#running.values()];
+  }
+
+  onDidChange(listener: () => void): Listening {
+    this.#listeners.add(listener);
+    return { dispose: () => void this.#listeners.delete(listener) };
+  }
+
+  /** Also when one that runs has changed: it keeps its place. */
+  begin(id: string, activity: Activity, stop: () => void): void {
+    this.#running.set(id, { id, activity, stop });
+    this.#tell();
+  }
+
+  end(id: string): void {
+    if (this.#running.delete(id)) this.#tell();
+  }
+
+  stop(id: string): void {
+    this.#running.get(id)?.stop();
+  }
+
+  #tell(): void {
+    for (const listener of this.#listeners) listener();
+  }
+}

@@ -1,0 +1,209 @@
+/**
+ * The selected cluster, read once for everybody who watches it: each view says what it shows, and all show the same reading.
+ * While nobody watches, nothing is asked. It knows no VS Code.
+ */
+
+import { Poller, usualInterval } from '../../base/poller.ts';
+import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
+import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
+import type { NodeStatus } from '../../server/control.ts';
+import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
+import { type ClusterParts, type ClusterReading, type ReadableCluster, readParts } from './clusterReading.ts';
+import { withPatience } from './patience.ts';
+
+/** The cluster that is worked with: `Clusters`, as far as it matters here. */
+export interface WatchedCluster {
+  readonly current: { readonly service: ReadableCluster } | undefined;
+  /** Set while it is one that others use, too. */
+  readonly remote: object | undefined;
+  /** Set while it is the embedded one. */
+  readonly own: { readonly nodes: readonly NodeStatus[] } | undefined;
+  onDidChange(listener: () => void): Listening;
+  /** The embedded one has started or ended, or one of its nodes has. */
+  onDidChangeStatus(listener: () => void): Listening;
+}
+
+export interface Listening {
+  dispose(): void;
+}
+
+/** The topics whose offsets somebody shows: there may be ten thousand. */
+export type ShownTopics = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
+
+/** Milliseconds between looks at a cluster that others use, too: the tree is open all day. */
+const remoteInterval = 5_000;
+/** Milliseconds that offsets and groups may take before brokers and topics are shown without them. */
+const waitForParts = 1_000;
+
+export class LiveCluster {
+  readonly #clusters: WatchedCluster;
+  readonly #poller = new Poller(
+    () => this.#look(),
+    () => (this.#clusters.remote === undefined ? usualInterval : remoteInterval),
+  );
+  readonly #watchers = new Set<{ readonly shows: ShownTopics }>();
+  readonly #listeners = new Set<() => void>();
+  readonly #subscriptions: readonly Listening[];
+  #told: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
+  /** undefined until somebody has watched. */
+  #parts: ClusterParts | undefined;
+  #failure: KafkaErrorFields | undefined;
+  #cluster: ClusterInfo | undefined;
+  #reading: ClusterReading | undefined;
+  /** Of topics alone. */
+  #refreshing: Promise<void> | undefined;
+
+  constructor(clusters: WatchedCluster) {
+    this.#clusters = clusters;
+    this.#subscriptions = [
+      clusters.onDidChange(() => this.#forget()),
+      clusters.onDidChangeStatus(() => this.#tell()),
+    ];
+  }
+
+  /** Brokers and topics as they were told last, but for what is known better. */
+  get cluster(): ClusterInfo | undefined {
+    return this.#cluster;
+  }
+
+  /** The last that was read; it stays while the cluster does not answer. */
+  get reading(): ClusterReading | undefined {
+    return this.#reading;
+  }
+
+  /** Why the last attempt to read failed; undefined when it did not. */
+  get failure(): KafkaErrorFields | undefined {
+    return this.#failure;
+  }
+
+  /** Calls back when something was read or could not be, when the cluster is another one, or none, and when its status changes. */
+  readonly onDidChange = (listener: () => void): Listening => {
+    this.#listeners.add(listener);
+    return { dispose: () => void this.#listeners.delete(listener) };
+  };
+
+  /** Reads at once, and then again and again until the answer is disposed of. */
+  watch(shows: ShownTopics = () => []): Listening {
+    const watcher = { shows };
+    this.#watchers.add(watcher);
+    this.#poller.setActive(true);
+    return {
+      dispose: () => {
+        this.#watchers.delete(watcher);
+        if (this.#watchers.size === 0) this.#poller.setActive(false);
+      },
+    };
+  }
+
+  /** Reads at once what is watched; brokers and topics in any case. What fails is in `failure`. */
+  async now(): Promise<void> {
+    await this.#poller.now();
+  }
+
+  /** Reads brokers and topics alone, unless they are younger than this (ms). @throws {KafkaError} */
+  async refreshTopics(age: number): Promise<void> {
+    if (this.#told !== undefined && Date.now() - this.#told.at < age) return;
+    // Whoever wants them as they are now is not served by a question that was put before.
+    const asked = (age > 0 && this.#refreshing) || this.#refreshTopics();
+    this.#refreshing = asked;
+    try {
+      await asked;
+    } finally {
+      if (this.#refreshing === asked) this.#refreshing = undefined;
+    }
+  }
+
+  /** Reads one group that somebody looks at, for everybody. @throws {KafkaError} */
+  async describeGroup(groupId: string): Promise<GroupDetail> {
+    const service = this.#clusters.current?.service;
+    if (service === undefined) throw localError('CLOSED', 'The connection was closed.');
+    const group = await service.describeGroup(groupId);
+    const groups = this.#parts?.groups ?? [];
+    if (this.#parts !== undefined && this.#clusters.current?.service === service) {
+      this.#parts = { ...this.#parts, groups: groups.map((one) => (one.groupId === groupId ? group : one)) };
+      this.#tell();
+    }
+    return group;
+  }
+
+  dispose(): void {
+    this.#poller.dispose();
+    for (const subscription of this.#subscriptions) subscription.dispose();
+    this.#listeners.clear();
+  }
+
+  async #look(): Promise<boolean> {
+    const service = this.#clusters.current?.service;
+    if (service === undefined) return true;
+    const settle = (failure?: KafkaErrorFields): void => {
+      if (this.#clusters.current?.service !== service) return;
+      this.#failure = failure;
+      this.#tell();
+    };
+    try {
+      await withPatience(this.#read(service), settle);
+      settle();
+      return true;
+    } catch (error) {
+      settle(toKafkaError(error));
+      return false;
+    }
+  }
+
+  async #refreshTopics(): Promise<void> {
+    const service = this.#clusters.current?.service;
+    if (service === undefined || !this.#accept(service, await service.metadata())) return;
+    this.#tell();
+    // The next look at what has failed may be far away.
+    if (this.#failure !== undefined) void this.now();
+  }
+
+  async #read(service: ReadableCluster): Promise<void> {
+    const cluster = await service.metadata();
+    if (!this.#accept(service, cluster) || this.#watchers.size === 0) return;
+    // A broker that keeps silent holds up its offsets and groups for long; who leads is known by now.
+    const early = setTimeout(() => this.#tell(), waitForParts);
+    try {
+      const shown = [...this.#watchers].flatMap(({ shows }) => shows(cluster.topics).map(({ name }) => name));
+      const { groups = [], transactions } = this.#parts ?? {};
+      const parts = await readParts(service, cluster, [...new Set(shown)], groups, transactions);
+      if (this.#clusters.current?.service === service) this.#parts = parts;
+      // Every broker has been asked since: one that is back has answered.
+      if (cluster.brokers.some(({ unreachable }) => unreachable))
+        this.#accept(service, await service.metadata());
+    } finally {
+      clearTimeout(early);
+    }
+  }
+
+  /** False when another cluster is worked with by now. */
+  #accept(service: ReadableCluster, cluster: ClusterInfo): boolean {
+    if (this.#clusters.current?.service !== service) return false;
+    this.#told = { cluster, at: Date.now() };
+    return true;
+  }
+
+  /** Another connection: nothing that was read still holds. Its topics are read in any case: open files are checked against them. */
+  #forget(): void {
+    this.#told = undefined;
+    this.#parts = undefined;
+    this.#failure = undefined;
+    this.#tell();
+    void this.now();
+  }
+
+  #tell(): void {
+    const { nodes } = this.#clusters.own ?? {};
+    const cluster = this.#told && withoutDeadBrokers(this.#told.cluster, nodes ?? []);
+    this.#cluster = cluster;
+    this.#reading = cluster &&
+      this.#told &&
+      this.#parts && {
+        ...this.#parts,
+        cluster,
+        at: this.#told.at,
+        withoutMajority: !hasMajority(cluster, nodes),
+      };
+    for (const listener of this.#listeners) listener();
+  }
+}

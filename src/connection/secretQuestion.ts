@@ -1,0 +1,28 @@
+/** How a secret is asked for: what is stored can be kept, changed, and given up where it need not be. Pure. */
+import type { SecretChanges, SecretField } from './savedCluster.ts';
+
+export type SecretQuestion =
+  | { readonly kind: 'text'; readonly value: string; readonly mayBeEmpty: boolean }
+  /** Something is stored: which of these is to happen with it? */
+  | { readonly kind: 'choice'; readonly mayForget: boolean };
+
+/**
+ * @param isRequired nobody logs in without it
+ * @param isStored from before these questions
+ */
+export function secretQuestion(
+  changes: SecretChanges,
+  field: SecretField,
+  isStored: boolean,
+  isRequired: boolean,
+): SecretQuestion {
+  const typed = changes[field];
+  return isStored && typeof typed !== 'string'
+    ? { kind: 'choice', mayForget: !isRequired }
+    : { kind: 'text', value: typed ?? '', mayBeEmpty: !isRequired };
+}
+
+/** An empty text says that there is no such secret. */
+export function withSecret(changes: SecretChanges, field: SecretField, text: string): SecretChanges {
+  return { ...changes, [field]: text === '' ? null : text };
+}

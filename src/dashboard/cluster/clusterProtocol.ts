@@ -1,0 +1,94 @@
+/** What the Cluster view and its host say to each other. Types only: the validators are in `clusterArrival.ts`. */
+import type { ClusterEvent, NodeRequest, RequestTrace } from '../../server/control.ts';
+
+export type { ClusterEvent, NodeRequest, RequestTrace } from '../../server/control.ts';
+
+/** From the webview. */
+export type ClusterRequest =
+  /** Kill, stop, start, isolate, slow, heal; nothing happens on a cluster that is not the embedded one. */
+  | { readonly type: 'drill'; readonly request: NodeRequest }
+  /** Asks the user for a fault on requests to this broker, and injects it. */
+  | { readonly type: 'chooseFault'; readonly broker: number }
+  /** Asks the user, and aborts it. */
+  | { readonly type: 'abortTransaction'; readonly transactionalId: string }
+  /** Opens what is kept of events, or of requests, as a JSON document. */
+  | { readonly type: 'exportEvents'; readonly what: 'timeline' | 'requests' }
+  /** Whether every request of clients is to be told. */
+  | { readonly type: 'traceRequests'; readonly on: boolean };
+
+/** To the webview. */
+export type ClusterNews =
+  | { readonly type: 'clusterView'; readonly view: ClusterView }
+  | { readonly type: 'transactions'; readonly transactions: TransactionList }
+  /** Oldest first; `reset` = they replace what the webview has. */
+  | { readonly type: 'clusterEvents'; readonly events: readonly ClusterEvent[]; readonly reset: boolean }
+  | { readonly type: 'requests'; readonly requests: readonly RequestTrace[]; readonly reset: boolean };
+
+export interface ClusterView {
+  /** Drills, events and requests are there only on the embedded cluster. */
+  readonly embedded: boolean;
+  /** ZooKeeper's clusters have a controller and no quorum; Kafka before 3.3 does not tell of its own. */
+  readonly hasQuorum: boolean;
+  /** The quorum's leader, or the controller; -1 = none, or not known. */
+  readonly leader: number;
+  /** The user may not ask who leads: that takes Describe on the cluster. */
+  readonly leaderRefused: boolean;
+  readonly epoch: number;
+  readonly voters: readonly number[];
+  /** Those of them that are down, or that the leader has not heard from. */
+  readonly silentVoters: readonly number[];
+  /** In order of their ids; a broker that is down keeps its place. */
+  readonly brokers: readonly BrokerCard[];
+  /** Partitions on their way to other brokers. */
+  readonly moving: number;
+  /** Partitions of which a replica is out of sync, those aside that are being made by a move. */
+  readonly underReplicated: number;
+  /** Partitions that nobody leads, or a broker that is down. */
+  readonly withoutLeader: number;
+}
+
+/** Those that stay open; most are over before anybody sees them. */
+export interface TransactionList {
+  /** The oldest first. */
+  readonly rows: readonly TransactionRow[];
+  /** Why the cluster does not list them; null = it does, or did not answer. */
+  readonly refusal: 'unsupported' | 'forbidden' | null;
+}
+
+export interface TransactionRow {
+  readonly transactionalId: string;
+  /** Committed or aborted, it stays open until every partition has been told. */
+  readonly state: 'open' | 'committing' | 'aborting';
+  /** Since it began. */
+  readonly seconds: number;
+  /** What it has written to. */
+  readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
+}
+
+export interface BrokerCard {
+  readonly id: number;
+  readonly address: string;
+  readonly state: 'running' | 'stopped' | 'killed' | 'unreachable';
+  readonly controller: boolean;
+  readonly drill: { readonly kind: 'isolated' } | { readonly kind: 'slow'; readonly delayMs: number } | null;
+  /** What requests of its clients suffer, in words. */
+  readonly faults: readonly string[];
+  /** Of its clients; null = not known. */
+  readonly requestsPerSecond: number | null;
+  /** null = not known, or no voter. */
+  readonly quorumLag: number | null;
+  /** Replicas on it, how many of them lead, and how many are in sync. */
+  readonly replicas: number;
+  readonly leads: number;
+  readonly inSync: number;
+  readonly topics: readonly TopicChips[];
+}
+
+export interface TopicChips {
+  readonly name: string;
+  /** One for each partition that has a replica here; empty where there are too many, or for internal topics. */
+  readonly partitions: readonly { readonly partition: number; readonly role: ReplicaRole }[];
+  readonly counts: { readonly leads: number; readonly follows: number; readonly out: number };
+}
+
+export type ReplicaRole = 'leads' | 'follows' | 'out' | 'off';

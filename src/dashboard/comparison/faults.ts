@@ -1,0 +1,145 @@
+/** The brokers that were killed or isolated, and what each had a part in at that moment: what has followed is undone. Pure. */
+import type { ClusterInfo } from '../../client/model.ts';
+import type { ClusterEvent, NodeRequest } from '../../server/control.ts';
+import type { ComparedFault } from './comparisonProtocol.ts';
+import type { BrokerLoss } from './zookeeperModel.ts';
+
+const mostFaults = 20;
+
+/**
+ * The latest first. Without those of brokers that were gone already, and of the last one that was left.
+ * @param events oldest first
+ */
+export function brokerFaults(
+  events: readonly ClusterEvent[],
+  cluster: Pick<ClusterInfo, 'controllerId'>,
+  brokers: number,
+): readonly ComparedFault[] {
+  let gone: readonly BrokerFault[] = [];
+  const faults: ComparedFault[] = [];
+  for (const event of events) {
+    if (event.type !== 'drill') continue;
+    const { at, request } = event;
+    gone = gone.filter((fault) => !endsFault(request, fault));
+    if (request.type !== 'killNode' && request.type !== 'isolateNode' && request.type !== 'stopNode')
+      continue;
+    const { type, nodeId: broker } = request;
+    const kind = type === 'isolateNode' ? type : 'killNode';
+    const wasGone = gone.some((fault) => fault.broker === broker);
+    gone = [...gone, { kind, broker }];
+    const isLast = new Set(gone.map((fault) => fault.broker)).size === brokers;
+    if (type === 'stopNode' || wasGone || isLast) continue;
+    faults.push({ at, kind, broker, wasController: controllerAt(at, cluster, events) === broker });
+  }
+  return faults.slice(-mostFaults).reverse();
+}
+
+type BrokerFault = Pick<ComparedFault, 'kind' | 'broker'>;
+
+/** Whether a broker is back by this: one that is down has to be started, one that is isolated to be healed. */
+export function endsFault(request: NodeRequest, { kind, broker }: BrokerFault): boolean {
+  if (kind === 'killNode') return request.type === 'startNode' && request.nodeId === broker;
+  return request.type === 'healAll' || (request.type === 'healNode' && request.nodeId === broker);
+}
+
+function controllerAt(
+  at: number,
+  cluster: Pick<ClusterInfo, 'controllerId'>,
+  events: readonly ClusterEvent[],
+): number {
+  const elections = events.filter((event) => event.type === 'controller');
+  const next = elections.find((election) => election.at >= at);
+  return next?.before ?? elections.at(-1)?.nodeId ?? cluster.controllerId;
+}
+
+/** @param cluster as it is now */
+export function lossOf(
+  { at, broker, wasController }: ComparedFault,
+  cluster: ClusterInfo,
+  events: readonly ClusterEvent[],
+): BrokerLoss {
+  const since = events.filter((event) => event.at >= at);
+  const before = new Past(cluster);
+  if (!since.some((event) => event.type === 'fenced' && event.nodeId === broker)) before.returnAll(broker);
+  for (const event of since.toReversed()) before.undo(event);
+  const partitions = [...before.partitions.values()];
+  const count = (isMeant: (partition: PastPartition) => boolean): number => partitions.filter(isMeant).length;
+  return {
+    wasController,
+    otherBrokers: [...before.brokers].filter((id) => id !== broker).length,
+    topics: new Set(partitions.map(({ topic }) => topic)).size,
+    partitions: partitions.length,
+    replicas: count(({ replicas }) => replicas.includes(broker)),
+    inSync: count(({ isr }) => isr.has(broker)),
+    led: count(({ leader }) => leader === broker),
+    movable: count(({ leader, isr }) => leader === broker && [...isr].some((id) => id !== broker)),
+  };
+}
+
+interface PastPartition {
+  readonly topic: string;
+  readonly replicas: readonly number[];
+  readonly isr: Set<number>;
+  leader: number;
+}
+
+/** A cluster on its way back in time. What had not happened yet is undone without harm. */
+class Past {
+  readonly brokers: Set<number>;
+  /** By the names that events have for them: `orders-2`. */
+  readonly partitions = new Map<string, PastPartition>();
+
+  constructor({ brokers, topics }: ClusterInfo) {
+    this.brokers = new Set(brokers.map(({ id }) => id));
+    for (const { name, partitions } of topics) {
+      for (const { partition, replicas, isr, leader } of partitions) {
+        this.partitions.set(`${name}-${partition}`, { topic: name, replicas, isr: new Set(isr), leader });
+      }
+    }
+  }
+
+  /** The cluster has not reacted to the loss of the broker: what nobody leads is its own. */
+  returnAll(broker: number): void {
+    for (const partition of this.partitions.values()) {
+      if (!partition.replicas.includes(broker)) continue;
+      partition.isr.add(broker);
+      if (partition.leader < 0) partition.leader = broker;
+    }
+  }
+
+  undo(event: ClusterEvent): void {
+    switch (event.type) {
+      case 'fenced':
+        this.brokers.add(event.nodeId);
+        break;
+      case 'unfenced':
+        this.brokers.delete(event.nodeId);
+        break;
+      case 'leader':
+        for (const partition of this.#named(event.partitions)) partition.leader = event.before;
+        break;
+      case 'isr':
+        for (const { isr } of this.#named(event.partitions)) {
+          for (const id of event.replicas) {
+            if (event.change === 'shrinks') isr.add(id);
+            else isr.delete(id);
+          }
+        }
+        break;
+      case 'topic':
+        if (event.change === 'created') this.#forget(event.topic);
+        break;
+      default:
+        break;
+    }
+  }
+
+  #named(names: readonly string[]): readonly PastPartition[] {
+    return names.flatMap((name) => this.partitions.get(name) ?? []);
+  }
+
+  #forget(topic: string): void {
+    for (const [name, partition] of this.partitions)
+      if (partition.topic === topic) this.partitions.delete(name);
+  }
+}

@@ -1,0 +1,58 @@
+/** The host's side of the strip that says what the example does. */
+import type { Listening } from '../../clusters/live/liveCluster.ts';
+import { isObject } from '../arrival.ts';
+import type { PanelFrame, ViewSession } from '../viewSession.ts';
+import type { Example } from './example.ts';
+import type { ExampleAction, ExampleRequest } from './exampleProtocol.ts';
+
+export interface ExampleSessionDependencies {
+  readonly example: Pick<Example, 'view' | 'onDidChange' | 'stop'>;
+  /** By the commands that everybody has. */
+  exampleAction(action: ExampleAction): Promise<unknown>;
+}
+
+export class ExampleSession implements ViewSession {
+  readonly #frame: PanelFrame;
+  readonly #to: ExampleSessionDependencies;
+  readonly #listening: Listening;
+
+  constructor(frame: PanelFrame, dependencies: ExampleSessionDependencies) {
+    this.#frame = frame;
+    this.#to = dependencies;
+    this.#listening = dependencies.example.onDidChange(() => this.#post());
+  }
+
+  receive(arrived: unknown): Promise<void> | undefined {
+    const request = parseExampleRequest(arrived);
+    return request && this.#to.exampleAction(request.action).then(() => undefined);
+  }
+
+  greet(): void {
+    this.#post();
+  }
+
+  reconnect(): void {
+    this.#post();
+  }
+
+  async close(): Promise<void> {
+    this.#listening.dispose();
+    this.#to.example.stop();
+  }
+
+  #post(): void {
+    this.#frame.postChanges({ type: 'example', example: this.#to.example.view });
+  }
+}
+
+function parseExampleRequest(value: unknown): ExampleRequest | undefined {
+  return isObject(value) && value.type === 'example' && isAction(value.action)
+    ? { type: 'example', action: value.action }
+    : undefined;
+}
+
+const actions: readonly unknown[] = ['start', 'stop', 'remove', 'connect'] satisfies ExampleAction[];
+
+function isAction(value: unknown): value is ExampleAction {
+  return actions.includes(value);
+}

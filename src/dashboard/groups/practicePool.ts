@@ -1,0 +1,241 @@
+/**
+ * The practice consumers of the panel: at most five, all in one group on one topic. They are real clients over
+ * the wire; this only counts, names and stops them.
+ */
+
+import {
+  type PracticeConsumer,
+  practiceName,
+  type ReadRange,
+  type StartPracticeConsumer,
+} from '../../client/consume/practiceConsumer.ts';
+import type { ClusterProfile } from '../../client/model.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
+import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { Practice, PracticeProtocol, PracticeRow, Watch } from '../panelProtocol.ts';
+import type { PracticeFacts } from './groupSnapshot.ts';
+import { practiceLimits } from './groupsArrival.ts';
+
+export interface PracticeStarter {
+  readonly profile: ClusterProfile;
+  readonly start: StartPracticeConsumer;
+}
+
+export interface ConsumerReading {
+  readonly name: string;
+  readonly isKilled: boolean;
+  readonly read: readonly ReadRange[];
+}
+
+const defaultRate = 50;
+const activityId = 'practice';
+
+export class PracticePool {
+  readonly #activities: Activities;
+  readonly #live: Pick<LiveCluster, 'reading'>;
+  readonly #listeners = new Set<() => void>();
+  /** The cluster that they run on. */
+  #profile: ClusterProfile | undefined;
+  #watch: Watch = { group: '', topic: '' };
+  #protocol: PracticeProtocol = 'classic';
+  #running: PracticeConsumer[] = [];
+  #killed: PracticeConsumer[] = [];
+  /** Of all that it has ever started: the last reading may still list those that have left. */
+  readonly #memberIds = new Set<string>();
+  #rate = defaultRate;
+  #shown = '';
+  #tail: Promise<void> = Promise.resolve();
+
+  constructor(activities: Activities, live: Pick<LiveCluster, 'reading'>) {
+    this.#activities = activities;
+    this.#live = live;
+  }
+
+  /** Calls back when `view` has changed, not at every record. */
+  onDidChange(listener: () => void): Listening {
+    this.#listeners.add(listener);
+    return { dispose: () => void this.#listeners.delete(listener) };
+  }
+
+  get view(): Practice {
+    return { ...this.#watch, protocol: this.#protocol, consumers: this.#running.map(rowOf) };
+  }
+
+  /** The practice consumers of a group by client id; killed ones stay until `forgetKilled`. */
+  facts(group: string): ReadonlyMap<string, PracticeFacts> {
+    const facts = new Map<string, PracticeFacts>();
+    const all = group === this.#watch.group ? [...this.#killed, ...this.#running] : [];
+    for (const consumer of all) {
+      facts.set(consumer.options.clientId, {
+        messagesPerSecond: consumer.state.messagesPerSecond,
+        killed: this.#killed.includes(consumer),
+      });
+    }
+    return facts;
+  }
+
+  /** The practice consumers of a group with what each has read, killed ones too. */
+  consumersOf(group: string): readonly ConsumerReading[] {
+    if (group !== this.#watch.group) return [];
+    return [...this.#killed, ...this.#running].map((consumer) => ({
+      name: consumer.options.clientId,
+      isKilled: this.#killed.includes(consumer),
+      read: consumer.state.ranges,
+    }));
+  }
+
+  /**
+   * Starts or stops consumers until `count` run. Another cluster, group, topic or protocol stops the earlier ones first.
+   * Calls are served one after another, so the last one holds.
+   */
+  set(
+    starter: PracticeStarter,
+    watch: Watch,
+    count: number,
+    protocol: PracticeProtocol = 'classic',
+  ): Promise<void> {
+    const done = this.#tail.then(() => this.#set(starter, watch, count, protocol));
+    this.#tail = done.catch(() => undefined); // The caller hears of it; the next call starts fresh.
+    return done;
+  }
+
+  async #set(
+    starter: PracticeStarter,
+    watch: Watch,
+    count: number,
+    protocol: PracticeProtocol,
+  ): Promise<void> {
+    await this.keepOn(starter.profile);
+    const isSame = watch.group === this.#watch.group && watch.topic === this.#watch.topic;
+    if (!isSame || protocol !== this.#protocol) {
+      await this.closeAll();
+      this.#watch = watch;
+      this.#protocol = protocol;
+    }
+    const wanted = Math.max(0, Math.min(count, practiceLimits.consumers));
+    const surplus = this.#running.splice(wanted);
+    while (this.#running.length < wanted) {
+      this.#running.push(this.#start(starter));
+    }
+    this.#changed();
+    await Promise.all(surplus.map((consumer) => consumer.close()));
+  }
+
+  /** The speed of one consumer, or of all and of those started later. */
+  setRate(name: string | null, messagesPerSecond: number): void {
+    this.#rate = name === null ? messagesPerSecond : this.#rate;
+    for (const consumer of this.#running) {
+      if (name === null || consumer.options.clientId === name) {
+        consumer.setMessagesPerSecond(messagesPerSecond);
+      }
+    }
+    this.#changed();
+  }
+
+  /** Stops one like a crash, without leaving the group: the session timeout is then seen at work. */
+  async kill(name: string): Promise<void> {
+    const consumer = this.#running.find((one) => one.options.clientId === name);
+    if (consumer === undefined) {
+      return;
+    }
+    this.#running = this.#running.filter((one) => one !== consumer);
+    this.#killed.push(consumer);
+    this.#changed();
+    await consumer.kill();
+  }
+
+  /** @returns the name of the running consumer that is this member; undefined when another window has started it */
+  nameOf(memberId: string): string | undefined {
+    return this.#running.find(({ state }) => state.memberId === memberId)?.options.clientId;
+  }
+
+  /** Frees the names of killed consumers the group has noticed to be gone. */
+  forgetKilled(clientIds: ReadonlySet<string>): void {
+    this.#killed = this.#killed.filter((consumer) => clientIds.has(consumer.options.clientId));
+  }
+
+  /** Stops those that run on another cluster than this one. */
+  async keepOn(profile: ClusterProfile | undefined): Promise<void> {
+    if (profile === this.#profile) return;
+    this.#profile = profile;
+    await this.closeAll().catch(() => undefined); // Their cluster is gone: there is nobody to tell.
+  }
+
+  /** Stops all; they leave the group. */
+  async closeAll(): Promise<void> {
+    const running = this.#running;
+    this.#running = [];
+    this.#killed = [];
+    this.#changed();
+    await Promise.all(running.map((consumer) => consumer.close()));
+  }
+
+  #start(starter: PracticeStarter): PracticeConsumer {
+    const consumer = starter.start({
+      profile: starter.profile,
+      groupId: this.#watch.group,
+      topics: [this.#watch.topic],
+      clientId: this.#freeName(),
+      messagesPerSecond: this.#rate,
+      protocol: this.#protocol,
+    });
+    consumer.onChange(({ memberId }) => {
+      if (memberId !== undefined) this.#memberIds.add(memberId);
+      this.#changed();
+    });
+    return consumer;
+  }
+
+  #freeName(): string {
+    const taken = new Set([
+      ...[...this.#running, ...this.#killed].map((one) => one.options.clientId),
+      ...this.#othersNames(),
+    ]);
+    let number = 1;
+    while (taken.has(practiceName(number))) {
+      number++;
+    }
+    return practiceName(number);
+  }
+
+  /** Of members that other windows have started. */
+  #othersNames(): readonly string[] {
+    const group = this.#live.reading?.groups.find(({ groupId }) => groupId === this.#watch.group);
+    const others = group?.members.filter(({ memberId }) => !this.#memberIds.has(memberId)) ?? [];
+    return others.map(({ clientId }) => clientId);
+  }
+
+  #enter(): void {
+    const consumers = this.#running.length;
+    const activity = {
+      kind: 'practice',
+      ...this.#watch,
+      protocol: this.#protocol,
+      consumers,
+      messagesPerSecond: this.#rate,
+    } as const;
+    if (consumers === 0) this.#activities.end(activityId);
+    else this.#activities.begin(activityId, activity, () => void this.closeAll());
+  }
+
+  #changed(): void {
+    const shown = JSON.stringify(this.view);
+    if (shown !== this.#shown) {
+      this.#shown = shown;
+      this.#enter();
+      for (const listener of this.#listeners) listener();
+    }
+  }
+}
+
+function rowOf(consumer: PracticeConsumer): PracticeRow {
+  const { state, options } = consumer;
+  const topic = options.topics[0];
+  return {
+    name: options.clientId,
+    phase: state.phase,
+    partitions: state.assignment.filter((one) => one.topic === topic).flatMap((one) => one.partitions),
+    messagesPerSecond: state.messagesPerSecond,
+    error: state.error === undefined ? null : { name: state.error.name, message: state.error.message },
+  };
+}

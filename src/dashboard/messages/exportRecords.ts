@@ -1,0 +1,110 @@
+/** Records as JSON or CSV, written piece by piece: neither the text nor the file is ever held as a whole. */
+import { setImmediate as turn } from 'node:timers/promises';
+import { exactText } from '../../messages/bytes.ts';
+import { csvHead, decodedCsvHead, isoTime, writeCsvRow, writeDecodedCsvRow } from '../../messages/csvRow.ts';
+import { isDecoded } from '../../messages/decoded.ts';
+import { isBase64, jsonOfBytes, quoted, sideMembers, writeJsonLine } from '../../messages/jsonLine.ts';
+import type { StoredRecord } from '../../messages/message.ts';
+import { uncommittedOf } from './recordViews.ts';
+
+export type ExportFormat = 'json' | 'jsonl' | 'csv';
+
+export interface ExportTarget {
+  /** Resolves when more may be written. */
+  write(text: string): Promise<void>;
+}
+
+/** Without it Excel takes UTF-8 for an older encoding. */
+const marked = '\uFEFF';
+
+/** Characters that are gathered before they are written. */
+const piece = 64 * 1024;
+
+/** `onProgress` hears after each piece how many records have been written. */
+export async function writeRecords(
+  records: readonly StoredRecord[],
+  format: ExportFormat,
+  target: ExportTarget,
+  onProgress: (done: number) => void,
+): Promise<void> {
+  const { head, foot, between, text } = format === 'csv' ? csvLayout(records) : layouts[format];
+  let gathered: string = head;
+  for (const [index, record] of records.entries()) {
+    gathered += `${index === 0 ? '' : between}${text(record)}`;
+    if (gathered.length >= piece) {
+      await target.write(gathered);
+      gathered = '';
+      onProgress(index + 1);
+      await turn();
+    }
+  }
+  await target.write(gathered + foot);
+}
+
+interface Layout {
+  readonly head: string;
+  readonly between: string;
+  readonly foot: string;
+  readonly text: (record: StoredRecord) => string;
+}
+
+const layouts = {
+  json: { head: '[\n', between: ',\n', foot: '\n]\n', text: jsonOf },
+  jsonl: { head: '', between: '\n', foot: '\n', text: lineOf },
+} as const;
+
+/** With more columns only where they are needed: a script may count columns. */
+function csvLayout(records: readonly StoredRecord[]): Layout {
+  const [head, row] = records.some(isDecoded) ? [decodedCsvHead, writeDecodedCsvRow] : [csvHead, writeCsvRow];
+  const marks = records.some(uncommittedOf);
+  return {
+    head: `${marked}${head}${marks ? ',transaction' : ''}\r\n`,
+    between: '\r\n',
+    foot: '\r\n',
+    text: marks ? (record) => `${row(record)},${uncommittedOf(record) ?? ''}` : row,
+  };
+}
+
+/** As `writeJsonLine` has it. Only a message of an aborted or open transaction names it. */
+function lineOf(record: StoredRecord): string {
+  const uncommitted = uncommittedOf(record);
+  const line = writeJsonLine(record);
+  return uncommitted === null ? line : `${line.slice(0, -1)},"transaction":"${uncommitted}"}`;
+}
+
+/**
+ * One object. A value that is JSON stands there as it is, digit for digit; other text is a string, and bytes that are no
+ * text are `{"base64": …}`. `exactValue` is there only where that does not tell the bytes.
+ */
+export function jsonOf(record: StoredRecord): string {
+  const { partition, offset, timestamp, value, headers, decoded } = record;
+  const uncommitted = uncommittedOf(record);
+  const fields = [
+    `"partition":${partition}`,
+    `"offset":${offset}`,
+    `"timestamp":${timestamp < 0 ? 'null' : JSON.stringify(isoTime(timestamp))}`,
+    sideMembers(record, 'key'),
+    ...(decoded?.value?.json === undefined ? valueFields(value) : [sideMembers(record, 'value')]),
+    `"headers":[${headers.map((header) => `{"key":${quoted(header.key)},"value":${jsonOfBytes(header.value)}}`).join(',')}]`,
+    ...(uncommitted === null ? [] : [`"transaction":"${uncommitted}"`]),
+  ];
+  return `{${fields.join(',')}}`;
+}
+
+function valueFields(bytes: Uint8Array | null): readonly string[] {
+  const exact = jsonOfBytes(bytes);
+  const text = (bytes && exactText(bytes)) ?? '';
+  const json = text.trim();
+  const parsed = parsedJson(json);
+  if (parsed === undefined) return [`"value":${exact}`];
+  const isTold = json === text && parsed !== null && typeof parsed !== 'string' && !isBase64(parsed);
+  return [`"value":${json}`, ...(isTold ? [] : [`"exactValue":${exact}`])];
+}
+
+function parsedJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Timestamps of a stretch of a partition where Kafka does not find messages by time, since one before it is far too late. Some
+ * messages are read, each once, and those between two of them are spread over the time between.
+ */
+import type { StoredRecord } from '../../messages/message.ts';
+import type { ReadingService } from './readingEnds.ts';
+
+export interface TimedCount {
+  readonly timestamp: number;
+  readonly count: number;
+}
+
+interface Sample {
+  readonly offset: number;
+  readonly timestamp: number;
+}
+
+/** About so many messages are read of a stretch. */
+const wanted = 32;
+const together = 6;
+/** Places among which the messages between two samples are spread. */
+const places = 16;
+const kept = 5_000;
+
+export class TimeSamples {
+  readonly #service: ReadingService;
+  /** By partition and offset; a message does not change. */
+  readonly #known = new Map<string, number | undefined>();
+
+  constructor(service: ReadingService) {
+    this.#service = service;
+  }
+
+  /** All messages from an offset to before another; none where no timestamp is usual. */
+  async between(
+    topic: string,
+    partition: number,
+    from: number,
+    end: number,
+    isUsual: (timestamp: number) => boolean,
+  ): Promise<readonly TimedCount[]> {
+    // Multiples of one number, so that a partition that grows is not sampled anew.
+    const step = 2 ** Math.ceil(Math.log2(Math.max(1, (end - from) / wanted)));
+    const offsets = [from];
+    for (let next = (Math.floor(from / step) + 1) * step; next < end - 1; next += step) offsets.push(next);
+    if (end - 1 > from) offsets.push(end - 1);
+    const samples: Sample[] = [];
+    for (let at = 0; at < offsets.length; at += together) {
+      const some = offsets.slice(at, at + together).map(async (offset) => {
+        const timestamp = await this.timeAt(topic, partition, offset, end);
+        if (timestamp !== undefined && isUsual(timestamp)) samples.push({ offset, timestamp });
+      });
+      await Promise.all(some);
+    }
+    return spread(
+      samples.sort((one, other) => one.offset - other.offset),
+      from,
+      end,
+    );
+  }
+
+  /** The timestamp of the first message at or after an offset. */
+  async timeAt(topic: string, partition: number, offset: number, end: number): Promise<number | undefined> {
+    const key = `${topic}/${partition}/${offset}`;
+    if (!this.#known.has(key)) {
+      if (this.#known.size >= kept) this.#known.clear();
+      this.#known.set(key, await this.#read(topic, partition, offset, end));
+    }
+    return this.#known.get(key);
+  }
+
+  async #read(topic: string, partition: number, offset: number, end: number): Promise<number | undefined> {
+    let first: StoredRecord | undefined;
+    let close = (): void => undefined;
+    const reading = await this.#service.read(
+      // One batch comes however large it is.
+      { ranges: [{ topic, partition, offset, until: end }], maxBytes: 1, maxPartitionBytes: 1 },
+      {
+        onRecords: (records) => {
+          first ??= records[0];
+          close();
+        },
+        onError: () => close(),
+      },
+    );
+    close = () => void reading.close();
+    if (first !== undefined) close();
+    await reading.done;
+    return first?.timestamp;
+  }
+}
+
+function spread(samples: readonly Sample[], from: number, end: number): readonly TimedCount[] {
+  return samples.flatMap((sample, index) => {
+    const start = index === 0 ? from : sample.offset;
+    const next = samples[index + 1] ?? { offset: end, timestamp: sample.timestamp };
+    const count = next.offset - start;
+    const parts = Math.min(count, places);
+    return Array.from({ length: parts }, (_, part) => ({
+      timestamp: sample.timestamp + ((next.timestamp - sample.timestamp) * part) / parts,
+      count: Math.floor(((part + 1) * count) / parts) - Math.floor((part * count) / parts),
+    }));
+  });
+}

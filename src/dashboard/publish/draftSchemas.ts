@@ -1,0 +1,129 @@
+/** The schemas of the form: which one a key or value has, what it says of the text, and the presses beside it. */
+import { basename } from 'node:path';
+import type { Localizer } from '../../base/localizer.ts';
+import type { EncoderRequest, LoadedEncoder, TopicEncoder } from '../../client/schemas/encoder.ts';
+import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
+import { isTemplate } from '../../kafkaFile/producerText.ts';
+import { exampleText } from '../../kafkaFile/schemaExample.ts';
+import { type SchemaFormat, writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
+import { schemaFormatOf, tryEncoding } from '../../kafkaFile/schemaUses.ts';
+import type { TemplateFunctions } from '../../kafkaFile/template.ts';
+import { formatOfKind, readOrigin } from '../../schema/origin.ts';
+import type { Side } from '../../schema/wire.ts';
+import type { ToRegister } from '../../ui/schemas/encoders.ts';
+import type { PanelFrame } from '../viewSession.ts';
+import type { SchemaAction, SchemaFacts, SchemaField } from './publishProtocol.ts';
+
+export interface FormSchemas {
+  readonly l10n: Localizer;
+  load(request: EncoderRequest, registry: RegistryService | undefined): Promise<LoadedEncoder>;
+  /** Asks the person; undefined when they cancel. */
+  pick(
+    topic: string,
+    side: Side,
+    registry: RegistryService | undefined,
+  ): Promise<Omit<SchemaFormat, 'name'> | undefined>;
+  open(encoder: TopicEncoder): Promise<void>;
+  register(what: ToRegister): Promise<void>;
+}
+
+type Frame = Pick<PanelFrame, 'connection' | 'post' | 'now'>;
+
+export class DraftSchemas {
+  readonly #frame: Frame;
+  readonly #to: FormSchemas;
+  readonly #loadTemplates: () => Promise<TemplateFunctions>;
+  readonly #recent = new RecentEncoders();
+  /** What was asked last: only that is answered. */
+  readonly #asked = new Map<Side, SchemaField>();
+
+  constructor(frame: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
+    this.#frame = frame;
+    this.#to = schemas;
+    this.#loadTemplates = loadTemplates;
+  }
+
+  async check(field: SchemaField): Promise<void> {
+    const { side, topic, format, schema } = field;
+    this.#asked.set(side, field);
+    const facts = await this.#facts(field);
+    if (this.#asked.get(side) === field)
+      this.#frame.post({ type: 'schemaFacts', about: { side, topic, format, schema }, facts });
+  }
+
+  /** The registry or a file may have changed. */
+  async checkAnew(): Promise<void> {
+    this.#recent.clear();
+    await Promise.all([...this.#asked.values()].map((field) => this.check({ ...field })));
+  }
+
+  async act(action: SchemaAction, field: SchemaField): Promise<void> {
+    const { topic, side } = field;
+    if (action === 'retry') return await this.checkAnew();
+    if (action === 'pick') {
+      const picked = await this.#to.pick(topic, side, this.#frame.connection?.registry);
+      if (picked !== undefined)
+        this.#frame.post({ type: 'schemaPicked', side, ...writeSchemaFormat(picked) });
+      return await this.checkAnew();
+    }
+    const loaded = await this.#load(field);
+    const encoder = loaded.failure ? loaded.local : loaded.encoder;
+    if (action === 'register' && loaded.failure?.toRegister)
+      await this.#to.register(loaded.failure.toRegister);
+    if (action === 'register' || encoder === undefined) return await this.checkAnew();
+    if (action === 'open') return await this.#to.open(encoder);
+    this.#frame.post({ type: 'schemaExample', side, text: exampleText(encoder, side, action === 'random') });
+  }
+
+  /** For a format without a schema, the topic's own: it is offered. */
+  #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
+    const wanted = schemaFormatOf(format, schema) ?? {
+      kind: undefined,
+      origin: readOrigin(''),
+      message: undefined,
+    };
+    const request = { ...wanted, topic, side };
+    const registry = this.#frame.connection?.registry;
+    return this.#recent.get([request, registry?.url], this.#frame.now(), () =>
+      this.#to.load(request, registry),
+    );
+  }
+
+  async #facts(field: SchemaField): Promise<SchemaFacts> {
+    const { text } = field;
+    const loaded = await this.#load(field);
+    const { failure } = loaded;
+    const encoder = loaded.failure ? loaded.local : loaded.encoder;
+    const functions = encoder && text !== null && isTemplate(text) ? await this.#loadTemplates() : undefined;
+    const encoded =
+      encoder && text !== null ? tryEncoding(text, encoder, this.#frame.now(), functions) : undefined;
+    // The form says already that no cluster runs.
+    const isTold = failure?.cause === 'noRegistry' && this.#frame.connection === undefined;
+    return {
+      found: encoder === undefined ? null : this.#described(encoder, failure === undefined),
+      failure:
+        failure === undefined || isTold
+          ? null
+          : { message: failure.message, canRegister: failure.toRegister !== undefined },
+      problems: encoded?.problems ?? [],
+      bytes: encoded === undefined || encoded.problems !== undefined ? null : encoded.bytes.length,
+    };
+  }
+
+  #described(
+    { kind, name, file = '', registered, id }: TopicEncoder,
+    isUsable: boolean,
+  ): SchemaFacts['found'] {
+    const { l10n } = this.#to;
+    const frame = id === undefined ? l10n.t('no schema ID') : `ID ${id}`;
+    return {
+      format: formatOfKind[kind],
+      label:
+        registered === undefined
+          ? basename(file)
+          : l10n.t('{0}, version {1}', registered.subject, registered.version),
+      detail: [name ?? formatOfKind[kind], ...(isUsable ? [frame] : [])].join(' · '),
+    };
+  }
+}

@@ -1,0 +1,172 @@
+/** What the Publish view and its host say to each other. Types only: the validators are in `publishArrival.ts`. */
+import type { Acks } from '../../client/model.ts';
+import type { ProducerField } from '../../kafkaFile/producerFields.ts';
+import type { ProducerText } from '../../kafkaFile/producerText.ts';
+import type { SchemaProblem } from '../../schema/schema.ts';
+import type { Side } from '../../schema/wire.ts';
+
+export type { ProducerField } from '../../kafkaFile/producerFields.ts';
+
+/** From the webview. */
+export type PublishRequest =
+  /** Asks for `facts` about the topic and the key as they stand in the form. */
+  | { readonly type: 'inspect'; readonly topic: string; readonly key: string; readonly keyFormat: string }
+  /** Asks for `schemaFacts`. */
+  | { readonly type: 'checkSchema'; readonly field: SchemaField }
+  | { readonly type: 'schemaAction'; readonly action: SchemaAction; readonly field: SchemaField }
+  | { readonly type: 'publish'; readonly id: string; readonly draft: Draft }
+  /** A part of a value too long for the page's state, and the length of the whole; empty = there is none any more. */
+  | { readonly type: 'keepValue'; readonly part: string; readonly from: number; readonly length: number }
+  /** Ends the waiting of that publish; `sends` tells what it came to. */
+  | { readonly type: 'cancelPublish'; readonly id: string }
+  /** Publishes now and then again, as often as the form says, until it is stopped. One runs at a time. */
+  | { readonly type: 'schedule'; readonly id: string; readonly draft: Draft }
+  | { readonly type: 'stopSchedule' }
+  /** Fills the form with the first PRODUCER block of the clipboard. */
+  | { readonly type: 'pasteKafka' }
+  /** Opens the form as a .kafka document. */
+  | { readonly type: 'saveKafka'; readonly draft: Draft }
+  /** Asks for a file of messages and sends them to the topic; empty = it is asked for, too. */
+  | { readonly type: 'publishFile'; readonly topic: string }
+  | { readonly type: 'clearSends' }
+  | { readonly type: 'createTopic'; readonly topic: string }
+  | { readonly type: 'explainNaming' };
+
+/** To the webview. */
+export type PublishNews =
+  | { readonly type: 'facts'; readonly facts: DraftFacts }
+  | { readonly type: 'schemaFacts'; readonly about: Omit<SchemaField, 'text'>; readonly facts: SchemaFacts }
+  | { readonly type: 'schemaPicked'; readonly side: Side; readonly format: string; readonly schema: string }
+  | { readonly type: 'schemaExample'; readonly side: Side; readonly text: string }
+  /** For a new page: the long value that an earlier one had in the form. */
+  | { readonly type: 'largeValue'; readonly value: string }
+  /** Nothing was sent, for these reasons. */
+  | { readonly type: 'draftProblems'; readonly id: string; readonly problems: readonly DraftProblem[] }
+  /** null = none runs. */
+  | { readonly type: 'schedule'; readonly schedule: Schedule | null }
+  | { readonly type: 'progress'; readonly id: string; readonly sent: number; readonly total: number }
+  /** The newest first. `finished` is the id of the publish that has just ended. */
+  | { readonly type: 'sends'; readonly sends: readonly Send[]; readonly finished: string | null };
+
+/** A record as the form holds it: text, before templates are filled in and anything is encoded. */
+export interface Draft extends ProducerText {
+  /** How many times the record is sent by one press of Publish; each time its templates are filled in anew. */
+  readonly copies: number;
+  /** A schedule ends by itself after so many sends; null = it goes on until it is stopped. */
+  readonly stopAfter: number | null;
+}
+
+/** The key or the value of the form, as far as schemas go. */
+export interface SchemaField {
+  readonly side: Side;
+  readonly topic: string;
+  readonly format: string;
+  readonly schema: string;
+  /** null = there is nothing to check, or too much to check at each pause. */
+  readonly text: string | null;
+}
+
+export type SchemaAction = 'pick' | 'open' | 'example' | 'random' | 'register' | 'retry';
+
+/** Of the schema that a field names; for a format without one, of the topic's. */
+export interface SchemaFacts {
+  /** `avro`, `orders-value, version 3`, `shop.Order · ID 7`. */
+  readonly found: { readonly format: string; readonly label: string; readonly detail: string } | null;
+  readonly failure: { readonly message: string; readonly canRegister: boolean } | null;
+  readonly problems: readonly SchemaProblem[];
+  /** Once encoded; null when the text was not checked, or does not match. */
+  readonly bytes: number | null;
+}
+
+/** Why the form cannot be sent. */
+export interface DraftProblem {
+  /** null = it shows only when the record is made. */
+  readonly field: ProducerField | null;
+  /** Translated. */
+  readonly message: string;
+}
+
+/** Publishing that repeats itself. */
+export interface Schedule {
+  /** Of the send that it adds up to. */
+  readonly id: string;
+  readonly topic: string;
+  /** Milliseconds. */
+  readonly interval: number;
+  /** Records so far. */
+  readonly sent: number;
+  /** It ends with the send that is under way. */
+  readonly isStopping: boolean;
+}
+
+/** What is known about the topic and the key in the form, before anything is sent. */
+export interface DraftFacts {
+  readonly topic: string;
+  readonly key: string;
+  readonly keyFormat: string;
+  readonly exists: boolean;
+  /** Partitions of the topic; of the topic that would be created when it does not exist. */
+  readonly partitions: number;
+  readonly replicas: number;
+  /** Where the key lands; null without a key or a topic, or when it is not the same each time. */
+  readonly keyPartition: number | null;
+  /** The key is a template: each copy has its own. */
+  readonly keyVaries: boolean;
+  readonly finding: NameFinding | null;
+  /** Why a topic of this name may not be created, translated; null when it may, or is there already. */
+  readonly refusal: string | null;
+}
+
+/** The linter's word on a topic name. */
+export interface NameFinding {
+  /** Kafka itself refuses the name: nothing can be created or sent. */
+  readonly blocking: boolean;
+  /** Translated; one sentence each. */
+  readonly messages: readonly string[];
+  /** A better name. */
+  readonly suggestion: string | null;
+  /** The part of it that only a person knows, such as `<service>`: to be typed over. null when it can be used as it is. */
+  readonly gap: { readonly start: number; readonly end: number } | null;
+  readonly ruler: readonly {
+    readonly segment: string;
+    readonly text: string;
+    readonly state: 'kept' | 'added' | 'wrong';
+  }[];
+}
+
+/** One press of Publish and what became of it. */
+export interface Send {
+  readonly id: string;
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+  readonly topic: string;
+  /** The key, shortened; empty without a key. */
+  readonly key: string;
+  readonly tombstone: boolean;
+  readonly copies: number;
+  /** Where the records went: first and last offset per partition. */
+  readonly partitions: readonly {
+    readonly partition: number;
+    readonly first: number;
+    readonly last: number;
+    readonly count: number;
+  }[];
+  readonly milliseconds: number;
+  readonly acks: Acks;
+  /** Of the partition that had fewest in sync when it was sent to; null when nothing was sent. */
+  readonly replicas: { readonly inSync: number; readonly all: number } | null;
+  /** What failed on the way and was sent again; each reason once. */
+  readonly retries: { readonly count: number; readonly reasons: readonly string[] };
+  readonly error: SendError | null;
+  /** For the pencil; null when the record was too large to be kept. */
+  readonly draft: Draft | null;
+}
+
+export interface SendError {
+  /** As Kafka calls it. */
+  readonly name: string;
+  readonly message: string;
+  readonly retriable: boolean;
+  /** Why acks=all was refused, where that was it: how many replicas were in sync, and how many `min.insync.replicas` wants. */
+  readonly shortage?: { readonly inSync: number; readonly needed: number } | undefined;
+}

@@ -1,0 +1,123 @@
+/**
+ * What a lesson is: steps that a person takes on the live cluster, each with a check of what the cluster did. A step is done when its
+ * outcome is there, whoever brought it about and however.
+ */
+
+import type { ClusterReading } from '../clusters/live/clusterReading.ts';
+import type { ConsumerReading } from '../dashboard/groups/practicePool.ts';
+import type { PanelView } from '../dashboard/panelProtocol.ts';
+import type { ShownInPanel } from '../dashboard/shownInPanel.ts';
+import type { ClusterEvent, NodeStatus } from '../server/control.ts';
+
+/** The lessons' own: they write to no other topic, and read with no other group. */
+export const learnTopic = 'learn.order.event.created.v1';
+export const learnGroup = 'learn';
+
+/** The cluster at one moment. */
+export interface Facts {
+  /** Milliseconds since the epoch. */
+  readonly at: number;
+  readonly reading: ClusterReading;
+  readonly nodes: readonly NodeStatus[];
+  /** The practice consumers of `learnGroup`, killed ones too. */
+  readonly consumers: readonly ConsumerReading[];
+  /** The client ids of the applications that are connected. */
+  readonly clients: readonly string[];
+  /** What was written to `learnTopic` since the lesson began, where the lesson asks for it. */
+  readonly written: readonly WrittenMessage[];
+  readonly shown: Readonly<Partial<ShownInPanel>>;
+}
+
+export interface WrittenMessage {
+  readonly partition: number;
+  readonly offset: number;
+  /** null = it has none. */
+  readonly key: string | null;
+}
+
+/** A step from its opening until now. */
+export interface Run {
+  /** As it was when the lesson began. */
+  readonly start: Facts;
+  readonly before: Facts;
+  readonly now: Facts;
+  /** All looks since it was opened, oldest first. */
+  readonly looks: readonly Facts[];
+  /** What the cluster has told since then, oldest first. */
+  readonly events: readonly ClusterEvent[];
+}
+
+export type Check =
+  | {
+      readonly kind: 'waiting';
+      /** What is still missing, for whoever wonders why nothing happens. */
+      readonly missing?: string;
+      /** Seconds that the cluster waits, and how many of them have passed. */
+      readonly meter?: { readonly text: string; readonly passed: number; readonly of: number };
+    }
+  | {
+      readonly kind: 'seen';
+      readonly text: string;
+      /** A topic that was created for the lesson: it goes when the lessons are removed. */
+      readonly created?: string;
+    }
+  /** Something else was done. */
+  | { readonly kind: 'astray'; readonly text: string; readonly undo: Act };
+
+/** What a button does. */
+export interface Act {
+  readonly label: string;
+  run(tools: Tools): Promise<unknown> | unknown;
+}
+
+export interface Step {
+  task(run: Run): string;
+  /** What its button does; undefined while there is nothing to do but wait. */
+  act(run: Run): Act | undefined;
+  check(run: Run): Check;
+}
+
+export interface Lesson {
+  /** Kept by VS Code for whoever has done it. */
+  readonly id: string;
+  readonly title: string;
+  readonly minutes: number;
+  /** The topic is there before the first step. */
+  readonly usesTopic?: true;
+  /** Messages arrive in the topic while the lesson is open. */
+  readonly hasTraffic?: true;
+  /** Checks need the messages themselves. */
+  readonly readsMessages?: true;
+  /** It needs three brokers that all run, and takes some down. */
+  readonly killsBrokers?: true;
+  /** Runs once when the lesson begins, after the topic is there. */
+  begin?(tools: Tools): Promise<unknown>;
+  readonly steps: readonly Step[];
+  readonly why: { readonly question: string; readonly answer: string; readonly act: Act };
+}
+
+/** What steps do to the cluster and in the editor. */
+export interface Tools {
+  startCluster(): Promise<unknown>;
+  createTopic(): Promise<void>;
+  /** One message to the topic for each key. */
+  publish(orders: readonly Order[]): Promise<void>;
+  letArrive(): void;
+  /** So many practice consumers; the rate is of each of them. */
+  practise(count: number, messagesPerSecond?: number): Promise<void>;
+  killConsumer(name: string): Promise<void>;
+  changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void>;
+  show(target: Target): Promise<unknown>;
+  runCommand(command: string, argument?: unknown): Promise<unknown>;
+}
+
+export interface Order {
+  readonly key: string;
+  readonly event: string;
+}
+
+export interface Target {
+  readonly view: PanelView;
+  readonly topic?: string;
+  readonly group?: string;
+}

@@ -1,0 +1,61 @@
+/** What several lessons do with brokers. */
+import type { Localizer } from '../../base/localizer.ts';
+import type { Act, Check, Facts, Run, Step } from '../lesson.ts';
+
+export function openCluster(l10n: Localizer): Act {
+  return { label: l10n.t('Open Cluster'), run: (tools) => tools.show({ view: 'cluster' }) };
+}
+
+export function startBroker(l10n: Localizer, nodeId: number): Act {
+  return {
+    label: l10n.t('Start broker {0}', nodeId),
+    run: (tools) => tools.changeNode('startNode', nodeId),
+  };
+}
+
+/** undefined once it is down. */
+export function killBroker(l10n: Localizer, { nodes }: Facts, nodeId: number): Act | undefined {
+  if (nodes.find((node) => node.nodeId === nodeId)?.state !== 'running') return undefined;
+  return {
+    label: l10n.t('Kill broker {0}', nodeId),
+    run: (tools) => tools.changeNode('killNode', nodeId),
+  };
+}
+
+export function downBrokers({ nodes }: Facts): readonly number[] {
+  return nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId);
+}
+
+/** Nothing yet, or something else than the crash that the step is about. */
+export function notKilled({ now }: Run, wanted: number, l10n: Localizer): Check {
+  const [down] = downBrokers(now);
+  if (down === undefined) return { kind: 'waiting' };
+  const text =
+    down === wanted
+      ? l10n.t('Broker {0} was stopped, not killed: it handed over its work first.', down)
+      : l10n.t('Broker {0} is down, not broker {1}.', down, wanted);
+  return { kind: 'astray', text, undo: startBroker(l10n, down) };
+}
+
+/** The end of a lesson that has taken brokers down. */
+export function startDownBrokers(l10n: Localizer): Pick<Step, 'task' | 'act'> {
+  return {
+    task: ({ before }) => {
+      const down = downBrokers(before);
+      return down.length === 1
+        ? l10n.t('Start broker {0} again.', down[0] ?? 0)
+        : l10n.t('Start all brokers again.');
+    },
+    act: ({ now }) => {
+      const down = downBrokers(now);
+      return down.length === 1
+        ? startBroker(l10n, down[0] ?? 0)
+        : {
+            label: l10n.t('Start all brokers'),
+            run: async (tools) => {
+              await Promise.all(down.map((nodeId) => tools.changeNode('startNode', nodeId)));
+            },
+          };
+    },
+  };
+}

@@ -1,0 +1,95 @@
+/** Lesson 3: lag grows while messages arrive faster than they are read. */
+import type { Localizer } from '../../base/localizer.ts';
+import { arrivedIn, groupOf, lagOf, lookBefore, sum } from '../facts.ts';
+import { type Act, type Check, type Lesson, learnGroup, learnTopic, type Step } from '../lesson.ts';
+
+const slowRate = 10;
+/** Milliseconds over which a speed is measured. */
+const span = 3_000;
+const leastPerSecond = 20;
+const highLag = 50;
+const lowLag = 30;
+
+export function lag(l10n: Localizer): Lesson {
+  return {
+    id: 'lag',
+    title: l10n.t('Lag'),
+    minutes: 3,
+    usesTopic: true,
+    steps: [traffic(l10n), slowConsumer(l10n), fastConsumer(l10n)],
+    why: {
+      question: l10n.t('Why does lag matter?'),
+      answer: l10n.t(
+        'It shows how far your application is behind. The Groups view also shows it in seconds.',
+      ),
+      act: openGroups(l10n),
+    },
+  };
+}
+
+function traffic(l10n: Localizer): Step {
+  return {
+    task: () => l10n.t('Let 30 messages arrive each second.'),
+    act: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.letArrive() }),
+    check: (run): Check => {
+      const earlier = lookBefore(run, span);
+      const grown = sum(arrivedIn({ ...run, before: earlier ?? run.now }).map(({ count }) => count));
+      const perSecond = earlier === undefined ? 0 : (grown * 1_000) / (run.now.at - earlier.at);
+      return perSecond < leastPerSecond
+        ? {
+            kind: 'waiting',
+            missing: l10n.t('Messages that arrive each second: {0}.', Math.round(perSecond)),
+          }
+        : { kind: 'seen', text: l10n.t('{0} messages arrive each second.', Math.round(perSecond)) };
+    },
+  };
+}
+
+function slowConsumer(l10n: Localizer): Step {
+  return {
+    task: () => l10n.t('Read them with one slow consumer.'),
+    act: () => ({
+      label: l10n.t('Start a slow consumer'),
+      run: (tools) => tools.practise(1, slowRate),
+    }),
+    check: (run): Check => {
+      const members = groupOf(run.now)?.members.length ?? 0;
+      if (members !== 1) {
+        const missing = l10n.t('Members of the group {0}: {1}. One is needed.', learnGroup, members);
+        return { kind: 'waiting', missing };
+      }
+      const earlier = lookBefore(run, span);
+      const [from, to] = [earlier && lagOf(earlier), lagOf(run.now)];
+      if (earlier === undefined || from === undefined || to === undefined) return { kind: 'waiting' };
+      const perSecond = ((to - from) * 1_000) / (run.now.at - earlier.at);
+      return perSecond >= 1 && to > highLag
+        ? { kind: 'seen', text: l10n.t('The lag grows by {0} messages each second.', Math.round(perSecond)) }
+        : { kind: 'waiting', missing: l10n.t('The lag is {0}, and hardly grows.', to) };
+    },
+  };
+}
+
+function fastConsumer(l10n: Localizer): Step {
+  return {
+    task: () => l10n.t('Let the consumer read 50 messages each second.'),
+    act: () => openGroups(l10n),
+    check: ({ looks, now }): Check => {
+      const lags = looks.map((look) => ({ at: look.at, lag: lagOf(look) ?? 0 }));
+      const highest = lags.reduce((one, other) => (other.lag >= one.lag ? other : one));
+      const current = lagOf(now);
+      if (current === undefined || current >= lowLag || highest.lag <= highLag) {
+        const missing = l10n.t('The lag is {0}. Raise the speed of the practice consumer.', current ?? '?');
+        return { kind: 'waiting', missing };
+      }
+      const seconds = Math.round((now.at - highest.at) / 1_000);
+      return { kind: 'seen', text: l10n.t('The consumer caught up in {0} s.', seconds) };
+    },
+  };
+}
+
+function openGroups(l10n: Localizer): Act {
+  return {
+    label: l10n.t('Open Groups'),
+    run: (tools) => tools.show({ view: 'groups', topic: learnTopic, group: learnGroup }),
+  };
+}

@@ -1,0 +1,101 @@
+/** Lesson 9: what a new controller had to read while Kafka kept its metadata in ZooKeeper. */
+import type { Localizer } from '../../base/localizer.ts';
+import { compare } from '../../dashboard/comparison/comparison.ts';
+import type { PlayedFault } from '../../dashboard/comparison/comparisonProtocol.ts';
+import type { Act, Check, Lesson, Run, Step } from '../lesson.ts';
+import { downBrokers, openCluster, startDownBrokers } from './brokers.ts';
+import { killController } from './controller.ts';
+
+const manyPartitions = 100_000;
+
+export function zookeeper(l10n: Localizer): Lesson {
+  return {
+    id: 'zookeeper',
+    title: l10n.t('Without ZooKeeper'),
+    minutes: 3,
+    killsBrokers: true,
+    steps: [openComparison(l10n), killAndCompare(l10n), choosePartitions(l10n), startAgain(l10n)],
+    why: {
+      question: l10n.t('Why did Kafka remove ZooKeeper?'),
+      answer: l10n.t(
+        'It was a second system to run, and each new controller had to read all metadata from it.',
+      ),
+      act: openCluster(l10n),
+    },
+  };
+}
+
+function openComparison(l10n: Localizer): Step {
+  return {
+    task: () => l10n.t('Open the Cluster view, and select ZooKeeper there.'),
+    act: () => openCluster(l10n),
+    check: ({ now }): Check =>
+      now.shown.comparedPartitions === undefined
+        ? {
+            kind: 'waiting',
+            missing: l10n.t('The Cluster view does not show ZooKeeper. Select it below the brokers.'),
+          }
+        : { kind: 'seen', text: l10n.t('It compares this cluster with a model of Kafka 3.9 and ZooKeeper.') },
+  };
+}
+
+function killAndCompare(l10n: Localizer): Step {
+  const { task, act, check } = killController(l10n);
+  return {
+    task,
+    act,
+    check: (run) => {
+      const killed = check(run);
+      const played = killed.kind === 'seen' ? playedIn(run) : undefined;
+      if (played === undefined) return killed;
+      const { readsFirst } = played.zookeeper;
+      const text = l10n.t(
+        'The new controller read nothing first. With ZooKeeper, it would read {0} entries.',
+        readsFirst,
+      );
+      return { kind: 'seen', text };
+    },
+  };
+}
+
+function choosePartitions(l10n: Localizer): Step {
+  const open: Act = openCluster(l10n);
+  return {
+    task: () => l10n.t('In the row for a large cluster, select 100,000 partitions.'),
+    act: () => open,
+    check: ({ now }): Check =>
+      (now.shown.comparedPartitions ?? 0) < manyPartitions
+        ? { kind: 'waiting', missing: l10n.t('Fewer partitions are selected.') }
+        : {
+            kind: 'seen',
+            text: l10n.t(
+              'With ZooKeeper, a new controller would read for many seconds. With KRaft, it reads nothing.',
+            ),
+          },
+  };
+}
+
+function startAgain(l10n: Localizer): Step {
+  return {
+    ...startDownBrokers(l10n),
+    check: ({ now }): Check =>
+      downBrokers(now).length === 0
+        ? { kind: 'seen', text: l10n.t('All brokers run, and they keep the metadata themselves.') }
+        : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
+  };
+}
+
+/** What the comparison says of the last fault in this step. */
+function playedIn({ now, events }: Run): PlayedFault | undefined {
+  const { cluster } = now.reading;
+  const wish = { fault: 'latest', partitions: manyPartitions } as const;
+  const { played } = compare(wish, {
+    cluster,
+    events,
+    brokers: now.nodes.length,
+    // Times are not told here.
+    sessionMs: 1_000,
+    now: now.at,
+  });
+  return played?.kind === 'fault' ? played : undefined;
+}

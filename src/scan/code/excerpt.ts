@@ -1,0 +1,130 @@
+/**
+ * Shortens a long Java or Scala file before it is parsed. It removes the methods and statements that cannot affect a topic name,
+ * and the comments. In apache/kafka, that is two thirds of the text.
+ */
+import { partitionPoint } from '../../base/partitionPoint.ts';
+import { column, rowLength, type SyntaxTree } from '../syntaxTree.ts';
+import { type Layout, layoutOf, type Method, type Range } from './layout.ts';
+import type { Import } from './program.ts';
+
+/** Shorter bodies are always kept. They include getters, setters and factories. */
+const minBodyLength = 120;
+/** Callers of callers are followed this far. After that, the whole file is parsed. */
+const maxCallerRounds = 12;
+
+/** The variable that a statement declares or assigns: `String topic = …`, `this.topic = …`. */
+const assignment =
+  /^(?!(?:return|else|case|default|do|throw|yield|assert)\b)[\w$.<>[\], ?]{0,300}?(?<![\w$])([\w$]+)\s*=(?!=)/;
+/** A statement that is only a call. The group is the collection that it adds to, if any. */
+const callStatement =
+  /^(?!(?:if|for|while|try|switch|return|throw|yield|assert|synchronized|super|this)\s*\()(?:(?:this\.)?([\w$]+)\.(?:add|put|set)\w*|[\w$.]+)\(/;
+
+export interface Excerpt {
+  readonly text: string;
+  /** The imports that were removed from the text. */
+  readonly imports: readonly Import[];
+  /** Returns the tree of the excerpt with the text and the offsets of the whole file. */
+  restore(tree: SyntaxTree): SyntaxTree;
+}
+
+/** Keeps the code that matches one of the `patterns`, and the code that it gets its values from. Returns undefined to keep all. */
+export function excerptOf(text: string, isJava: boolean, patterns: readonly RegExp[]): Excerpt | undefined {
+  const layout = layoutOf(text, isJava);
+  const removable = layout && removableCode(text, layout, patterns);
+  if (layout === undefined || removable === undefined) return undefined;
+  const cuts = [...layout.comments, ...layout.imports, ...removable].sort((a, b) => a.start - b.start);
+  const pieces = [...cuts, { start: text.length }].map(({ start }, index) =>
+    text.slice(cuts[index - 1]?.end ?? 0, start),
+  );
+  return {
+    text: pieces.join(''),
+    imports: layout.imports.map(({ module, local }) => ({ module, local })),
+    restore: (tree) => ({ ...tree, text, nodes: restoreOffsets(tree.nodes, cuts) }),
+  };
+}
+
+/** A pattern for any of the words, or no pattern if there are none. */
+export function wordPatterns(words: readonly string[], after = String.raw`(?![\w$])`): readonly RegExp[] {
+  const escaped = [...new Set(words)].map((word) => word.replace(/\W/g, '\\$&'));
+  return escaped.length === 0 ? [] : [new RegExp(String.raw`(?<![\w$])(?:${escaped.join('|')})${after}`)];
+}
+
+function removableCode(
+  text: string,
+  { methods, textFields, otherCallables }: Layout,
+  seeds: readonly RegExp[],
+): readonly Range[] | undefined {
+  const patterns = [
+    ...seeds,
+    ...wordPatterns(otherCallables),
+    ...wordPatterns(textFields, String.raw`\s*(?:=(?!=)|\+=|\.(?:add|put)\w*\()`),
+  ];
+  const needed = new Set<Method>();
+  let added: readonly RegExp[] = patterns;
+  for (let round = 0; added.length > 0; round += 1) {
+    if (round === maxCallerRounds) return undefined;
+    const current = added;
+    const found = methods.filter(
+      (method) => !needed.has(method) && matchesAny(current, text.slice(method.start, method.end)),
+    );
+    for (const method of found) needed.add(method);
+    // The callers of a needed method may pass the topic to it.
+    added = wordPatterns(found.flatMap(({ name, takesTopic }) => (takesTopic ? [name] : [])));
+    patterns.push(...added);
+  }
+  return methods.flatMap((method): readonly Range[] => {
+    const { start, end, returnsText, testStart } = method;
+    if (!needed.has(method) && testStart !== undefined) return [{ start: testStart, end: end + 1 }];
+    if (end - start < minBodyLength || returnsText) return [];
+    return needed.has(method) ? removableStatements(text, method, patterns) : [method];
+  });
+}
+
+/** Goes backwards through a body, and keeps the statements that give a value to a variable that kept code mentions. */
+function removableStatements(text: string, method: Method, patterns: readonly RegExp[]): readonly Range[] {
+  const mentioned = new Set<string>();
+  const removable: Range[] = [];
+  let keptEnd = method.end;
+  for (const statement of method.statements.toReversed()) {
+    for (const word of text.slice(statement.end, keptEnd).match(/[\w$]+/g) ?? []) mentioned.add(word);
+    const code = text.slice(statement.start, statement.end);
+    const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
+    const effect = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
+    // The last part of a statement that contains a lambda, or of the header of a loop, has unmatched parentheses.
+    const isRemovable =
+      effect !== null && !mentioned.has(effect[1] ?? '') && isBalanced(code) && !matchesAny(patterns, code);
+    if (isRemovable) removable.push({ start: statement.start, end: statement.end - 1 });
+    keptEnd = isRemovable ? statement.start : statement.end;
+  }
+  return removable;
+}
+
+function matchesAny(patterns: readonly RegExp[], code: string): boolean {
+  return patterns.some((pattern) => pattern.test(code));
+}
+
+function isBalanced(code: string): boolean {
+  return code.split('(').length === code.split(')').length;
+}
+
+function restoreOffsets(nodes: Int32Array, cuts: readonly Range[]): Int32Array {
+  /** For each cut: its offset in the excerpt, and the length that is removed up to and including it. */
+  const positions: number[] = [];
+  const shifts: number[] = [];
+  for (const { start, end } of cuts) {
+    positions.push(start - (shifts.at(-1) ?? 0));
+    shifts.push((shifts.at(-1) ?? 0) + end - start);
+  }
+  // The number of cuts before the current node. Nodes are in the order of their starts.
+  let before = 0;
+  for (let row = 0; row < nodes.length; row += rowLength) {
+    const start = nodes[row + column.start] ?? 0;
+    const end = nodes[row + column.end] ?? 0;
+    while (before < positions.length && (positions[before] ?? 0) <= start) before += 1;
+    const containsCut = before < positions.length && (positions[before] ?? 0) < end;
+    const beforeEnd = containsCut ? partitionPoint(positions, (position) => position < end) : before;
+    nodes[row + column.start] = start + (shifts[before - 1] ?? 0);
+    nodes[row + column.end] = end + (shifts[beforeEnd - 1] ?? 0);
+  }
+  return nodes;
+}

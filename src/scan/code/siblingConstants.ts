@@ -1,0 +1,60 @@
+/** Finds topic names that nothing uses yet: the other constants in a class, enum or object of topic names. */
+
+import { illegality } from '../../naming/legality.ts';
+import type { Declaration, Expression, Program, Text } from './program.ts';
+import { addTo } from './scopes.ts';
+
+/** Constants that stand among topic names and are something else. */
+const otherPurpose =
+  /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
+
+/** `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name distinguishes groups of the same name. */
+const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)?(?: \d+)?$/i;
+
+interface Constant {
+  readonly name: string;
+  readonly text: Text;
+}
+
+/** `isTopicAt` reports whether the literal that starts at an offset is already known to be a topic name. */
+export function siblingConstants(
+  { declarations, text: source }: Program,
+  isTopicAt: (start: number) => boolean,
+): readonly Text[] {
+  const topLevelClasses = source.match(/^(?:\w+ )*(?:class|object|interface) \w+/gm) ?? [];
+  const isOnlyTopics = topLevelClasses.length === 1 && topLevelClasses[0].endsWith('Topics');
+  return [...groupConstants([...declarations.values()].flat())].flatMap(([group, constants]) => {
+    const known = constants.filter(({ text }) => isTopicAt(text.start));
+    if (known.length === 0) return [];
+    // The group, the class around it or each constant must have "topic" in its name.
+    const isNamedTopic = ({ name }: Constant): boolean =>
+      topicsGroup.test(group) || /topic/i.test(name) || (isOnlyTopics && group !== '');
+    if (!known.some(isNamedTopic)) return [];
+    // A name without a separator among names that all have one is something else.
+    const needsSeparator = known.every(({ text }) => /[._-]/.test(text.value));
+    return constants
+      .filter((constant) => isNamedTopic(constant) && !otherPurpose.test(constant.name))
+      .map(({ text }) => text)
+      .filter(({ value }) => illegality(value) === undefined && /^[a-z].*[a-z\d]$/i.test(value))
+      .filter(({ value }) => !needsSeparator || /[._-]/.test(value));
+  });
+}
+
+/** Groups constants by their class or object. Each constructor argument of enum entries is a group of its own. */
+function groupConstants(declarations: readonly Declaration[]): ReadonlyMap<string, readonly Constant[]> {
+  const groups = new Map<string, Constant[]>();
+  const add = (group: string, name: string, value: Expression): void => {
+    if (value.kind === 'text') addTo(groups, group, { name, text: value });
+  };
+  for (const { name, owner, type, value, from, parameter, isFunction, isAssignment } of declarations) {
+    if (value === undefined || parameter !== undefined || isFunction === true || isAssignment === true)
+      continue;
+    if (value.kind === 'mapping')
+      for (const entry of value.entries) add(`${name} ${value.at}`, entry.key, entry.value);
+    else if (value.kind === 'call' && owner !== undefined && type === owner)
+      for (const [index, argument] of value.arguments.entries())
+        add(`${owner} ${index}`, name, argument.value);
+    else if (owner !== undefined || from === 0) add(owner ?? '', name, value);
+  }
+  return groups;
+}

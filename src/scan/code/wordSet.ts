@@ -1,0 +1,64 @@
+/**
+ * The identifiers of a program, as sorted hashes. It shows which files may use a name without reading them again, and takes about
+ * 1 kB per file. A collision only causes one needless analysis.
+ */
+import { partitionPoint } from '../../base/partitionPoint.ts';
+
+export type WordSet = Int32Array;
+
+const fnvOffset = 0x811c9dc5 | 0;
+const fnvPrime = 0x01000193;
+const recentSize = 1024;
+const callMark = '(';
+/** 1 for the ASCII characters of identifiers. */
+const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
+  Number(/[\w$]/.test(String.fromCharCode(code))),
+);
+
+/** A word set also contains this variant of each word that arguments or type arguments follow. */
+export function calledWord(word: string): string {
+  return word + callMark;
+}
+
+export function hashWord(word: string): number {
+  let hash = fnvOffset;
+  for (let index = 0; index < word.length; index += 1) hash = mix(hash, word.charCodeAt(index));
+  return hash;
+}
+
+export function wordSetOf(text: string): WordSet {
+  const hashes: number[] = [];
+  // Drops most repetitions, so that little is left to sort.
+  const recent = new Int32Array(recentSize);
+  const add = (hash: number): void => {
+    if (recent[hash & (recentSize - 1)] === hash) return;
+    recent[hash & (recentSize - 1)] = hash;
+    hashes.push(hash);
+  };
+  let hash = fnvOffset;
+  for (let index = 0; index <= text.length; index += 1) {
+    const code = index < text.length ? text.charCodeAt(index) : 0;
+    if (code > 127 || isWordCharacter[code] === 1) {
+      hash = mix(hash, code);
+    } else if (hash !== fnvOffset) {
+      add(hash);
+      if (startsArguments(code === 32 ? text[index + 1] : text[index]))
+        add(mix(hash, callMark.charCodeAt(0)));
+      hash = fnvOffset;
+    }
+  }
+  const sorted = new Int32Array(hashes).sort();
+  return sorted.filter((word, index) => index === 0 || word !== sorted[index - 1]);
+}
+
+export function hasWord(words: WordSet, hash: number): boolean {
+  return words[partitionPoint(words, (word) => word < hash)] === hash;
+}
+
+function startsArguments(character: string | undefined): boolean {
+  return character === '(' || character === '<' || character === '[' || character === '{';
+}
+
+function mix(hash: number, code: number): number {
+  return Math.imul(hash ^ code, fnvPrime);
+}

@@ -1,0 +1,44 @@
+/** Extracts the name that a module declares in its Spring configuration or manifest. Only the linter's bundle may import it, because it needs YAML. */
+import { settingsOf } from './text/configTree.ts';
+import { propertiesTree } from './text/properties.ts';
+import { yamlTrees } from './text/yamlTree.ts';
+
+/** Returns `spring.application.name`, or its default if the value is a placeholder. */
+export function springApplicationName(fileName: string, text: string): string | undefined {
+  const trees = fileName.endsWith('.properties') ? [propertiesTree(text)] : yamlTrees(text);
+  const value = trees
+    .flatMap((tree) => settingsOf(tree))
+    .find(({ path }) => path.join('.') === 'spring.application.name')?.text.value;
+  return literal(value?.replace(/^\$\{[^:}]+:(.*)\}$/, '$1'));
+}
+
+/** Returns the package name in a manifest. `read` is called only for formats that declare one. */
+export function manifestName(fileName: string, read: () => string): string | undefined {
+  switch (fileName) {
+    case 'package.json':
+    case 'project.json':
+    case 'composer.json':
+      return literal(/"name"\s*:\s*"(?:[^"/]*\/)?([^"]*)"/.exec(read())?.[1]);
+    case 'pom.xml':
+      return literal(/<artifactId>([^<]*)</.exec(read().replace(/<parent>.*?<\/parent>/s, ''))?.[1]);
+    case 'go.mod':
+      return literal(
+        /^module\s+(\S+)/m
+          .exec(read())?.[1]
+          ?.replace(/\/v\d+$/, '')
+          .split('/')
+          .at(-1),
+      );
+    case 'Cargo.toml':
+    case 'pyproject.toml':
+    case 'build.sbt':
+      return literal(/^name\s*:?=\s*["']([^"']*)/m.exec(read())?.[1]);
+    default:
+      return undefined;
+  }
+}
+
+/** Rejects values that a build tool fills in, such as `@project.name@`. */
+function literal(value: string | undefined): string | undefined {
+  return value !== undefined && /^[\w. -]+$/.test(value) ? value : undefined;
+}

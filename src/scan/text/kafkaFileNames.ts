@@ -1,0 +1,15 @@
+/** The topics of a `.kafka` file; one with a template in it is known only when it runs. */
+import { parseKafkaFile } from '../../kafkaFile/parse.ts';
+import type { Found, Source } from '../recogniser.ts';
+
+export function findInKafkaFile({ text }: Source): Found {
+  return {
+    names: parseKafkaFile(text).blocks.flatMap(({ start, block }) =>
+      block.properties
+        .filter(
+          ({ name, value }) => name.text === 'topic' && value.text !== '' && !/\{\{|\$\{/.test(value.text),
+        )
+        .map(({ value }) => ({ name: value.text, start: start + value.start, end: start + value.end })),
+    ),
+  };
+}

@@ -1,0 +1,47 @@
+/** The rows of the tree that say what goes on. Pure. */
+
+import { joined, type Words } from '../base/words.ts';
+import type { RunningActivity } from '../clusters/live/activities.ts';
+import { activityIcon, activityWords } from './activityWords.ts';
+import type { TreeNode } from './tree.ts';
+
+/** Nothing while nothing goes on. */
+export function activityRows(running: readonly RunningActivity[], words: Words): readonly TreeNode[] {
+  if (running.length === 0) return [];
+  const label = words.t('Running');
+  const description = words.count(running.length);
+  return [
+    {
+      id: 'activities',
+      target: {},
+      view: {
+        label,
+        description,
+        icon: 'pulse',
+        context: 'activities',
+        collapsible: 'expanded',
+        spoken: `${label}: ${description}`,
+      },
+      children: running.map((one) => activityRow(one, words)),
+    },
+  ];
+}
+
+function activityRow({ id, activity }: RunningActivity, words: Words): TreeNode {
+  const { label, description } = activityWords(activity, words);
+  const spoken = joined([label, description]);
+  return {
+    id: `activity ${id}`,
+    target: { activity: id },
+    view: {
+      label,
+      description,
+      tooltip: spoken,
+      icon: activityIcon(activity),
+      context: 'activity',
+      collapsible: 'none',
+      spoken,
+    },
+    children: [],
+  };
+}

@@ -1,0 +1,48 @@
+/** What goes on, in words. Pure. */
+import type { Localizer } from '../base/localizer.ts';
+import type { Activity } from '../clusters/live/activities.ts';
+
+/** The description says where, and is empty when the label says all. */
+export interface ActivityWords {
+  readonly label: string;
+  readonly description: string;
+}
+
+export function activityWords(activity: Activity, l10n: Localizer): ActivityWords {
+  switch (activity.kind) {
+    case 'schedule':
+      return {
+        label: l10n.t('Publishing every {0}', intervalText(activity.interval)),
+        description: activity.topic,
+      };
+    case 'practice':
+      return {
+        label: l10n.t('Practice consumers: {0}', activity.consumers),
+        description: activity.group,
+      };
+    case 'example':
+      return {
+        label: l10n.t('Example traffic: {0} messages/s', activity.messagesPerSecond),
+        description: '',
+      };
+    case 'consumer':
+      return { label: l10n.t('Consuming'), description: activity.topic };
+  }
+}
+
+/** A codicon's name. */
+export function activityIcon({ kind }: Activity): string {
+  return kind === 'practice' || kind === 'consumer' ? 'person' : 'send';
+}
+
+/** In the largest unit that it fills: `500 ms`, `90 s`, `5 min`. */
+function intervalText(milliseconds: number): string {
+  const [unit, length] = units.find(([, size]) => milliseconds % size === 0) ?? ['ms', 1];
+  return `${milliseconds / length} ${unit}`;
+}
+
+const units = [
+  ['h', 3_600_000],
+  ['min', 60_000],
+  ['s', 1_000],
+] as const;

@@ -1,0 +1,254 @@
+/** Rows of brokers: who runs, who is the controller, what each leads. Pure: data in, nodes out. */
+
+import { joined, type Words } from '../base/words.ts';
+import type { ClusterInfo } from '../client/model.ts';
+import { faultWords } from '../clusters/embedded/faultChoices.ts';
+import type { NodeState, NodeStatus } from '../server/control.ts';
+import { configsNode, type KnownConfigs } from './configItems.ts';
+import { brokerOwner, type ConfigOwner } from './configOwner.ts';
+import type { ItemView, TreeNode } from './tree.ts';
+
+/**
+ * @param nodes those of the embedded cluster, dead ones too; empty for a cluster of somebody else
+ * @param configs of brokers whose configs were looked at
+ */
+export function brokersNode(
+  cluster: ClusterInfo,
+  nodes: readonly NodeStatus[],
+  configs: (owner: ConfigOwner) => KnownConfigs | undefined,
+  words: Words,
+): TreeNode {
+  const ids = brokerIds(cluster, nodes);
+  const children = ids.map((id) => {
+    const node = brokerNode(id, cluster, nodes, words);
+    const owner = brokerOwner(id);
+    // Only a broker that runs can say what it goes by.
+    return node.view.collapsible === 'none'
+      ? node
+      : { ...node, children: [configsNode(owner, configs(owner), words)] };
+  });
+  const alive = cluster.brokers.filter(({ unreachable }) => unreachable !== true).length;
+  const description = alive === ids.length ? words.count(alive) : words.t('{0} of {1}', alive, ids.length);
+  const label = words.t('Brokers');
+  return {
+    id: 'brokers',
+    target: {},
+    view: {
+      label,
+      description,
+      icon: 'server-environment',
+      context: 'brokers',
+      collapsible: 'expanded',
+      spoken: joined([label, description]),
+    },
+    children,
+  };
+}
+
+/** Those that are down are known by their replicas, or by the cluster that is ours. */
+export function brokerIds({ brokers, topics }: ClusterInfo, nodes: readonly NodeStatus[]): readonly number[] {
+  const replicas = topics.flatMap(({ partitions }) => partitions.flatMap((one) => one.replicas));
+  const ids = new Set([...brokers.map(({ id }) => id), ...replicas, ...nodes.map(({ nodeId }) => nodeId)]);
+  return [...ids].toSorted((one, other) => one - other);
+}
+
+function brokerNode(id: number, cluster: ClusterInfo, nodes: readonly NodeStatus[], words: Words): TreeNode {
+  const listed = cluster.brokers.find((broker) => broker.id === id);
+  const own = nodes.find((node) => node.nodeId === id);
+  const ownAddress = own === undefined ? '' : `127.0.0.1:${own.port}`;
+  const address = listed === undefined ? ownAddress : `${listed.host}:${listed.port}`;
+  const isThere = listed !== undefined && listed.unreachable !== true;
+  const state = own?.state ?? (isThere ? 'running' : 'unreachable');
+  const drill = own?.drill;
+  const faults = own?.faults ?? [];
+  // Cut off from the others, a broker only believes to be the controller.
+  const isController = cluster.controllerId === id && drill?.kind !== 'isolated';
+  const row = {
+    id,
+    address,
+    isController,
+    drill: drillView(drill, faults, words),
+    isCutOff: drill !== undefined,
+  };
+  const view =
+    state === 'running'
+      ? runningView(row, cluster, listed === undefined, words)
+      : downView(row, state, words);
+  const suffered = faults.length === 0 ? undefined : 'faulty';
+  const context = ['broker', state, ...(own === undefined ? [] : ['own']), drill?.kind, suffered];
+  return {
+    id: `broker ${id}`,
+    target: { broker: id },
+    view: { ...view, context: context.filter((word) => word !== undefined).join('.') },
+    children: [],
+  };
+}
+
+interface BrokerRow {
+  readonly id: number;
+  readonly address: string;
+  readonly isController: boolean;
+  /** What is done to it, by the network or by faults. */
+  readonly drill: DrillView | undefined;
+  /** Whether the network is part of that: then the others may have given it up. */
+  readonly isCutOff: boolean;
+}
+
+function runningView(
+  { id, address, isController, drill, isCutOff }: BrokerRow,
+  cluster: ClusterInfo,
+  missing: boolean,
+  words: Words,
+): ItemView {
+  const label = words.t('Broker {0}', id);
+  const partitions = cluster.topics.flatMap((topic) => topic.partitions);
+  const leads = partitions.filter((partition) => partition.leader === id).length;
+  const controller = isController && !missing;
+  const absent = isCutOff ? words.t('fenced') : words.t('joining');
+  const role = missing ? absent : controller ? words.t('controller') : undefined;
+  const leading = words.t('leader of {0}', words.count(leads));
+  const said = joined([role, drill?.word, leading]);
+  return {
+    label,
+    description: said,
+    tooltip: [
+      `${label}: ${address}`,
+      ...(controller ? [words.t('Controller: elects new partition leaders when a broker fails.')] : []),
+      words.t('Leader of {0} of {1} partitions.', words.count(leads), words.count(partitions.length)),
+      ...(drill === undefined ? [] : drill.explanation),
+      ...(missing && isCutOff
+        ? [
+            words.t(
+              'Fenced: the controller received no heartbeats in time, and other brokers lead its partitions.',
+            ),
+          ]
+        : []),
+    ].join('\n'),
+    icon: drill?.icon ?? (missing ? 'sync' : controller ? 'star-full' : 'server'),
+    ...(drill === undefined ? {} : { color: 'list.warningForeground' }),
+    context: 'broker',
+    collapsible: missing ? 'none' : 'collapsed',
+    spoken: joined([label, said]),
+  };
+}
+
+function downView(
+  { id, address, drill }: BrokerRow,
+  state: Exclude<NodeState, 'running'> | 'unreachable',
+  words: Words,
+): ItemView {
+  const label = words.t('Broker {0}', id);
+  const { word, why } = downWords(state, address !== '', words);
+  const said = joined([word, drill?.word]);
+  return {
+    label,
+    description: said,
+    tooltip: [
+      address === '' ? `${label}: ${word}` : `${label}: ${address}, ${word}`,
+      why,
+      ...(state === 'unreachable'
+        ? []
+        : [words.t('Start the broker to let it catch up and rejoin the cluster.')]),
+      ...(drill === undefined ? [] : drill.explanation),
+    ].join('\n'),
+    icon: state === 'stopped' ? 'circle-slash' : 'error',
+    color: state === 'stopped' ? 'disabledForeground' : 'list.errorForeground',
+    context: 'broker',
+    collapsible: 'none',
+    spoken: joined([label, said]),
+  };
+}
+
+function downWords(
+  state: Exclude<NodeState, 'running'> | 'unreachable',
+  isListed: boolean,
+  words: Words,
+): { readonly word: string; readonly why: string } {
+  switch (state) {
+    case 'killed':
+      return {
+        word: words.t('killed'),
+        why: words.t('Killed without a clean shutdown. The controller fenced it when its session timed out.'),
+      };
+    case 'stopped':
+      return {
+        word: words.t('stopped'),
+        why: words.t('Shut down cleanly. Its partition leaders moved to other brokers first.'),
+      };
+    case 'unreachable':
+      return {
+        word: words.t('unreachable'),
+        why: isListed
+          ? words.t('The cluster lists it, but it cannot be reached from here.')
+          : words.t('Partitions have replicas on it, but the cluster does not list it.'),
+      };
+  }
+}
+
+interface DrillView {
+  readonly word: string;
+  readonly icon: string;
+  readonly explanation: readonly string[];
+}
+
+/** undefined when nothing is done to the broker. */
+function drillView(
+  drill: NodeStatus['drill'],
+  faults: NonNullable<NodeStatus['faults']>,
+  words: Words,
+): DrillView | undefined {
+  const views = [...(drill === undefined ? [] : [networkView(drill, words)]), ...faultsView(faults, words)];
+  const [first] = views;
+  if (first === undefined) return undefined;
+  return {
+    word: joined(views.map(({ word }) => word)),
+    icon: first.icon,
+    explanation: views.flatMap(({ explanation }) => explanation),
+  };
+}
+
+function faultsView(faults: NonNullable<NodeStatus['faults']>, words: Words): readonly DrillView[] {
+  if (faults.length === 0) return [];
+  const [first] = faults;
+  return [
+    {
+      word:
+        faults.length === 1
+          ? words.t('fault on {0}', first?.api ?? '')
+          : words.t('{0} faults', words.count(faults.length)),
+      icon: 'zap',
+      explanation: [
+        ...faults.map((fault) => words.t('Fault: {0}', faultWords(fault, words))),
+        words.t('To remove it, select Clear Faults.'),
+      ],
+    },
+  ];
+}
+
+function networkView(drill: NonNullable<NodeStatus['drill']>, words: Words): DrillView {
+  switch (drill.kind) {
+    case 'isolated':
+      return {
+        word: words.t('isolated'),
+        icon: 'debug-disconnect',
+        explanation: [
+          words.t('Isolated: disconnected from the other brokers. Clients can still connect to it.'),
+          words.t(
+            'To reconnect it, select Clear Faults. Messages that only this broker stored are then lost.',
+          ),
+        ],
+      };
+    case 'slow':
+      return {
+        word: words.t('latency +{0} ms', words.count(drill.delayMs)),
+        icon: 'watch',
+        explanation: [
+          words.t(
+            'Network latency: each message between this broker and the others is delayed by {0} ms.',
+            words.count(drill.delayMs),
+          ),
+          words.t('To remove it, select Clear Faults.'),
+        ],
+      };
+  }
+}

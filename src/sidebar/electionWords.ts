@@ -1,0 +1,53 @@
+/** What an election of preferred leaders came to, in words. Pure. */
+
+import { list, type Words } from '../base/words.ts';
+import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
+import type { TopicPartition } from '../client/model.ts';
+
+/** So many partitions are named; the others are counted. */
+const mostNames = 3;
+
+export interface ElectionText {
+  readonly text: string;
+  readonly isWarning: boolean;
+}
+
+export function electionText(
+  { items, failures }: PartitionParts<TopicPartition>,
+  words: Words,
+): ElectionText {
+  if (items.length === 0 && failures.length === 0) {
+    return { text: words.t('Every partition already has its preferred leader.'), isWarning: false };
+  }
+  const absent = failures.filter(isAbsent);
+  const other = failures.find((failure) => !isAbsent(failure));
+  const sentences = [
+    ...(items.length === 0
+      ? []
+      : [words.t('Partitions led by their preferred leader again: {0}.', words.count(items.length))]),
+    ...(absent.length === 0
+      ? []
+      : [
+          words.t(
+            'The preferred leader is down or not in sync: {0}. Start its broker, or try again when it is in sync.',
+            namesOf(absent, words),
+          ),
+        ]),
+    ...(other === undefined ? [] : [`${nameOf(other)}: ${other.error.name}: ${other.error.message}`]),
+  ];
+  return { text: sentences.join(' '), isWarning: failures.length > 0 };
+}
+
+function isAbsent({ error }: PartitionFailure): boolean {
+  return error.name === 'PREFERRED_LEADER_NOT_AVAILABLE';
+}
+
+function namesOf(partitions: readonly TopicPartition[], words: Words): string {
+  const named = list(partitions.slice(0, mostNames).map(nameOf));
+  const more = partitions.length - mostNames;
+  return more > 0 ? words.t('{0} and {1} more', named, words.count(more)) : named;
+}
+
+function nameOf({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
+}

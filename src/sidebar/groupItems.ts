@@ -1,0 +1,197 @@
+/** Rows of consumer groups: their members, who owns what, and how far behind. Pure. */
+
+import { asOfText, joined, list, membersText, type Words } from '../base/words.ts';
+import { totalLag } from '../client/groups/lag.ts';
+import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
+import type { KnownGroup } from '../clusters/live/clusterReading.ts';
+import { type HeldPartition, waitOf } from '../clusters/live/transactionReading.ts';
+import { shortClientId } from '../dashboard/groups/groupKindRows.ts';
+import {
+  groupContext,
+  kindNotes,
+  memberContext,
+  memberNotes,
+  positionText,
+  reads,
+  taskWords,
+} from './kindWords.ts';
+import { knownLagText, lagNotes, lagText } from './lagWords.ts';
+import type { TreeNode } from './tree.ts';
+import { waitText, withWait } from './waitWords.ts';
+
+/** @param held partitions whose readers wait for a transaction */
+export function groupNode(group: KnownGroup, held: readonly HeldPartition[], words: Words): TreeNode {
+  const { groupId, members } = group;
+  const total = totalLag(group.partitions);
+  const idle = members.filter((member) => isIdle(group, member)).length;
+  const isLastKnown = group.lastKnown === true;
+  const wait = members.length === 0 ? undefined : waitText(waitOf(group.partitions, held), words);
+  const described = [
+    knownLagText(total, words),
+    kindText(group, words),
+    group.failure === undefined ? membersText(members.length, words) : unknownText(group.failure, words),
+    idle === 0 ? undefined : words.t('{0} idle', words.count(idle)),
+    wait,
+  ];
+  const unowned = group.partitions.filter((partition) => partition.memberId === undefined);
+  return {
+    id: `group ${groupId}`,
+    target: { group: groupId },
+    view: {
+      label: groupId,
+      description: joined([...described, unusualState(group, words)]),
+      tooltip: withWait(groupTooltip(group, idle, words), wait),
+      icon: isLastKnown ? 'history' : stateIcon(group.state),
+      ...(isLastKnown ? { color: 'disabledForeground' } : {}),
+      context: groupContext(group),
+      collapsible: group.failure === undefined ? 'collapsed' : 'none',
+      spoken: joined([words.t('group {0}', groupId), stateText(group, words), ...described]),
+    },
+    children: [
+      ...members.toSorted(byName).map((member) => memberNode(group, member, words)),
+      ...unowned.map((partition) => lagNode(group, partition, words)),
+    ],
+  };
+}
+
+function stateText({ state, lastKnown }: KnownGroup, words: Words): string {
+  return lastKnown === true ? words.t('last known: {0}', state) : state;
+}
+
+/** Of most groups the number of members says the same; of one that cannot be asked it matters more how old it is. */
+export function unusualState(group: KnownGroup, words: Words): string | undefined {
+  const { state, lastKnown, at } = group;
+  if (lastKnown === true) return at === undefined ? stateText(group, words) : asOfText(at, words);
+  return state === 'Stable' || state === 'Empty' ? undefined : state;
+}
+
+function unknownText({ name }: NonNullable<GroupDetail['failure']>, words: Words): string {
+  return name === 'GROUP_AUTHORIZATION_FAILED'
+    ? words.t('members not known: needs Describe on the group')
+    : words.t('members not known');
+}
+
+/** Nothing for groups of consumers, which most are. */
+function kindText({ type }: KnownGroup, words: Words): string | undefined {
+  if (type === 'share') return words.t('share group');
+  return type === 'streams' ? words.t('Kafka Streams') : undefined;
+}
+
+function groupTooltip(group: KnownGroup, idle: number, words: Words): string {
+  return [
+    group.state === '' ? group.groupId : words.t('Group {0}: {1}', group.groupId, group.state),
+    ...(group.lastKnown === true
+      ? [words.t('The group coordinator is not responding. This is the last known state.')]
+      : []),
+    words.t('Coordinator: broker {0}', group.coordinator),
+    ...kindNotes(group, words),
+    ...(group.protocol === '' ? [] : [words.t('Assignor: {0}', group.protocol)]),
+    ...(group.members.length === 0 ? [group.failure?.message ?? words.t('No active consumers.')] : []),
+    ...(idle === 0
+      ? []
+      : [words.t('Idle members: {0}. The group has more consumers than partitions.', idle)]),
+    ...lagNotes(group.partitions, words),
+  ].join('\n');
+}
+
+function stateIcon(state: string): string {
+  switch (state) {
+    case 'Stable':
+      return 'pass';
+    case 'Empty':
+    case 'Dead':
+      return 'circle-slash';
+    case '': // Kafka lists states from 2.6 on.
+      return 'question';
+    default:
+      return 'sync';
+  }
+}
+
+/** While a group rebalances nobody owns anything: only a stable group shows who is left over. */
+function isIdle(group: GroupDetail, member: GroupMember): boolean {
+  const { standby = [], warmup = [] } = member.tasks ?? {};
+  return group.state === 'Stable' && member.assignment.length + standby.length + warmup.length === 0;
+}
+
+function byName(a: GroupMember, b: GroupMember): number {
+  return a.clientId === b.clientId ? (a.memberId < b.memberId ? -1 : 1) : a.clientId < b.clientId ? -1 : 1;
+}
+
+function memberNode(group: GroupDetail, member: GroupMember, words: Words): TreeNode {
+  const owned = group.partitions.filter((partition) => reads(member, partition));
+  const idle = isIdle(group, member);
+  const described =
+    member.tasks === undefined ? memberWords(owned, idle, words) : taskWords(member.tasks, words);
+  return {
+    id: `member ${group.groupId} ${member.memberId}`,
+    target: { group: group.groupId, member: member.memberId },
+    view: {
+      label: shortClientId(member.clientId),
+      description: joined(described),
+      tooltip: [
+        member.memberId,
+        words.t('Client {0} at {1}', member.clientId, member.host),
+        ...memberNotes(member, words),
+      ].join('\n'),
+      icon: idle ? 'debug-pause' : owned.length === 0 ? 'sync' : 'person',
+      context: memberContext(group, member),
+      collapsible: owned.length === 0 ? 'none' : 'collapsed',
+      spoken: joined([words.t('consumer {0}', shortClientId(member.clientId)), ...described]),
+    },
+    children: owned.map((partition) => lagNode(group, partition, words)),
+  };
+}
+
+function memberWords(
+  owned: readonly GroupPartition[],
+  idle: boolean,
+  words: Words,
+): readonly (string | undefined)[] {
+  const [first, ...others] = owned;
+  if (first === undefined) {
+    return [idle ? words.t('idle: no partition assigned') : words.t('waiting for partitions')];
+  }
+  const partitions =
+    others.length === 0
+      ? words.t('partition {0}', first.partition)
+      : words.t('partitions {0}', list(owned.map((partition) => partition.partition)));
+  return [knownLagText(totalLag(owned), words), partitions];
+}
+
+function lagNode(group: GroupDetail, partition: GroupPartition, words: Words): TreeNode {
+  const { topic, end } = partition;
+  const position = partition.committed ?? partition.startOffset;
+  const total = totalLag([partition]);
+  const offsets = [
+    positionText(group, partition, words),
+    end === undefined ? words.t('no leader') : words.t('end offset {0}', String(end)),
+    partition.memberId === undefined ? words.t('no consumer') : undefined,
+  ];
+  const described =
+    position === undefined || end === undefined
+      ? offsets.slice(0, 2)
+      : [lagText(total, words), words.t('{0} of {1}', String(position), String(end))];
+  const readsOthers = group.partitions.some((other) => other.topic !== topic);
+  const label = words.t('Partition {0}', partition.partition);
+  return {
+    id: `lag ${group.groupId} ${topic}/${partition.partition}`,
+    target: { group: group.groupId, topic, partition: partition.partition },
+    view: {
+      label,
+      description: joined([...described, readsOthers ? topic : undefined]),
+      tooltip: [
+        `${topic}, ${label}`,
+        // What the row says in short, the notes say in sentences.
+        lagText({ ...total, removed: 0, beyondEnd: 0 }, words),
+        ...offsets.filter((text) => text !== undefined),
+        ...lagNotes([partition], words),
+      ].join('\n'),
+      icon: 'list-ordered',
+      context: 'groupPartition',
+      collapsible: 'none',
+      spoken: joined([label, lagText(total, words), ...offsets, topic]),
+    },
+    children: [],
+  };
+}

@@ -1,0 +1,75 @@
+/** What only some kinds of groups have, in Kafka's words, for rows of the tree and what one sees on hovering over them. Pure. */
+
+import { joined, list, type Words } from '../base/words.ts';
+import { isPracticeName } from '../client/consume/practiceConsumer.ts';
+import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
+import { isRemovable } from '../dashboard/groups/groupKindRows.ts';
+
+/** Of a group's tooltip. */
+export function kindNotes(group: GroupDetail, words: Words): readonly string[] {
+  const { epoch, topology = [], members } = group;
+  const revoking = members.filter((member) => (member.revoking?.length ?? 0) > 0).length;
+  const internal = topology.flatMap((part) => [...part.repartitionTopics, ...part.changelogTopics]);
+  return [
+    ...(epoch === undefined ? [] : [words.t('Epoch: {0}', epoch)]),
+    ...(revoking === 0 ? [] : [words.t('Members that still have to revoke partitions: {0}', revoking)]),
+    ...(topology.length === 0 ? [] : [words.t('Subtopologies: {0}', topology.length)]),
+    ...(internal.length === 0 ? [] : [words.t('Internal topics: {0}', internal.join(', '))]),
+  ];
+}
+
+/** Of a member's tooltip. */
+export function memberNotes(member: GroupMember, words: Words): readonly string[] {
+  const { epoch, revoking = [], subscribedPattern, isClassic, endpoint } = member;
+  return [
+    ...(epoch === undefined ? [] : [words.t('Epoch: {0}', epoch)]),
+    ...revoking.map(({ topic, partitions }) => words.t('Revoking {0} of {1}', list(partitions), topic)),
+    ...(subscribedPattern === undefined
+      ? []
+      : [words.t('Subscribed to the regular expression {0}', subscribedPattern)]),
+    ...(isClassic === true ? [words.t('Uses the classic protocol')] : []),
+    ...(endpoint === undefined ? [] : [words.t('Endpoint {0}', endpoint)]),
+  ];
+}
+
+/** Of a member's row, for an application of Kafka Streams. */
+export function taskWords({ active, standby, warmup }: StreamsTasks, words: Words): readonly string[] {
+  const parts = [
+    active.length === 0 ? undefined : words.t('active {0}', active.join(', ')),
+    standby.length === 0 ? undefined : words.t('standby {0}', standby.join(', ')),
+    warmup.length === 0 ? undefined : words.t('warm-up {0}', warmup.join(', ')),
+  ].filter((part) => part !== undefined);
+  return parts.length === 0 ? [words.t('no task')] : [joined(parts)];
+}
+
+/** How far a group is in a partition. A share group commits nothing. */
+export function positionText(
+  group: GroupDetail,
+  { committed, startOffset }: GroupPartition,
+  words: Words,
+): string {
+  if (group.type === 'share') {
+    return startOffset === undefined
+      ? words.t('no start offset')
+      : words.t('start offset {0}', String(startOffset));
+  }
+  return committed === undefined
+    ? words.t('no committed offset')
+    : words.t('committed {0}', String(committed));
+}
+
+/** Several consumers of a share group read one partition. */
+export function reads({ assignment }: GroupMember, { topic, partition }: GroupPartition): boolean {
+  return assignment.some((one) => one.topic === topic && one.partitions.includes(partition));
+}
+
+/** Menus offer what Kafka does: not every member can be removed. */
+export function memberContext(group: GroupDetail, member: GroupMember): string {
+  const kind = isPracticeName(member.clientId) ? 'practiceMember' : 'member';
+  return isRemovable(group, member) ? kind : `${kind}.fixed`;
+}
+
+export function groupContext(group: GroupDetail): string {
+  const { type = 'classic', members } = group;
+  return type === 'classic' || members.some((member) => isRemovable(group, member)) ? 'group' : 'group.fixed';
+}

@@ -1,0 +1,49 @@
+/** A group's lag in words: short for rows and links, in sentences for tooltips. Pure: the language comes in. */
+
+import type { Words } from '../base/words.ts';
+import { isBeyondEnd, type TotalLag, totalLag } from '../client/groups/lag.ts';
+import type { GroupPartition } from '../client/model.ts';
+
+/** `lag 50, 50 removed unread`; while a partition has no leader, `lag 50 in 2 of 3 partitions`. */
+export function lagText({ lag, counted, withoutEnd, removed, beyondEnd }: TotalLag, words: Words): string {
+  const sum = lag === undefined ? undefined : words.t('lag {0}', words.count(lag));
+  const known =
+    sum === undefined || withoutEnd === 0
+      ? sum
+      : words.t('{0} in {1} of {2} partitions', sum, counted, counted + withoutEnd);
+  const parts = [
+    known ?? (beyondEnd === 0 ? words.t('lag unknown') : undefined),
+    removed === 0 ? undefined : words.t('{0} removed unread', words.count(removed)),
+    beyondEnd === 0 ? undefined : words.t('offset beyond the end'),
+  ];
+  return parts.filter((part) => part !== undefined).join(', ');
+}
+
+/** For rows that say more than lag: nothing where nobody can say what it is. */
+export function knownLagText(total: TotalLag, words: Words): string | undefined {
+  return total.lag === undefined && total.beyondEnd === 0 ? undefined : lagText(total, words);
+}
+
+/** What lag alone does not say; nothing for most groups. */
+export function lagNotes(partitions: readonly GroupPartition[], words: Words): readonly string[] {
+  const { removed, beyondEnd } = totalLag(partitions);
+  if (removed === 0 && beyondEnd === 0) return [];
+  return [
+    ...(removed === 0 ? [] : [words.t('{0} removed before they were read.', words.count(removed))]),
+    ...partitions
+      .filter(isBeyondEnd)
+      .slice(0, mostNamed)
+      .map(({ partition, committed, end }) =>
+        words.t(
+          'Partition {0}: committed offset {1} is beyond the end, {2}.',
+          partition,
+          String(committed),
+          String(end),
+        ),
+      ),
+    words.t('auto.offset.reset determines where its consumers continue.'),
+  ];
+}
+
+/** The others say it in their own rows. */
+const mostNamed = 3;

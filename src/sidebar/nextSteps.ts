@@ -1,0 +1,51 @@
+/** What to do with an empty cluster, as rows above its brokers. Pure. */
+
+import { joined, type Words } from '../base/words.ts';
+import type { TopicInfo } from '../client/model.ts';
+import { schemasTopic } from '../clusters/live/registryWatch.ts';
+import type { ItemView, TreeNode } from './tree.ts';
+
+/** None as soon as there is a topic. */
+export function nextSteps(
+  topics: readonly TopicInfo[],
+  bootstrapServers: readonly string[],
+  isSecured: boolean,
+  words: Words,
+): readonly TreeNode[] {
+  if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) return [];
+  const servers = bootstrapServers.join(',');
+  return [
+    step('create', {
+      label: words.t('Create a topic'),
+      icon: 'add',
+      command: 'eddy.topic.create',
+    }),
+    step('connect', {
+      label: words.t('Connect your application'),
+      // The servers alone are not enough where clients have to log in.
+      ...(isSecured
+        ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
+        : {
+            tooltip: words.t('Copies {0}. Your application needs them as bootstrap.servers.', servers),
+            icon: 'copy',
+            command: 'eddy.cluster.copyBootstrapServers',
+          }),
+    }),
+    step('example', {
+      label: words.t('Start with an example'),
+      tooltip: words.t('Creates a topic with 20 messages/s and a slow consumer.'),
+      icon: 'play',
+      command: 'eddy.example.start',
+    }),
+  ];
+}
+
+function step(id: string, view: Pick<ItemView, 'label' | 'icon' | 'command'> & Partial<ItemView>): TreeNode {
+  const spoken = joined([view.label, view.description]);
+  return {
+    id: `next ${id}`,
+    target: {},
+    view: { context: 'next', collapsible: 'none', spoken, ...view },
+    children: [],
+  };
+}

@@ -1,0 +1,69 @@
+/** Rows of a secured embedded cluster: how clients connect, and who they may be. Pure. */
+
+import { joined, type Words } from '../base/words.ts';
+import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
+import type { TreeNode } from './tree.ts';
+
+/** None while everybody on this machine is served. */
+export function securityNodes(settings: SecuritySettings, words: Words): readonly TreeNode[] {
+  if (settings.protocol === 'PLAINTEXT') return [];
+  const label = words.t('Security');
+  const users = hasUsers(settings) ? settings.users : [];
+  return [
+    {
+      id: 'security',
+      target: {},
+      view: {
+        label,
+        description: settings.protocol,
+        tooltip: words.t(
+          'How clients connect to this cluster. Select a user to copy the settings for your application.',
+        ),
+        icon: 'lock',
+        context: 'security',
+        collapsible: 'collapsed',
+        spoken: joined([label, settings.protocol]),
+      },
+      children: [
+        ...users.map((user) => userNode(user, settings, words)),
+        ...(settings.protocol.endsWith('SSL') ? [certificateNode(words)] : []),
+      ],
+    },
+  ];
+}
+
+function userNode(user: string, { protocol }: SecuritySettings, words: Words): TreeNode {
+  return {
+    id: `security user ${user}`,
+    target: { user },
+    view: {
+      label: user,
+      tooltip: words.t('Select to show the client configuration of {0}.', user),
+      icon: 'person',
+      context: protocol === 'SSL' ? 'security.certified' : 'security.user',
+      collapsible: 'none',
+      spoken: joined([words.t('user'), user]),
+      command: 'eddy.cluster.showClientSetup',
+      argument: user,
+    },
+    children: [],
+  };
+}
+
+function certificateNode(words: Words): TreeNode {
+  const label = words.t('CA certificate');
+  return {
+    id: 'security certificate',
+    target: {},
+    view: {
+      label,
+      tooltip: words.t('Select to open the PEM file that clients need to trust the brokers.'),
+      icon: 'verified',
+      context: 'security.certificate',
+      collapsible: 'none',
+      spoken: label,
+      command: 'eddy.cluster.openCertificate',
+    },
+    children: [],
+  };
+}

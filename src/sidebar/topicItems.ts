@@ -1,0 +1,360 @@
+/** Rows of topics and partitions: leaders, replicas in sync, offsets, the groups that read them, and the name's mark. Pure. */
+
+import {
+  joined,
+  list,
+  membersText,
+  messagesText,
+  partitionsText,
+  shortMessagesText,
+  type Words,
+} from '../base/words.ts';
+import type { PartitionMove } from '../client/adminService.ts';
+import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
+import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
+import type { HeldPartition } from '../clusters/live/transactionReading.ts';
+import { type Arrangement, arrangeTopics } from './arrangement.ts';
+import { configsNode, type KnownConfigs } from './configItems.ts';
+import { type ConfigOwner, topicOwner } from './configOwner.ts';
+import { unusualState } from './groupItems.ts';
+import { groupContext } from './kindWords.ts';
+import { knownLagText, lagNotes } from './lagWords.ts';
+import type { TreeNode } from './tree.ts';
+import { waitText, withWait } from './waitWords.ts';
+
+/** What the linter has to say about a name, in the user's language. */
+export interface NamingMark {
+  /** One or two words for the row, e.g. `naming`. */
+  readonly word: string;
+  readonly explanation: string;
+  readonly suggestion?: string;
+}
+
+export interface TopicsInput {
+  readonly topics: readonly TopicInfo[];
+  readonly offsets: readonly PartitionOffsets[];
+  readonly groups: readonly GroupDetail[];
+  readonly moves: readonly PartitionMove[];
+  /** Partitions whose readers wait for a transaction. */
+  readonly held: readonly HeldPartition[];
+  /** Brokers that cannot be reached, and may lead all the same. */
+  readonly unreachable: ReadonlySet<number>;
+  readonly showInternal: boolean;
+  readonly arrangement: Arrangement;
+  /** Of those whose configs were looked at. */
+  configs(owner: ConfigOwner): KnownConfigs | undefined;
+  /** The rows of a topic's subjects. */
+  schemas(topic: string): readonly TreeNode[];
+  /** undefined = nothing to say about this name. */
+  mark(topic: string): NamingMark | undefined;
+}
+
+export function topicsNode(input: TopicsInput, words: Words): TreeNode {
+  const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
+  const messages = messagesByTopic(input.offsets);
+  const wanted = input.topics.filter((topic) => input.showInternal || !topic.internal);
+  const { shown, left, all } = arrangeTopics(wanted, input.arrangement, (name) => messages.get(name));
+  const groups = groupsByTopic(input.groups);
+  const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
+  const children = shown.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, words));
+  const label = words.t('Topics');
+  const matching = shown.length + left;
+  const count =
+    matching === all
+      ? words.count(all)
+      : words.t('{0} of {1}, filtered', words.count(matching), words.count(all));
+  const misnamed = shown.filter(({ name, internal }) => !internal && input.mark(name) !== undefined).length;
+  const description = joined([count, misnamed === 0 ? undefined : misnamedText(misnamed, words)]);
+  return {
+    id: 'topics',
+    target: {},
+    view: {
+      label,
+      description,
+      ...(misnamed === 0
+        ? {}
+        : { tooltip: words.t('To see which names break the convention, select Audit Topic Names.') }),
+      icon: 'list-tree',
+      context: misnamed === 0 ? 'topics' : 'topics.misnamed',
+      collapsible: 'expanded',
+      spoken: joined([label, description]),
+    },
+    children: left === 0 ? children : [...children, moreNode(left, words)],
+  };
+}
+
+/** One number for all of them: a mark on each says nothing more, and drowns what has failed. */
+function misnamedText(count: number, words: Words): string {
+  return count === 1 ? words.t('1 naming issue') : words.t('{0} naming issues', words.count(count));
+}
+
+/** How many messages each topic can have (`messagesText`), as far as its offsets were read. */
+export function messagesByTopic(offsets: readonly PartitionOffsets[]): ReadonlyMap<string, number> {
+  const messages = new Map<string, number>();
+  for (const { topic, low, high } of offsets) messages.set(topic, (messages.get(topic) ?? 0) + high - low);
+  return messages;
+}
+
+/** VS Code draws every row of a folder that opens: the rest comes when it is asked for. */
+function moreNode(left: number, words: Words): TreeNode {
+  const label = words.t('{0} more topics', words.count(left));
+  const description = words.t('select to show more, or use the filter');
+  return {
+    id: 'topics more',
+    target: {},
+    view: {
+      label,
+      description,
+      icon: 'ellipsis',
+      context: 'more',
+      collapsible: 'none',
+      spoken: joined([label, description]),
+      command: 'eddy.explorer.showMore',
+    },
+    children: [],
+  };
+}
+
+interface Surroundings
+  extends Pick<TopicsInput, 'arrangement' | 'unreachable' | 'held' | 'configs' | 'schemas' | 'mark'> {
+  readonly offsets: ReadonlyMap<string, PartitionOffsets>;
+  readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
+  readonly moves: ReadonlyMap<string, PartitionMove>;
+}
+
+function topicNode(topic: TopicInfo, input: Surroundings, words: Words): TreeNode {
+  const { name, partitions } = topic;
+  const { offsets } = input;
+  const mark = input.mark(name);
+  const isPinned = input.arrangement.pinned.has(name);
+  const groups = input.groups.get(name) ?? [];
+  const owner = topicOwner(name);
+  const ranges = partitions.map(({ partition }) => offsets.get(`${name}/${partition}`));
+  const known = ranges.filter((range) => range !== undefined);
+  const messages = known.reduce((sum, range) => sum + range.high - range.low, 0);
+  const goals = partitions.map(({ partition }) => input.moves.get(`${name}/${partition}`)?.to ?? []);
+  const health = healthOf(partitions, goals, input.unreachable, words);
+  const wait = waitText(
+    input.held.find((one) => one.topic === name),
+    words,
+  );
+  const naming = topic.internal ? undefined : mark;
+  const size = (text: string) => sizeText(text, known.length, partitions.length, words);
+  const [short, exact] = [size(shortMessagesText(messages, words)), size(messagesText(messages, words))];
+  const spoken = [
+    isPinned ? words.t('pinned') : undefined,
+    topic.internal ? words.t('internal') : undefined,
+    health?.word,
+    exact,
+    wait,
+    naming?.word,
+  ];
+  return {
+    id: `topic ${name}`,
+    target: { topic: name },
+    view: {
+      label: name,
+      description: joined(
+        health?.icon === 'error' ? [health.word, short, wait] : [short, health?.word, wait],
+      ),
+      tooltip: withWait(topicTooltip(topic, exact, naming, health, words), wait),
+      ...topicIcon(topic, health, wait !== undefined, isPinned),
+      context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
+      collapsible: 'collapsed',
+      spoken: joined([name, ...spoken]),
+    },
+    children: [
+      ...partitions.map((partition, index) =>
+        partitionNode(name, partition, ranges[index], goals[index] ?? [], input.unreachable, words),
+      ),
+      ...groups.map((group) => readerNode(name, group, words)),
+      ...input.schemas(name),
+      configsNode(owner, input.configs(owner), words),
+    ],
+  };
+}
+
+/** While a broker is gone, its partitions do not say how many they have. */
+function sizeText(messages: string, known: number, all: number, words: Words): string {
+  const partitions = partitionsText(all, words);
+  if (known === 0) return partitions;
+  return known === all
+    ? joined([messages, partitions])
+    : words.t('{0} in {1} of {2} partitions', messages, known, all);
+}
+
+/** A group beside the topic that it reads. */
+function readerNode(topic: string, reader: GroupOfTopic, words: Words): TreeNode {
+  const { group } = reader;
+  const description = readerText(reader, words);
+  return {
+    id: `reader ${topic} ${group.groupId}`,
+    target: { topic, group: group.groupId },
+    view: {
+      label: group.groupId,
+      description,
+      tooltip: [group.groupId, description, ...lagNotes(reader.partitions, words)].join('\n'),
+      icon: 'organization',
+      context: groupContext(group),
+      collapsible: 'none',
+      spoken: joined([words.t('read by {0}', group.groupId), description]),
+    },
+    children: [],
+  };
+}
+
+/** `lag 12 · 2 members`. */
+export function readerText(reader: GroupOfTopic, words: Words): string {
+  return joined([
+    knownLagText(reader, words),
+    membersText(reader.members, words),
+    unusualState(reader.group, words),
+  ]);
+}
+
+function topicTooltip(
+  topic: TopicInfo,
+  size: string,
+  mark: NamingMark | undefined,
+  health: Health | undefined,
+  words: Words,
+): string {
+  const replicas = topic.partitions[0]?.replicas.length ?? 0;
+  return [
+    topic.name,
+    size,
+    words.t('Replication factor: {0}', words.count(replicas)),
+    ...(health === undefined ? [] : [health.explanation]),
+    ...(mark === undefined ? [] : [`${mark.word}: ${mark.explanation}`]),
+    ...(mark?.suggestion === undefined ? [] : [words.t('Suggested: {0}', mark.suggestion)]),
+  ].join('\n');
+}
+
+function topicIcon(
+  topic: TopicInfo,
+  health: Health | undefined,
+  isHeld: boolean,
+  isPinned: boolean,
+): { readonly icon: string; readonly color?: string } {
+  if (health !== undefined) {
+    return { icon: health.icon, color: health.color };
+  }
+  // Behind a long name the row has no room for more.
+  if (isHeld) return { icon: 'watch', color: 'list.warningForeground' };
+  return { icon: topic.internal ? 'gear' : isPinned ? 'pinned' : 'layers' };
+}
+
+function partitionNode(
+  topic: string,
+  partition: PartitionInfo,
+  range: PartitionOffsets | undefined,
+  goals: readonly number[],
+  unreachable: ReadonlySet<number>,
+  words: Words,
+): TreeNode {
+  const health = healthOf([partition], [goals], unreachable, words);
+  const leader = partition.leader < 0 ? words.t('no leader') : words.t('leader {0}', partition.leader);
+  const isr = partition.isr.toSorted((a, b) => a - b);
+  const inSync = isr.length === 0 ? undefined : words.t('ISR {0}', list(isr));
+  const offsets =
+    range === undefined ? undefined : words.t('offsets {0} to {1}', String(range.low), String(range.high));
+  const messages = range === undefined ? undefined : messagesText(range.high - range.low, words);
+  const short =
+    range && joined([shortMessagesText(range.high - range.low, words), `${range.low}–${range.high}`]);
+  const label = words.t('Partition {0}', partition.partition);
+  const word = health?.word === leader ? undefined : health?.word;
+  return {
+    id: `partition ${topic}/${partition.partition}`,
+    target: { topic, partition: partition.partition },
+    view: {
+      // The whole word would leave no room for the numbers in a narrow side bar. While something is wrong, the leader comes first.
+      label: `P${partition.partition}`,
+      description: joined(health === undefined ? [short, leader] : [leader, word, short]),
+      tooltip: [
+        `${topic}, ${label}`,
+        ...(offsets === undefined ? [] : [joined([offsets, messages])]),
+        words.t('Replicas: {0} (preferred leader first)', list(partition.replicas)),
+        words.t('In-sync replicas (ISR): {0}', isr.length === 0 ? words.t('none') : list(isr)),
+        words.t('Leader epoch: {0}', partition.leaderEpoch),
+        ...(health === undefined ? [] : [health.explanation]),
+        ...(partition.error === undefined ? [] : [partition.error]),
+      ].join('\n'),
+      ...(health === undefined ? {} : { icon: health.icon, color: health.color }),
+      context: goals.length > 0 ? 'partition.moving' : 'partition',
+      collapsible: 'none',
+      spoken: joined([label, word, leader, inSync, offsets, messages]),
+    },
+    children: [],
+  };
+}
+
+interface Health {
+  readonly word: string;
+  readonly explanation: string;
+  readonly icon: string;
+  readonly color: string;
+}
+
+/**
+ * undefined = every partition has a leader and all its replicas in sync.
+ * @param goals brokers that each partition is being moved to
+ */
+function healthOf(
+  partitions: readonly PartitionInfo[],
+  goals: readonly (readonly number[])[],
+  unreachable: ReadonlySet<number>,
+  words: Words,
+): Health | undefined {
+  if (partitions.some((partition) => partition.leader < 0)) {
+    return {
+      word: words.t('no leader'),
+      explanation: words.t('Partitions without a leader cannot be written to or read from.'),
+      icon: 'error',
+      color: 'list.errorForeground',
+    };
+  }
+  if (partitions.some((partition) => unreachable.has(partition.leader))) {
+    return {
+      word: words.t('leader unreachable'),
+      explanation: words.t('The cluster lists its leader, but it cannot be reached from here.'),
+      icon: 'error',
+      color: 'list.errorForeground',
+    };
+  }
+  const behind = partitions.flatMap(({ replicas, isr }, index) =>
+    replicas.filter((id) => !isr.includes(id)).map((id) => ({ id, moves: goals[index]?.includes(id) })),
+  );
+  if (behind.some(({ moves }) => moves !== true)) {
+    return {
+      word: words.t('under-replicated'),
+      explanation: words.t('Some replicas are out of sync because a broker is down or lags behind.'),
+      icon: 'issues',
+      color: 'list.warningForeground',
+    };
+  }
+  if (behind.length > 0) {
+    const brokers = [...new Set(behind.map(({ id }) => id))].sort((one, other) => one - other);
+    const isDown = partitions.some(({ offlineReplicas }) =>
+      brokers.some((id) => offlineReplicas.includes(id)),
+    );
+    if (isDown) {
+      return {
+        word: words.t('move to broker {0} waits', list(brokers)),
+        explanation: words.t(
+          'The new replica is on a broker that is down. Start the broker, or cancel the move.',
+        ),
+        icon: 'arrow-swap',
+        color: 'list.warningForeground',
+      };
+    }
+    return {
+      word: words.t('moving to broker {0}', list(brokers)),
+      explanation: words.t(
+        'The new replica fetches what there is. Until then the partition has one more than it will.',
+      ),
+      icon: 'arrow-swap',
+      color: 'list.deemphasizedForeground',
+    };
+  }
+  return undefined;
+}

@@ -1,0 +1,20 @@
+/** What a row says while a transaction holds up readers. Pure. */
+
+import type { Words } from '../base/words.ts';
+import type { HeldPartition } from '../clusters/live/transactionReading.ts';
+
+export function waitText(held: HeldPartition | undefined, words: Words): string | undefined {
+  return (
+    held && words.t('waits for transaction of {0}, open for {1}', held.transactionalId, ageText(held.seconds))
+  );
+}
+
+/** Where the row has no room for it. */
+export function withWait(tooltip: string, wait: string | undefined): string {
+  return wait === undefined ? tooltip : `${tooltip}\n${wait}`;
+}
+
+/** In steps, as a row that changes every second cannot be read, and closes its menu. */
+function ageText(seconds: number): string {
+  return seconds < 120 ? `${Math.floor(seconds / 10) * 10} s` : `${Math.floor(seconds / 60)} min`;
+}

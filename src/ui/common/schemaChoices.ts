@@ -1,0 +1,47 @@
+/** The schemas that the folders of the workspace have chosen for topics, in `.eddy/schemas.json`. */
+import { existsSync } from 'node:fs';
+import * as vscode from 'vscode';
+import {
+  choicesPath,
+  parseTopicChoices,
+  readTopicChoices,
+  type SchemaChoice,
+  type TopicChoices,
+  withChoice,
+} from '../../client/schemas/topicChoices.ts';
+import type { Side } from '../../schema/wire.ts';
+
+/** As saved now: the files are small, and are read for each call. Never rejects. */
+export async function workspaceChoices(): Promise<TopicChoices> {
+  const folders = vscode.workspace.workspaceFolders ?? [];
+  return await readTopicChoices(folders.map(({ uri }) => uri.fsPath));
+}
+
+/** Writes a choice into the file, and shows that. False when it could not; why has been said then. */
+export async function shareChoice(topic: string, side: Side, choice: SchemaChoice): Promise<boolean> {
+  const { workspace, window, Uri } = vscode;
+  const folder =
+    choice.file === undefined
+      ? workspace.workspaceFolders?.[0]
+      : workspace.getWorkspaceFolder(Uri.file(choice.file));
+  if (folder === undefined) {
+    void window.showErrorMessage(
+      vscode.l10n.t(
+        '{0} can only name files of the workspace. Copy the schema file into it first.',
+        choicesPath,
+      ),
+    );
+    return false;
+  }
+  const uri = Uri.joinPath(folder.uri, choicesPath);
+  const before = existsSync(uri.fsPath) ? (await workspace.openTextDocument(uri)).getText() : '';
+  const [problem] = parseTopicChoices(before, folder.uri.fsPath).problems;
+  if (problem === undefined) {
+    const text = withChoice(before, folder.uri.fsPath, { ...choice, topic, side });
+    await workspace.fs.writeFile(uri, Buffer.from(text));
+  } else {
+    void window.showErrorMessage(problem);
+  }
+  await window.showTextDocument(uri, { viewColumn: vscode.ViewColumn.Beside });
+  return problem === undefined;
+}

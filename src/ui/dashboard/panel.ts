@@ -1,0 +1,298 @@
+/**
+ * The panel as VS Code sees it: one webview panel, its command, its return after a reload, and the clock that
+ * polls while it is visible. What is said to the webview is the session's matter.
+ */
+
+import { join } from 'node:path';
+import { nanoid } from 'nanoid';
+import * as vscode from 'vscode';
+import { every } from '../../base/every.ts';
+import { faultWords } from '../../clusters/embedded/faultChoices.ts';
+import type { Activities } from '../../clusters/live/activities.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import { isPanelView } from '../../dashboard/arrival.ts';
+import type { Example } from '../../dashboard/example/example.ts';
+import type { ExampleAction } from '../../dashboard/example/exampleProtocol.ts';
+import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
+import type { MessagesStart, PanelNews, PanelView } from '../../dashboard/panelProtocol.ts';
+import type { NameRules } from '../../dashboard/publish/draftFacts.ts';
+import { type LargeValues, largeValueFile } from '../../dashboard/publish/largeValueFile.ts';
+import { PanelSession } from '../../dashboard/session.ts';
+import type { ShownInPanel } from '../../dashboard/shownInPanel.ts';
+import { panelStrings } from '../../dashboard/strings.ts';
+import { problemText } from '../../run/recordText.ts';
+import type { Templates } from '../../run/templates.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { readClusterSettings } from '../clusters/settings.ts';
+import { showsUtc } from '../common/timeZone.ts';
+import { openSchemaOf, register, workspaceEncoder } from '../schemas/encoders.ts';
+import { chooseExport } from './exportDialog.ts';
+import { pageOf } from './html.ts';
+import { mayPractise } from './mayPractise.ts';
+import { pickColumn } from './pickColumn.ts';
+import { pickFilter } from './pickFilter.ts';
+import { pickSchema } from './pickSchema.ts';
+import { sendBackDialogs } from './sendBackDialog.ts';
+import { topicSchemas } from './topicSchemas.ts';
+
+export interface PanelDependencies {
+  readonly live: LiveCluster;
+  readonly clusters: ClusterAccess;
+  readonly templates: Templates;
+  readonly practice: PracticePool;
+  readonly example: Example;
+  readonly activities: Activities;
+  readonly shown: ShownInPanel;
+  /** The linter's word on topic names. */
+  readonly names: NameRules;
+  /** Opens the page or setting that explains the naming convention. */
+  explainNaming(): void;
+  /** Something was created or sent: the tree may look again. */
+  changed(): void;
+}
+
+/** Argument of `eddy.panel.open`; tree items and code lenses pass it. */
+interface OpenPanelOptions {
+  readonly view?: PanelView;
+  readonly topic?: string;
+  readonly group?: string;
+  readonly start?: MessagesStart;
+}
+
+const viewType = 'eddy.panel';
+/** What the page was showing and what was typed into it; only pages know what is in it. */
+const pageKey = 'eddy.panel.page';
+const pollEvery = 1_000;
+const exampleCommands: Readonly<Record<ExampleAction, string>> = {
+  start: 'eddy.example.start',
+  stop: 'eddy.example.stop',
+  remove: 'eddy.example.remove',
+  connect: 'eddy.cluster.copyBootstrapServers',
+};
+
+export function registerPanel(
+  context: vscode.ExtensionContext,
+  dependencies: PanelDependencies,
+): vscode.Disposable {
+  const { clusters } = dependencies;
+  const memory = context.workspaceState;
+  const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
+  let open: OpenPanel | undefined;
+  // It stays when the panel is closed, with all that goes on.
+  let session: PanelSession | undefined;
+  const post = (message: PanelNews) => void open?.panel.webview.postMessage(message);
+  const adopt = (panel: vscode.WebviewPanel): void => {
+    session ??= sessionFor(dependencies, memory, largeValueFile(valuePath), post);
+    const adopted = new OpenPanel(panel, session, clusters);
+    panel.onDidDispose(() => {
+      open = open === adopted ? undefined : open;
+    });
+    open = adopted;
+    showPage(panel, context.extensionUri, memory.get(pageKey));
+  };
+  const command = vscode.commands.registerCommand('eddy.panel.open', (options?: unknown) => {
+    if (open === undefined) {
+      const title = vscode.l10n.t('Eddy: Kafka');
+      adopt(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
+    } else {
+      open.panel.reveal();
+    }
+    open?.show(readOptions(options));
+  });
+  const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
+    async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
+      adopt(panel); // The webview restores its own form and choices from its state.
+    },
+  });
+  const dispose = (): void => {
+    open?.panel.dispose();
+    void session?.close();
+  };
+  return vscode.Disposable.from(
+    command,
+    serializer,
+    clusters.onDidChange(() => session?.follow()),
+    {
+      dispose,
+    },
+  );
+}
+
+/** One webview panel, from its opening to its end. */
+class OpenPanel {
+  readonly panel: vscode.WebviewPanel;
+  readonly #session: PanelSession;
+  #timer: NodeJS.Timeout | undefined;
+  #ready = false;
+  #pending: Extract<PanelNews, { readonly type: 'show' }> | undefined;
+
+  constructor(panel: vscode.WebviewPanel, session: PanelSession, clusters: ClusterAccess) {
+    this.panel = panel;
+    this.#session = session;
+    const glances = setInterval(() => {
+      if (panel.visible) void session.glance();
+    }, pollEvery);
+    const listeners = [
+      panel.webview.onDidReceiveMessage((message: unknown) => this.#receive(message)),
+      panel.onDidChangeViewState(() => {
+        session.setVisible(panel.visible);
+        this.#schedule(0);
+      }),
+      clusters.onDidChange(() => this.#schedule(0)),
+    ];
+    panel.onDidDispose(() => {
+      clearTimeout(this.#timer);
+      clearInterval(glances);
+      vscode.Disposable.from(...listeners).dispose();
+      session.setVisible(false);
+    });
+    session.setVisible(panel.visible);
+    this.#schedule(0);
+  }
+
+  /** Goes to a view; a webview that is still loading gets the wish as soon as it can hear it. */
+  show(options: OpenPanelOptions): void {
+    if (options.view === undefined && options.topic === undefined && options.group === undefined) {
+      return;
+    }
+    const view = options.view ?? (options.group === undefined ? 'publish' : 'groups');
+    this.#pending = { ...options, type: 'show', view };
+    this.#flush();
+  }
+
+  #flush(): void {
+    if (this.#ready && this.#pending !== undefined) {
+      this.#session.show(this.#pending);
+      this.#pending = undefined;
+    }
+  }
+
+  #receive(message: unknown): void {
+    void this.#session.receive(message);
+    // A webview that was hidden starts anew and says so; the messages before that would have been lost. What the
+    // page before still said may arrive once it is hidden: nobody hears a wish then.
+    if (this.panel.visible) {
+      this.#ready = true;
+      this.#flush();
+    }
+  }
+
+  /** Polls while visible, never two at once, a second after the last one ended. */
+  #schedule(delay: number): void {
+    clearTimeout(this.#timer);
+    if (!this.panel.visible) {
+      this.#ready = false;
+      return;
+    }
+    this.#timer = setTimeout(() => {
+      void this.#session.poll().finally(() => this.#schedule(pollEvery));
+    }, delay);
+  }
+}
+
+/** What the panel does in VS Code. */
+function sessionFor(
+  dependencies: PanelDependencies,
+  memory: vscode.Memento,
+  largeValues: LargeValues,
+  post: (message: PanelNews) => void,
+): PanelSession {
+  return new PanelSession({
+    strings: panelStrings(vscode.l10n),
+    language: vscode.env.language,
+    showsUtc,
+    live: dependencies.live,
+    connection: () => dependencies.clusters.current,
+    post,
+    keepPage: async (page) => await memory.update(pageKey, page),
+    rules: dependencies.names,
+    topicDefaults: () => {
+      const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
+      return { partitions: defaultPartitions, replicas: defaultReplicationFactor };
+    },
+    clusters: () => dependencies.clusters.choices,
+    selectCluster: (id) => dependencies.clusters.select(id),
+    startCluster: async () => await vscode.commands.executeCommand('eddy.cluster.start'),
+    explainNaming: dependencies.explainNaming,
+    loadTemplates: () => dependencies.templates.load(),
+    problemText: (problem) => problemText(problem, vscode.l10n),
+    formSchemas: {
+      l10n: vscode.l10n,
+      load: workspaceEncoder,
+      pick: pickSchema,
+      open: openSchemaOf,
+      register,
+    },
+    noProducerText: vscode.l10n.t('The clipboard does not contain a PRODUCER block.'),
+    readClipboard: async () => await vscode.env.clipboard.readText(),
+    openKafkaText: async (text) => await openDocument('kafka', text),
+    publishFile,
+    every,
+    groupAction: async (action, group) =>
+      await vscode.commands.executeCommand(`eddy.group.${action}`, { group }),
+    mayPractise,
+    practice: dependencies.practice,
+    example: dependencies.example,
+    shown: dependencies.shown,
+    activities: dependencies.activities,
+    largeValues,
+    exampleAction: async (action) => await vscode.commands.executeCommand(exampleCommands[action]),
+    own: () => dependencies.clusters.own,
+    chooseFault: async (broker) =>
+      await vscode.commands.executeCommand('eddy.broker.injectFault', { broker }),
+    abortTransaction: async (transactionalId) =>
+      await vscode.commands.executeCommand('eddy.transaction.abort', { transactionalId }),
+    openJson: async (data) => await openDocument('json', JSON.stringify(data, null, 2)),
+    faultWords: (fault) => faultWords(fault, vscode.l10n),
+    chooseExport,
+    sendBackDialogs,
+    memory,
+    pickFilter,
+    pickColumn,
+    topicSchemas: topicSchemas(memory, () => dependencies.clusters.current?.registry),
+    copyText: async (text) => await vscode.env.clipboard.writeText(text),
+    changed: dependencies.changed,
+    now: () => Date.now(),
+  });
+}
+
+function showPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, kept: unknown): void {
+  const { webview } = panel;
+  const assets = vscode.Uri.joinPath(extensionUri, 'dist');
+  const asset = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
+  panel.iconPath = vscode.Uri.joinPath(extensionUri, 'media', 'icon.png');
+  webview.options = { enableScripts: true, localResourceRoots: [assets] };
+  webview.html = pageOf({
+    source: webview.cspSource,
+    nonce: nanoid(),
+    script: asset('webview.js'),
+    style: asset('webview.css'),
+    language: vscode.env.language,
+    title: vscode.l10n.t('Eddy: Kafka'),
+    kept,
+  });
+}
+
+/** What a caller passed, as far as it makes sense: commands can be called by anybody. */
+function readOptions(value: unknown): OpenPanelOptions {
+  if (typeof value !== 'object' || value === null) {
+    return {};
+  }
+  const { view, topic, group, partition, offset, time } = value as Readonly<Record<string, unknown>>;
+  return {
+    ...(isPanelView(view) ? { view } : {}),
+    ...(typeof topic === 'string' ? { topic } : {}),
+    ...(typeof group === 'string' ? { group } : {}),
+    ...(typeof time === 'number' ? { start: { time } } : {}),
+    ...(typeof partition === 'number' && typeof offset === 'number' ? { start: { partition, offset } } : {}),
+  };
+}
+
+async function publishFile(topic: string | undefined): Promise<void> {
+  await vscode.commands.executeCommand('eddy.topic.publishFile', topic && { topic });
+}
+
+async function openDocument(language: string, content: string): Promise<void> {
+  const document = await vscode.workspace.openTextDocument({ language, content });
+  await vscode.window.showTextDocument(document);
+}

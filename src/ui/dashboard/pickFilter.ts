@@ -1,0 +1,133 @@
+/** Offers the filters of a topic, and to save, rename and delete them. */
+import * as vscode from 'vscode';
+import type { RecordsFilter } from '../../dashboard/messages/recordsProtocol.ts';
+import {
+  isSame,
+  longestName,
+  type SavedFilter,
+  type SavedFilters,
+} from '../../dashboard/messages/savedFilters.ts';
+
+type Wish = 'use' | 'save' | 'rename' | 'delete';
+
+interface FilterItem extends vscode.QuickPickItem {
+  /** undefined = a heading. */
+  readonly saved?: SavedFilter;
+  readonly wish?: Wish;
+  readonly buttons?: readonly WishButton[];
+}
+
+interface WishButton extends vscode.QuickInputButton {
+  readonly wish: Wish;
+}
+
+/** undefined when the user turns back. */
+export async function pickFilter(
+  topic: string,
+  filters: SavedFilters,
+  current: RecordsFilter,
+): Promise<RecordsFilter | undefined> {
+  for (;;) {
+    const choice = await choose(topic, itemsOf(filters.all, current));
+    if (choice === undefined || choice.wish === 'use') {
+      return choice?.saved.filter;
+    }
+    await carryOut(choice, filters);
+  }
+}
+
+interface Choice {
+  readonly wish: Wish;
+  readonly saved: SavedFilter;
+}
+
+async function carryOut({ wish, saved }: Choice, filters: SavedFilters): Promise<void> {
+  if (wish === 'delete') {
+    return await filters.remove(saved);
+  }
+  const name = await askName(saved.name ?? '', saved.filter.text);
+  if (name !== undefined && wish === 'rename') {
+    await filters.rename(saved, name);
+  } else if (name !== undefined) {
+    await filters.save(name, saved.filter);
+  }
+}
+
+async function askName(value: string, text: string): Promise<string | undefined> {
+  const name = await vscode.window.showInputBox({
+    title: vscode.l10n.t('Name of the Filter'),
+    prompt: text,
+    value,
+    validateInput: (typed) =>
+      typed.trim() === '' || typed.length > longestName
+        ? vscode.l10n.t('Enter a name of up to {0} characters.', longestName)
+        : undefined,
+  });
+  return name?.trim();
+}
+
+async function choose(topic: string, items: readonly FilterItem[]): Promise<Choice | undefined> {
+  const picker = vscode.window.createQuickPick<FilterItem>();
+  picker.title = vscode.l10n.t('Filters of {0}', topic);
+  picker.placeholder =
+    items.length === 0
+      ? vscode.l10n.t('No filter yet. Enter one in the Messages view: it is kept here.')
+      : vscode.l10n.t('Choose a filter');
+  picker.matchOnDescription = true;
+  picker.items = items;
+  return await new Promise((resolve) => {
+    const end = (saved: SavedFilter | undefined, wish: Wish = 'use'): void => {
+      resolve(saved && { saved, wish });
+      picker.hide();
+    };
+    picker.onDidAccept(() => end(picker.selectedItems[0]?.saved, picker.selectedItems[0]?.wish));
+    picker.onDidTriggerItemButton(({ item, button }) => end(item.saved, (button as WishButton).wish));
+    picker.onDidHide(() => {
+      resolve(undefined);
+      picker.dispose();
+    });
+    picker.show();
+  });
+}
+
+function itemsOf(all: readonly SavedFilter[], current: RecordsFilter): readonly FilterItem[] {
+  const named = all.filter(({ name }) => name !== null);
+  const recent = all.filter(({ name }) => name === null);
+  const heading = (label: string): FilterItem => ({ label, kind: vscode.QuickPickItemKind.Separator });
+  const isNamed = named.some(({ filter }) => isSame(filter, current));
+  return [
+    ...(current.text.trim() === '' || isNamed
+      ? []
+      : [
+          {
+            label: vscode.l10n.t('$(save) Save the Current Filter…'),
+            description: current.text,
+            saved: { name: null, filter: current },
+            wish: 'save' as const,
+          },
+        ]),
+    ...(named.length === 0 ? [] : [heading(vscode.l10n.t('Saved'))]),
+    ...named.map((saved) => ({
+      label: saved.name ?? '',
+      description: saved.filter.text,
+      saved,
+      buttons: [
+        button('rename', 'edit', vscode.l10n.t('Rename…')),
+        button('delete', 'trash', vscode.l10n.t('Delete')),
+      ],
+    })),
+    ...(recent.length === 0 ? [] : [heading(vscode.l10n.t('Recent'))]),
+    ...recent.map((saved) => ({
+      label: saved.filter.text,
+      saved,
+      buttons: [
+        button('save', 'save', vscode.l10n.t('Save…')),
+        button('delete', 'trash', vscode.l10n.t('Delete')),
+      ],
+    })),
+  ];
+}
+
+function button(wish: Wish, icon: string, tooltip: string): WishButton {
+  return { wish, tooltip, iconPath: new vscode.ThemeIcon(icon) };
+}

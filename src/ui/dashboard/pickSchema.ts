@@ -1,0 +1,99 @@
+/** Asks which schema the form is to use: a subject and its version, or a file; of a `.proto`, also which message. */
+import { relative, sep } from 'node:path';
+import * as vscode from 'vscode';
+import { RegistryError, type RegistryService } from '../../client/schemas/registryService.ts';
+import type { SchemaFormat } from '../../kafkaFile/schemaFormat.ts';
+import type { SchemaOrigin } from '../../schema/origin.ts';
+import type { Side } from '../../schema/wire.ts';
+import { pickFile, pickMessage } from '../schemaFiles/questions.ts';
+import { folderOf, workspaceEncoder } from '../schemas/encoders.ts';
+
+interface Item extends vscode.QuickPickItem {
+  /** Asks what else there is to know. */
+  readonly next?: () => Promise<SchemaOrigin | undefined>;
+}
+
+export async function pickSchema(
+  topic: string,
+  side: Side,
+  registry: RegistryService | undefined,
+): Promise<Omit<SchemaFormat, 'name'> | undefined> {
+  const origin = await (registry === undefined ? pickLocal(false) : pickOrigin(`${topic}-${side}`, registry));
+  if (origin === undefined) return undefined;
+  const loaded = await workspaceEncoder(
+    { topic, side, origin, kind: undefined, message: undefined },
+    registry,
+  );
+  const encoder = loaded.failure ? loaded.local : loaded.encoder;
+  if (encoder === undefined) return void vscode.window.showErrorMessage(loaded.failure?.message ?? '');
+  const { kind, messages } = encoder;
+  if (messages.length < 2) return { kind, origin, message: undefined };
+  const message = await pickMessage(messages);
+  return message === undefined ? undefined : { kind, origin, message };
+}
+
+async function pickOrigin(own: string, registry: RegistryService): Promise<SchemaOrigin | undefined> {
+  const placeHolder = vscode.l10n.t('Select a subject or a schema file');
+  const item = await vscode.window.showQuickPick(itemsOf(own, registry), { placeHolder });
+  return await item?.next?.();
+}
+
+/** Of subjects, the topic's own stands first. Files can be selected though the registry does not answer. */
+async function itemsOf(own: string, registry: RegistryService): Promise<readonly Item[]> {
+  const subjects = await registry.subjects().catch((error: unknown) => {
+    if (!(error instanceof RegistryError)) throw error;
+    void vscode.window.showWarningMessage(error.message);
+    return [];
+  });
+  const ordered = subjects.toSorted(
+    (one, other) => Number(other === own) - Number(one === own) || one.localeCompare(other),
+  );
+  return [
+    { label: `$(file) ${vscode.l10n.t('Schema file…')}`, next: () => pickLocal(true) },
+    { label: vscode.l10n.t('Subjects'), kind: vscode.QuickPickItemKind.Separator },
+    ...ordered.map((subject) => ({ label: subject, next: () => pickVersion(subject, registry) })),
+  ];
+}
+
+async function pickVersion(subject: string, registry: RegistryService): Promise<SchemaOrigin | undefined> {
+  const versions = await registry.versions(subject);
+  const latest = { label: vscode.l10n.t('Latest version'), version: 'latest' } as const;
+  const numbered = versions
+    .toReversed()
+    .map((version) => ({ label: vscode.l10n.t('Version {0}', version), version }));
+  const picked =
+    versions.length < 2
+      ? latest
+      : await vscode.window.showQuickPick([latest, ...numbered], {
+          placeHolder: vscode.l10n.t('Select a version of {0}', subject),
+        });
+  return picked && { type: 'subject', subject, version: picked.version };
+}
+
+async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
+  const file = await pickFile();
+  if (file === undefined) return undefined;
+  const path = pathOf(file);
+  if (!hasRegistry) return { type: 'file', path };
+  const items = [
+    {
+      type: 'registeredFile',
+      label: vscode.l10n.t('With a schema ID'),
+      detail: vscode.l10n.t('For consumers that use the schema registry. The file must be registered.'),
+    },
+    {
+      type: 'file',
+      label: vscode.l10n.t('Without a schema ID'),
+      detail: vscode.l10n.t('For consumers that have the schema file.'),
+    },
+  ] as const;
+  const picked = await vscode.window.showQuickPick(items, {
+    placeHolder: vscode.l10n.t('Select how messages are written'),
+  });
+  return picked && { type: picked.type, path };
+}
+
+/** As a `.kafka` file would have it on any system. */
+function pathOf(file: vscode.Uri): string {
+  return relative(folderOf(), file.fsPath).replaceAll(sep, '/');
+}

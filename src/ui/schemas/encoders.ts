@@ -1,0 +1,69 @@
+/** Encoders with the workspace's files and choices, and the presses that open and register their schemas. */
+
+import { homedir } from 'node:os';
+import { basename, dirname } from 'node:path';
+import * as vscode from 'vscode';
+import {
+  type EncoderFailure,
+  type EncoderRequest,
+  type LoadedEncoder,
+  loadEncoder,
+  type TopicEncoder,
+} from '../../client/schemas/encoder.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
+import type { ProducingContext } from '../../run/producing.ts';
+import type { FileAccess } from '../../run/rowFile.ts';
+import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import { workspaceChoices } from '../common/schemaChoices.ts';
+import { openSchema } from './openSchema.ts';
+
+/** `register`, after which `.kafka` files are checked anew. */
+export const registerCommand = 'eddy.kafkaFile.registerSchema';
+
+export type ToRegister = NonNullable<EncoderFailure['toRegister']>;
+
+/** @param document paths are relative to it; without one, or while it is not saved, to the first folder of the workspace */
+export async function workspaceEncoder(
+  request: EncoderRequest,
+  registry: RegistryService | undefined,
+  document?: vscode.Uri,
+): Promise<LoadedEncoder> {
+  return await loadEncoder(request, {
+    ...fileAccessOf(document),
+    registry,
+    choices: await workspaceChoices(),
+  });
+}
+
+export async function producingContext(
+  { service, registry }: ClusterConnection,
+  document: vscode.Uri,
+): Promise<ProducingContext> {
+  return { ...fileAccessOf(document), service, registry, choices: await workspaceChoices() };
+}
+
+/** In Restricted Mode a document can name no file outside its workspace folder. */
+export function fileAccessOf(document?: vscode.Uri): FileAccess {
+  const folder = folderOf(document);
+  const workspace = document && vscode.workspace.getWorkspaceFolder(document)?.uri.fsPath;
+  return { folder, root: vscode.workspace.isTrusted ? undefined : (workspace ?? folder), l10n: vscode.l10n };
+}
+
+export function folderOf(document?: vscode.Uri): string {
+  if (document !== undefined && document.scheme !== 'untitled') return dirname(document.fsPath);
+  return vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir();
+}
+
+export function openSchemaOf({ file, registered }: TopicEncoder): Promise<void> {
+  return openSchema({ ...registered, file });
+}
+
+export function registerTitle({ file, subject }: ToRegister): string {
+  return file === undefined
+    ? vscode.l10n.t('Register a schema in {0}…', subject)
+    : vscode.l10n.t('Register {0} in {1}', basename(file), subject);
+}
+
+export async function register({ file, subject }: ToRegister): Promise<void> {
+  await vscode.commands.executeCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
+}

@@ -1,0 +1,56 @@
+/** Looking while somebody watches, never twice at once. */
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { Poller } from '../../../src/base/poller.ts';
+import { useFakeClock } from '../fakeClock.ts';
+
+describe('poller', () => {
+  const clock = useFakeClock();
+
+  it('looks at once when somebody watches, and again after a while', async () => {
+    let looks = 0;
+    const poller = new Poller(async () => {
+      looks++;
+      return true;
+    });
+    poller.setActive(true);
+    await clock.advance(999);
+    assert.equal(looks, 1);
+    await clock.advance(1);
+    assert.equal(looks, 2);
+    poller.setActive(false);
+    await clock.advance(2_000);
+    assert.equal(looks, 2);
+  });
+
+  it('waits longer after a failure', async () => {
+    let looks = 0;
+    const poller = new Poller(async () => {
+      looks++;
+      return false;
+    });
+    poller.setActive(true);
+    await clock.advance(1_999);
+    assert.equal(looks, 1);
+    await clock.advance(1);
+    assert.equal(looks, 2);
+    poller.dispose();
+  });
+
+  it('never looks twice at once, and looks again for who asked meanwhile', async () => {
+    let [looks, busy] = [0, 0];
+    const poller = new Poller(async () => {
+      assert.equal(++busy, 1);
+      await sleep(20);
+      busy--;
+      looks++;
+      return true;
+    });
+    const first = poller.now();
+    await clock.advance(5);
+    await Promise.all([poller.now(), poller.now(), clock.advance(35)]);
+    assert.equal(looks, 2);
+    await first;
+    poller.dispose();
+  });
+});

@@ -1,0 +1,60 @@
+/** Preferred leaders on request, of every version of the API that clusters have. */
+import assert from 'node:assert/strict';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { errorCodes } from '../../../../src/protocol/errors.ts';
+import { electLeadersApi } from '../../../../src/protocol/messages/electLeaders.ts';
+import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { answers, FakeBroker } from '../fakeBroker.ts';
+
+describe('electPreferredLeaders', () => {
+  const asked: unknown[] = [];
+  let broker: FakeBroker;
+  let client: ClusterClient;
+
+  async function connect(highest: number, ...codes: readonly number[]): Promise<void> {
+    asked.length = 0;
+    broker = await FakeBroker.start(
+      answers(metadataApi, 7, () => broker.metadata('t', 3)),
+      answers(electLeadersApi, highest, ({ topicPartitions }) => {
+        asked.push(topicPartitions);
+        const partitionResult = codes.map((errorCode, partitionId) => ({
+          partitionId,
+          errorCode,
+          errorMessage: null,
+        }));
+        return { errorCode: 0, replicaElectionResults: [{ topic: 't', partitionResult }] };
+      }),
+    );
+    client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
+  }
+
+  afterEach(async () => {
+    await client.close();
+    broker.close();
+  });
+
+  for (const version of [0, 1, 2]) {
+    it(`v${version}: tells who leads again and who cannot, and nothing of those that led already`, async () => {
+      const { PREFERRED_LEADER_NOT_AVAILABLE, ELECTION_NOT_NEEDED } = errorCodes;
+      await connect(version, 0, ELECTION_NOT_NEEDED, PREFERRED_LEADER_NOT_AVAILABLE);
+      const { items, failures } = await client.admin.electPreferredLeaders('t');
+      assert.deepEqual(items, [{ topic: 't', partition: 0 }]);
+      assert.deepEqual(
+        failures.map(({ partition, error }) => [partition, error.name]),
+        [[2, 'PREFERRED_LEADER_NOT_AVAILABLE']],
+      );
+      assert.deepEqual(asked, [[{ topic: 't', partitions: [0, 1, 2] }]]);
+    });
+  }
+
+  it('asks for all topics at once when none is named', async () => {
+    await connect(2);
+    assert.deepEqual(await client.admin.electPreferredLeaders(), { items: [], failures: [] });
+    assert.deepEqual(asked, [null]);
+  });
+
+  it('fails for a topic that is gone', async () => {
+    await connect(2);
+    await assert.rejects(client.admin.electPreferredLeaders('u'), { name: 'UNKNOWN_TOPIC_OR_PARTITION' });
+  });
+});

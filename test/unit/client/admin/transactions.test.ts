@@ -1,0 +1,119 @@
+/** What the client reads of a partition with an aborted and an open transaction, and where the partition ends for it. */
+import assert from 'node:assert/strict';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import type { ReadOptions } from '../../../../src/client/clusterService.ts';
+import type { StoredRecord } from '../../../../src/messages/message.ts';
+import { encodeEndTransactionMarker } from '../../../../src/protocol/controlRecords.ts';
+import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
+import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
+import { writeBaseOffset } from '../../../../src/protocol/recordBatch.ts';
+import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { answers, FakeBroker } from '../fakeBroker.ts';
+
+const aborting = { id: 7, epoch: 0 };
+const pending = { id: 8, epoch: 0 };
+
+/** One batch at each offset. */
+const log = [batch(0), batch(1, aborting.id), marker(2), batch(3, pending.id), batch(4)];
+const stableEnd = 3;
+
+function batch(baseOffset: number, producerId?: number): Buffer {
+  const records = [{ key: null, value: Buffer.from(`${baseOffset}`), timestamp: 1 }];
+  return encodeBatch({
+    baseOffset,
+    records,
+    ...(producerId === undefined ? {} : { producerId, producerEpoch: 0, transactional: true }),
+  });
+}
+
+function marker(offset: number): Buffer {
+  const bytes = encodeEndTransactionMarker({ type: 'abort', coordinatorEpoch: 0 }, aborting, 1);
+  writeBaseOffset(bytes, 0, offset);
+  return bytes;
+}
+
+describe('a partition with transactions', () => {
+  let broker: FakeBroker;
+  let client: ClusterClient;
+  /** All that was there has been read when the broker is asked for more. */
+  let askedAtEnd: Promise<void>;
+
+  beforeEach(async () => {
+    let tellEnd = (): void => undefined;
+    askedAtEnd = new Promise((resolve) => {
+      tellEnd = resolve;
+    });
+    const endFor = (isolationLevel: number): number => (isolationLevel === 1 ? stableEnd : log.length);
+    broker = await FakeBroker.start(
+      answers(listOffsetsApi, 2, ({ isolationLevel, topics }) => {
+        const offset = topics[0]?.partitions[0]?.timestamp === -2 ? 0 : endFor(isolationLevel);
+        return { topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 0, offset }] }] };
+      }),
+      answers(fetchApi, 4, ({ isolationLevel, topics }) => {
+        const from = topics[0]?.partitions[0]?.fetchOffset ?? 0;
+        if (from >= endFor(isolationLevel)) tellEnd();
+        const partition = {
+          partitionIndex: 0,
+          errorCode: 0,
+          highWatermark: log.length,
+          lastStableOffset: stableEnd,
+          abortedTransactions: isolationLevel === 1 ? [{ producerId: aborting.id, firstOffset: 1 }] : null,
+          records: Buffer.concat(log.slice(from, endFor(isolationLevel))),
+        };
+        return { errorCode: 0, responses: [{ topic: 't', topicId: '', partitions: [partition] }] };
+      }),
+    );
+    client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
+  });
+
+  afterEach(async () => {
+    await client.close();
+    broker.close();
+  });
+
+  async function readAll(
+    options: Omit<ReadOptions, 'ranges'>,
+    offset: number,
+    until: number,
+  ): Promise<readonly unknown[]> {
+    const taken: StoredRecord[] = [];
+    const reading = await client.read(
+      { ranges: [{ topic: 't', partition: 0, offset, until }], ...options },
+      { onRecords: (records) => void taken.push(...records), onError: (error) => assert.fail(error) },
+    );
+    await reading.done;
+    return taken.map((record) => [record.offset, record.transaction?.outcome]);
+  }
+
+  it('ends for committed records where the open transaction begins', async () => {
+    const [all] = await client.offsets(['t']);
+    const [committed] = await client.offsets(['t'], { isolation: 'read_committed' });
+    assert.deepEqual([all?.high, committed?.high, committed?.low], [5, 3, 0]);
+  });
+
+  it('is read to that end without what was aborted', async () => {
+    assert.deepEqual(await readAll({ isolation: 'read_committed' }, 0, 3), [[0, undefined]]);
+  });
+
+  it('tells of each record how its transaction stands, when asked to', async () => {
+    const transactions = new Map();
+    assert.deepEqual(await readAll({ isolation: 'read_committed', transactions }, 0, 3), [
+      [0, undefined],
+      [1, 'aborted'],
+    ]);
+    assert.deepEqual(await readAll({ isolation: 'read_uncommitted', transactions }, 3, 5), [
+      [3, 'open'],
+      [4, undefined],
+    ]);
+  });
+
+  it('shows committed records only to who browses', async () => {
+    const offsets: number[] = [];
+    await client.consume(
+      { topics: ['t'], from: 'earliest' },
+      { onRecord: ({ offset }) => offsets.push(offset), onError: (error) => assert.fail(error) },
+    );
+    await askedAtEnd;
+    assert.deepEqual(offsets, [0]);
+  });
+});

@@ -1,0 +1,144 @@
+/** Where AWS keys are found, and what is said where there are none. */
+import assert from 'node:assert/strict';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { findKeys } from '../../../../src/client/auth/awsKeys.ts';
+import { readProfiles } from '../../../../src/client/auth/awsProfiles.ts';
+
+describe('AWS keys', () => {
+  let folder: string;
+  let files: NodeJS.ProcessEnv;
+
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'eddy-aws-'));
+    files = {
+      AWS_CONFIG_FILE: join(folder, 'config'),
+      AWS_SHARED_CREDENTIALS_FILE: join(folder, 'credentials'),
+    };
+  });
+  afterEach(() => rm(folder, { recursive: true }));
+
+  const write = (name: 'config' | 'credentials', text: string): Promise<void> =>
+    writeFile(join(folder, name), text);
+  const idOf = async (profile?: string, environment: NodeJS.ProcessEnv = {}): Promise<string> => {
+    const sasl = profile === undefined ? {} : { profile };
+    return await findKeys(sasl, { ...files, ...environment }).then(
+      ({ keys, from }) => `${keys.accessKeyId} ${from}`,
+      (error: Error) => error.message,
+    );
+  };
+
+  it('are those of the cluster, of a chosen profile, of the environment, of its profile, in this order', async () => {
+    const written = (id: string) => `aws_access_key_id = ${id}\naws_secret_access_key = s\n`;
+    await write('credentials', `[default]\n${written('A')}[dev]\n${written('B')}[ci]\n${written('C')}`);
+    const keys = { accessKeyId: 'own', secretAccessKey: 's' };
+    assert.deepEqual(await findKeys({ keys, profile: 'dev' }, files), {
+      keys,
+      from: 'stored for this cluster',
+    });
+    const environment = { AWS_ACCESS_KEY_ID: 'E', AWS_SECRET_ACCESS_KEY: 's', AWS_PROFILE: 'ci' };
+    assert.equal(await idOf('dev', environment), 'B of the profile "dev"');
+    assert.equal(await idOf(undefined, environment), 'E in the environment');
+    assert.equal(await idOf(undefined, { AWS_PROFILE: 'ci' }), 'C of the profile "ci"');
+    assert.equal(await idOf(undefined, { AWS_PROFILE: '' }), 'A of the profile "default"');
+  });
+
+  it('stand in two files, of which the credentials count more', async () => {
+    await write(
+      'config',
+      `# mine
+[default]
+region=eu-west-1
+[profile dev]\r
+aws_access_key_id = old\r
+  aws_session_token = t # until noon
+s3 =
+  max_concurrent_requests = 20
+[profile "my own"]
+[sso-session corp]
+sso_region = eu-west-1
+`,
+    );
+    await write('credentials', '[ dev ]\n; comment\nAWS_ACCESS_KEY_ID=new\naws_secret_access_key=a=b/+\n');
+    const { keys } = await findKeys({ profile: 'dev' }, files);
+    assert.deepEqual(keys, { accessKeyId: 'new', secretAccessKey: 'a=b/+', sessionToken: 't' });
+    assert.deepEqual([...(await readProfiles(files)).keys()], ['default', 'dev', 'my own']);
+  });
+
+  it('of a profile that does not exist: the names of those that do are told', async () => {
+    assert.match(await idOf(), /"default" does not exist\. There is none in ~\/\.aws\. Create it/);
+    await write('credentials', '[dev]\n[prod]\n');
+    assert.equal(await idOf('deb'), 'The AWS profile "deb" does not exist. Choose one of these: dev, prod.');
+    assert.match(await idOf('dev'), /"dev" has no access key\. Add one/);
+  });
+
+  it('that the network would have to be asked for are left to a program of Amazon', async () => {
+    await write(
+      'config',
+      `[profile sso]
+sso_session = corp
+[profile admin]
+role_arn = arn:aws:iam::1:role/admin
+source_profile = admin
+aws_access_key_id = K
+aws_secret_access_key = s
+`,
+    );
+    assert.match(
+      await idOf('sso'),
+      /uses sso_session, which is not supported here.*export-credentials --profile sso$/,
+    );
+    assert.match(await idOf('admin'), /uses role_arn, which is not supported here/);
+  });
+
+  it('in the environment may say that they have expired', async () => {
+    const keys = { AWS_ACCESS_KEY_ID: 'E', AWS_SECRET_ACCESS_KEY: 's' };
+    const past = { ...keys, AWS_CREDENTIAL_EXPIRATION: '2020-01-01T00:00:00Z' };
+    assert.match(await idOf(undefined, past), /expired at 2020-01-01T00:00:00Z\. Restart the editor/);
+    const future = { ...keys, AWS_CREDENTIAL_EXPIRATION: '2999-01-01T00:00:00Z' };
+    assert.equal(await idOf(undefined, future), 'E in the environment');
+  });
+
+  describe('from the program of a profile', () => {
+    /** Prints what the test says, and leaves a mark for each time that it runs. */
+    const program = async (print: string): Promise<string> => {
+      const script = join(folder, 'issue.cjs');
+      const mark = join(folder, 'runs');
+      await writeFile(script, `require('fs').appendFileSync(${JSON.stringify(mark)}, 'x');\n${print}`);
+      await write('config', `[profile dev]\ncredential_process = "${process.execPath}" "${script}"\n`);
+      return mark;
+    };
+    const issuing = (expiration: string): string =>
+      `console.log(JSON.stringify({ Version: 1, AccessKeyId: 'P', SecretAccessKey: 's', Expiration: '${expiration}' }))`;
+
+    it('serve all connections until they are about to end', async () => {
+      const mark = await program(issuing('2999-01-01T00:00:00Z'));
+      assert.deepEqual(
+        await Promise.all([idOf('dev'), idOf('dev')]),
+        Array(2).fill('P of the profile "dev"'),
+      );
+      assert.equal(await idOf('dev'), 'P of the profile "dev"');
+      assert.equal(await readFile(mark, 'utf8'), 'x');
+    });
+
+    it('are issued anew once they have ended', async () => {
+      const mark = await program(issuing('2020-01-01T00:00:00Z'));
+      await idOf('dev');
+      await idOf('dev');
+      assert.equal(await readFile(mark, 'utf8'), 'xx');
+    });
+
+    it('are missing with its reason, and without what it printed', async () => {
+      await program(
+        "console.log('hidden'); console.error('Traceback\\nToken has expired'); process.exitCode = 1",
+      );
+      assert.equal(
+        await idOf('dev'),
+        'The credential_process of the AWS profile "dev" failed: Token has expired',
+      );
+      await program("console.log('hidden')");
+      assert.match(await idOf('dev'), /failed: it did not print credentials in JSON\.$/);
+    });
+  });
+});

@@ -1,0 +1,56 @@
+/** What the client makes of a broker's answers to a token. */
+import assert from 'node:assert/strict';
+import { logIn } from '../../../../src/client/auth/login.ts';
+import { localError } from '../../../../src/client/errors.ts';
+
+const refusal = '{"status":"invalid_token"}';
+
+describe('a login with a token', () => {
+  /** @param answers of the broker in turn; an Error is one with an error code */
+  const tryWith = async (...answers: readonly (string | Error)[]): Promise<string> => {
+    const left = [...answers];
+    const exchange = async (): Promise<Buffer> => {
+      const answer = left.shift() ?? '';
+      if (answer instanceof Error) throw answer;
+      return Buffer.from(answer);
+    };
+    return await logIn({ mechanism: 'OAUTHBEARER', token: 'x' }, 'kafka', exchange).then(
+      () => 'in',
+      (error: Error) => error.message,
+    );
+  };
+
+  it('is done when the broker has nothing to say', async () => {
+    assert.equal(await tryWith(''), 'in');
+  });
+
+  it('begins with the token and its extensions', async () => {
+    const sent: string[] = [];
+    const exchange = async (bytes: Buffer): Promise<Buffer> => {
+      sent.push(bytes.toString());
+      return Buffer.alloc(0);
+    };
+    const login = { mechanism: 'OAUTHBEARER', token: 'x' } as const;
+    await logIn(login, 'kafka', exchange);
+    await logIn(
+      { ...login, extensions: { logicalCluster: 'lkc-1', identityPoolId: 'pool-1' } },
+      'kafka',
+      exchange,
+    );
+    assert.deepEqual(sent, [
+      'n,,\x01auth=Bearer x\x01\x01',
+      'n,,\x01auth=Bearer x\x01logicalCluster=lkc-1\x01identityPoolId=pool-1\x01\x01',
+    ]);
+  });
+
+  it('is refused by an answer without an error code, whatever follows', async () => {
+    const refused = 'The broker refuses the token: invalid_token.';
+    assert.equal(await tryWith(refusal, localError('AUTHENTICATION', refusal)), refused);
+    assert.equal(await tryWith(refusal, ''), refused);
+  });
+
+  it('tells what else the broker says of it', async () => {
+    const message = await tryWith(refusal, localError('AUTHENTICATION', 'The token has expired'));
+    assert.equal(message, 'The broker refuses the token: invalid_token. The token has expired.');
+  });
+});

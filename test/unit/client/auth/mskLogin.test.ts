@@ -1,0 +1,165 @@
+/** The login to Amazon MSK: what is signed, and what becomes of the broker's answer. */
+import assert from 'node:assert/strict';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { regionOf, signedLogin } from '../../../../src/client/auth/mskLogin.ts';
+import { Wire } from '../../../../src/client/connection/wire.ts';
+import { diagnose } from '../../../../src/client/doctor.ts';
+import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
+import { findingText } from '../../../../src/connection/doctorWords.ts';
+import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
+import { words } from '../../sidebar/support.ts';
+import { answers, FakeBroker } from '../fakeBroker.ts';
+
+const keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY' };
+
+describe('the login to Amazon MSK', () => {
+  it("is signed as by Amazon's login module for Java, aws-msk-iam-auth 2.3.2", () => {
+    const host = 'b-1.demo.abc123.c2.kafka.eu-west-1.amazonaws.com';
+    assert.deepEqual(JSON.parse(signedLogin(host, 'eu-west-1', keys, new Date('2026-12-24T05:45:58Z'))), {
+      version: '2020_10_22',
+      host,
+      'user-agent': 'eddy',
+      action: 'kafka-cluster:Connect',
+      'x-amz-algorithm': 'AWS4-HMAC-SHA256',
+      'x-amz-credential': 'AKIDEXAMPLE/20261224/eu-west-1/kafka-cluster/aws4_request',
+      'x-amz-date': '20261224T054558Z',
+      'x-amz-expires': '900',
+      'x-amz-signedheaders': 'host',
+      'x-amz-signature': '6d61f626424039e293efb9cd7b4cc7e99cbc32bfdf35308de956200b1f548b59',
+    });
+    const serverless = 'boot-x1.c1.kafka-serverless.us-gov-west-1.amazonaws.com';
+    const temporary = { ...keys, accessKeyId: 'ASIDEXAMPLE', sessionToken: 'IQoJb3/+=x==' };
+    const now = new Date('2026-12-24T05:46:00.999Z');
+    const login = JSON.parse(signedLogin(serverless, 'us-gov-west-1', temporary, now));
+    assert.equal(login['x-amz-security-token'], 'IQoJb3/+=x==');
+    assert.equal(
+      login['x-amz-signature'],
+      '954f5bad9c55acbe7dcab1fa4b7cb41294552d4bd7f57ba491ec144308cbe819',
+    );
+  });
+
+  it('is for the region in the name of the broker', () => {
+    const regions = [
+      'b-1.demo.abc123.c2.kafka.eu-west-1.amazonaws.com',
+      'b-2-public.demo.abc123.c2.kafka.ap-southeast-2.amazonaws.com:9198',
+      'boot-x1.c1.kafka-serverless.us-gov-west-1.amazonaws.com',
+      'b-1.demo.abc123.c2.kafka.cn-north-1.amazonaws.com.cn',
+      'kafka.example.com',
+      '127.0.0.1',
+    ].map(regionOf);
+    assert.deepEqual(regions, [
+      'eu-west-1',
+      'ap-southeast-2',
+      'us-gov-west-1',
+      'cn-north-1',
+      undefined,
+      undefined,
+    ]);
+  });
+});
+
+describe('a broker of Amazon MSK', () => {
+  let broker: FakeBroker;
+  let folder: string;
+  let credentials: string;
+  const logins: Record<string, string>[] = [];
+  /** What the broker answers next. */
+  let verdict: { readonly errorCode: number; readonly errorMessage?: string; readonly lifetime?: number };
+  const usual = Object.fromEntries(Object.entries(process.env).filter(([name]) => name.startsWith('AWS_')));
+
+  before(async () => {
+    broker = await FakeBroker.start(
+      answers(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['AWS_MSK_IAM'] })),
+      answers(saslAuthenticateApi, 1, ({ authBytes }) => {
+        logins.push(JSON.parse(authBytes.toString()));
+        const { errorCode, errorMessage = null, lifetime = 0 } = verdict;
+        const said = errorCode === 0 ? '{"version":"2020_10_22","request-id":"r1"}' : '';
+        return { errorCode, errorMessage, authBytes: Buffer.from(said), sessionLifetimeMs: lifetime };
+      }),
+    );
+    folder = await mkdtemp(join(tmpdir(), 'eddy-aws-'));
+    credentials = join(folder, 'credentials');
+    process.env.AWS_SHARED_CREDENTIALS_FILE = credentials;
+    process.env.AWS_CONFIG_FILE = join(folder, 'config');
+  });
+
+  beforeEach(() => {
+    logins.length = 0;
+    verdict = { errorCode: 0 };
+  });
+
+  after(async () => {
+    broker.close();
+    // An assigned undefined would be the text "undefined".
+    delete process.env.AWS_SHARED_CREDENTIALS_FILE;
+    delete process.env.AWS_CONFIG_FILE;
+    Object.assign(process.env, usual);
+    await rm(folder, { recursive: true });
+  });
+
+  type Login = Omit<IamOptions, 'mechanism'>;
+  const profileWith = (login: Login): ClusterProfile => ({
+    id: 'x',
+    name: 'x',
+    bootstrapServers: [broker.address],
+    security: { sasl: { mechanism: 'AWS_MSK_IAM', ...login } },
+  });
+  const connect = (login: Login): Wire => new Wire(profileWith(login), { clientId: 'test' });
+  const ask = async (wire: Wire): Promise<unknown> =>
+    await wire.request(metadataApi, 'any', { topics: null, allowAutoTopicCreation: false });
+  const failure = async (login: Login): Promise<string> => {
+    const wire = connect(login);
+    const error = await ask(wire).then(
+      () => assert.fail('it works'),
+      (reason: Error) => reason,
+    );
+    await wire.close();
+    assert.equal(error.name, 'AUTHENTICATION');
+    return error.message;
+  };
+
+  it('is asked again with the keys that the profile has by then, when the session ends', async () => {
+    const write = (id: string): Promise<void> =>
+      writeFile(credentials, `[dev]\naws_access_key_id=${id}\naws_secret_access_key=s\n`);
+    await write('first');
+    verdict = { errorCode: 0, lifetime: 100 };
+    const wire = connect({ profile: 'dev', region: 'eu-west-1' });
+    await ask(wire);
+    await write('second');
+    await sleep(120);
+    await ask(wire);
+    await wire.close();
+    assert.deepEqual(
+      logins.map((login) => login['x-amz-credential']?.split('/')[0]),
+      ['first', 'second'],
+    );
+  });
+
+  it('that denies access does not say why: what to check is told', async () => {
+    verdict = { errorCode: 58, errorMessage: '[4f1c]: Access denied' };
+    const login = { keys, region: 'eu-west-1' };
+    const message = await failure(login);
+    assert.match(
+      message,
+      /^The broker rejected the AWS credentials stored for this cluster: \[4f1c\]: Access denied\./,
+    );
+    assert.match(
+      message,
+      /not expired.*kafka-cluster:Connect.*region is eu-west-1.*clock.*\d\d:\d\d:\d\d GMT/,
+    );
+    const [finding] = await diagnose(profileWith(login));
+    assert.ok(finding?.kind === 'loginFailed');
+    assert.match(findingText(finding, words), /^The login failed: The broker rejected the AWS credentials/);
+  });
+
+  it('is sent nothing when its region or the keys are unknown', async () => {
+    assert.match(await failure({ keys }), /127\.0\.0\.1 does not contain its AWS region\. Edit the cluster/);
+    assert.match(await failure({ profile: 'prod', region: 'eu-west-1' }), /"prod" does not exist.*: dev\./);
+    assert.deepEqual(logins, []);
+  });
+});

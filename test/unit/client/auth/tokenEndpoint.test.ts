@@ -1,0 +1,106 @@
+/** Tokens from an endpoint, and which endpoints are not asked. */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { endpointProblem, fetchToken } from '../../../../src/client/auth/tokenEndpoint.ts';
+
+describe('a token endpoint', () => {
+  const servers: Server[] = [];
+  after(() => {
+    for (const server of servers) server.close();
+  });
+
+  async function answering(
+    answer: (response: ServerResponse, request: IncomingMessage) => void,
+  ): Promise<string> {
+    const server = createServer((request, response) => answer(response, request)).listen(0, '127.0.0.1');
+    servers.push(server);
+    await once(server, 'listening');
+    return `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`;
+  }
+
+  const ask = (tokenEndpoint: string): Promise<string> =>
+    fetchToken({ mechanism: 'OAUTHBEARER', tokenEndpoint, clientId: 'me', clientSecret: 's' });
+
+  it('must have TLS, unless it is on this machine', () => {
+    for (const good of [
+      'https://login.example.com/token',
+      'http://localhost:8080/token',
+      'http://127.0.0.1/t',
+      'http://[::1]:8080/t',
+      'http://keycloak.localhost/t',
+    ]) {
+      assert.equal(endpointProblem(good), undefined, good);
+    }
+    for (const open of [
+      'http://login.example.com/token',
+      'http://10.0.0.1/t',
+      'http://localhost.evil.com/t',
+    ]) {
+      assert.equal(endpointProblem(open), 'unencrypted', open);
+    }
+    for (const wrong of ['', 'login.example.com/token', 'ftp://localhost/x']) {
+      assert.equal(endpointProblem(wrong), 'noAddress', wrong);
+    }
+  });
+
+  it('without TLS is refused before anything is sent, and why', async () => {
+    await assert.rejects(ask('http://login.example.invalid/token'), {
+      name: 'AUTHENTICATION',
+      message: /The URL of the token endpoint/,
+    });
+  });
+
+  it('gives a token', async () => {
+    const address = await answering((response) => response.end('{"access_token":"t"}'));
+    assert.equal(await ask(address), 't');
+  });
+
+  it("gets client id and secret as they are or URL-encoded, as Kafka's header.urlencode says", async () => {
+    const tokenEndpoint = await answering((response, { headers }) => {
+      const [, credentials = ''] = headers.authorization?.split(' ') ?? [];
+      response.end(JSON.stringify({ access_token: Buffer.from(credentials, 'base64').toString() }));
+    });
+    const login = { mechanism: 'OAUTHBEARER', tokenEndpoint, clientId: 'é/1', clientSecret: 's+%' } as const;
+    assert.equal(await fetchToken({ ...login, headerUrlencode: false }), 'é/1:s+%');
+    assert.equal(await fetchToken({ ...login, headerUrlencode: true }), '%C3%A9%2F1:s%2B%25');
+    assert.equal(
+      await fetchToken(login),
+      '%C3%A9%2F1:s%2B%25',
+      'as clusters were saved before there was a choice',
+    );
+  });
+
+  it('says why it gives none', async () => {
+    const address = await answering((response) => {
+      response.writeHead(401).end('{"error":"invalid_client","error_description":"Who are you?"}');
+    });
+    await assert.rejects(ask(address), { name: 'AUTHENTICATION', message: /Who are you\?/ });
+  });
+
+  it('that is out of order is one that works again, and one that refuses is not', async () => {
+    const closed = await answering((response) => response.socket?.destroy());
+    await assert.rejects(ask(closed), {
+      name: 'AUTHENTICATION',
+      retriable: true,
+      message: /Cannot reach the token endpoint/,
+    });
+    for (const [status, retriable] of [
+      [503, true],
+      [429, true],
+      [400, false],
+      [401, false],
+    ] as const) {
+      const address = await answering((response) => response.writeHead(status).end());
+      await assert.rejects(ask(address), { name: 'AUTHENTICATION', retriable }, `${status}`);
+    }
+  });
+
+  it('is not followed to where nobody has looked', async () => {
+    const address = await answering((response) => {
+      response.writeHead(307, { location: 'http://example.invalid/' }).end();
+    });
+    await assert.rejects(ask(address), { name: 'AUTHENTICATION', message: /HTTP 307/ });
+  });
+});

@@ -1,0 +1,126 @@
+/** What becomes of a reading when the token endpoint gives no token. */
+import assert from 'node:assert/strict';
+import { createServer, type Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { zeroUuid } from '../../../../src/protocol/bytes.ts';
+import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
+import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
+import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
+import { encodeBatch } from '../../../../src/protocol/records.ts';
+import { answers, FakeBroker } from '../fakeBroker.ts';
+
+/** Over as soon as it is given, so that each connection needs another. */
+const overToken = `.${Buffer.from('{"exp":0}').toString('base64url')}.`;
+
+describe('a reading whose token endpoint', () => {
+  /** HTTP statuses in turn; the last one stays. */
+  let statuses: number[];
+  let asked: number;
+  let endpoint: Server;
+  let hangsUp: boolean;
+  let broker: FakeBroker;
+  let client: ClusterClient;
+
+  beforeEach(async () => {
+    asked = 0;
+    hangsUp = false;
+    endpoint = createServer((_, response) => {
+      asked++;
+      const status = (statuses.length > 1 ? statuses.shift() : statuses[0]) as number;
+      response.writeHead(status).end(status === 200 ? `{"access_token":"${overToken}"}` : '{}');
+    });
+    await new Promise<void>((resolve) => endpoint.listen(0, '127.0.0.1', resolve));
+    const batch = encodeBatch({ records: [{ timestamp: 0, key: null, value: null, headers: [] }] });
+    broker = await FakeBroker.start(
+      answers(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['OAUTHBEARER'] })),
+      answers(saslAuthenticateApi, 1, () => ({
+        errorCode: 0,
+        errorMessage: null,
+        authBytes: Buffer.alloc(0),
+      })),
+      answers(fetchApi, 11, ({ topics }) => {
+        if (hangsUp) {
+          hangsUp = false;
+          throw new Error('hangs up');
+        }
+        const records = topics[0]?.partitions[0]?.fetchOffset === 0 ? batch : null;
+        const partitions = [
+          { partitionIndex: 0, errorCode: 0, highWatermark: 1, abortedTransactions: null, records },
+        ];
+        return { errorCode: 0, responses: [{ topic: 't', topicId: zeroUuid, partitions }] };
+      }),
+    );
+    const sasl = {
+      mechanism: 'OAUTHBEARER',
+      tokenEndpoint: `http://127.0.0.1:${(endpoint.address() as AddressInfo).port}/token`,
+      clientId: 'me',
+      clientSecret: 's',
+    } as const;
+    client = new ClusterClient({
+      profile: { id: 'x', name: 'x', bootstrapServers: [broker.address], security: { sasl } },
+    });
+  });
+
+  afterEach(async () => {
+    await client.close();
+    broker.close();
+    endpoint.close();
+  });
+
+  /** Until it ends by itself, or has read the record. */
+  async function read(offset = 0): Promise<readonly string[]> {
+    const told: string[] = [];
+    const reading = await client.read(
+      { ranges: [{ topic: 't', partition: 0, offset }] },
+      {
+        onRecords: () => {
+          told.push('a record');
+          void reading.close();
+        },
+        onRecovered: () => {
+          told.push('recovered');
+          void reading.close();
+        },
+        onError: ({ message }) => told.push(message),
+      },
+    );
+    await reading.done;
+    return told;
+  }
+
+  it('is out of order says so and goes on when it answers', async () => {
+    statuses = [503, 200];
+    const told = await read();
+    assert.equal(told[0], 'The token endpoint returned no token: HTTP 503');
+    assert.equal(told.at(-1), 'a record');
+  });
+
+  it('is out of order when a connection has broken goes on as well', async () => {
+    statuses = [200, 503, 200];
+    hangsUp = true;
+    const told = await read();
+    assert.equal(told[1], 'The token endpoint returned no token: HTTP 503');
+    assert.equal(told.at(-1), 'a record');
+  });
+
+  it('answers again tells so although there is nothing new to read', async () => {
+    statuses = [200, 503, 200];
+    hangsUp = true;
+    const told = await read(1);
+    assert.deepEqual([told[1], told.at(-1)], ['The token endpoint returned no token: HTTP 503', 'recovered']);
+  });
+
+  it('is out of order asks it once a second at most', async () => {
+    statuses = [503, 503, 200];
+    const begun = Date.now();
+    await read();
+    assert.equal(asked, 3);
+    assert.ok(Date.now() - begun >= 1_900);
+  }).timeout(5_000);
+
+  it('refuses the client ends', async () => {
+    statuses = [401];
+    assert.deepEqual(await read(), ['The token endpoint returned no token: HTTP 401']);
+  });
+});

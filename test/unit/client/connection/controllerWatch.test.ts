@@ -1,0 +1,69 @@
+/** Who leads the cluster, as the client hears it while brokers come and go. */
+import assert from 'node:assert/strict';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { type Answering, answers, FakeBroker } from '../fakeBroker.ts';
+
+describe('the controller of a cluster', () => {
+  const brokers: FakeBroker[] = [];
+  let client: ClusterClient;
+
+  /** Two brokers, of which the client is given the first. */
+  async function connect(...apis: readonly Answering[]): Promise<void> {
+    let listed: readonly { nodeId: number; host: string; port: number }[] = [];
+    const metadata = answers(
+      metadataApi,
+      7,
+      () => ({ ...brokers[1]?.metadata('t'), brokers: listed }) as never,
+    );
+    brokers.push(await FakeBroker.start(metadata, ...apis), await FakeBroker.start(metadata, ...apis));
+    listed = brokers.map(({ address }, index) => {
+      const [host = '', port = ''] = address.split(':');
+      return { nodeId: index + 1, host, port: Number(port) };
+    });
+    const bootstrapServers = [brokers[0]?.address ?? ''];
+    client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers } });
+  }
+
+  afterEach(async () => {
+    await client.close();
+    for (const broker of brokers.splice(0)) broker.close();
+  });
+
+  it('is known after the only server that was given is gone', async () => {
+    const partition = {
+      partitionIndex: 0,
+      errorCode: 0,
+      errorMessage: null,
+      leaderId: 2,
+      leaderEpoch: 3,
+      highWatermark: 0,
+    };
+    const topics = [{ topicName: '', partitions: [{ ...partition, currentVoters: [], observers: [] }] }];
+    await connect(answers(describeQuorumApi, 0, () => ({ errorCode: 0, errorMessage: null, topics })));
+    assert.equal((await client.metadata()).controllerId, 2);
+    brokers[0]?.close();
+    await client.metadata();
+    const { now } = Date;
+    Date.now = () => now() + 6_000;
+    try {
+      const { controllerId, isQuorumSilent } = await client.metadata();
+      assert.deepEqual([controllerId, isQuorumSilent], [2, undefined]);
+    } finally {
+      Date.now = now;
+    }
+  });
+
+  it('is told by Metadata where there is no quorum, also when the only server that was given is gone', async () => {
+    await connect();
+    const told = async () => {
+      const { controllerId, hasQuorum } = await client.metadata();
+      return [controllerId, hasQuorum];
+    };
+    assert.deepEqual(await told(), [1, false]);
+    brokers[0]?.close();
+    await client.metadata();
+    assert.deepEqual(await told(), [1, false]);
+  });
+});

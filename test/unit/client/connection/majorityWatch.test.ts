@@ -1,0 +1,60 @@
+/** What a client concludes from a cluster that does not say who leads its quorum. */
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { MajorityWatch } from '../../../../src/client/connection/majorityWatch.ts';
+import { describeCluster } from '../../../../src/client/connection/metadata.ts';
+import { Wire } from '../../../../src/client/connection/wire.ts';
+import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
+import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { answers, FakeBroker } from '../fakeBroker.ts';
+
+const eddy = 'EddyOEVBNTcwNTJENDM2Qg';
+const quorum = { errorCode: 0, errorMessage: null, leaderId: 1, leaderEpoch: 3, highWatermark: 0 };
+
+describe('a majority, as a cluster tells of it', () => {
+  let broker: FakeBroker;
+  let wires: readonly Wire[];
+
+  afterEach(async () => {
+    for (const wire of wires) await wire.close();
+    broker.close();
+  });
+
+  /** What was found after two seconds of looking. */
+  async function found(clusterId: string, tells: { leader?: boolean; anything?: boolean }): Promise<boolean> {
+    let isSilent = false;
+    const partition = { ...quorum, partitionIndex: 0, currentVoters: [], observers: [] };
+    const leader = { errorCode: 0, errorMessage: null, topics: [{ topicName: '', partitions: [partition] }] };
+    broker = await FakeBroker.start(
+      answers(metadataApi, 7, () => (isSilent ? undefined : { ...broker.metadata('t'), clusterId })),
+      answers(describeQuorumApi, 0, () => (tells.leader === true ? leader : undefined)),
+    );
+    const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
+    const [wire, quorumWire] = [new Wire(profile, { clientId: 'x' }), new Wire(profile, { clientId: 'x' })];
+    wires = [wire, quorumWire];
+    await describeCluster(wire, []);
+    isSilent = tells.anything === false;
+    const watch = new MajorityWatch(wire, quorumWire);
+    for (let looks = 0; looks < 20; looks++) {
+      watch.look();
+      await sleep(100);
+    }
+    return watch.look();
+  }
+
+  it('is missing when brokers answer, and do not say who leads', async () => {
+    assert.equal(await found(eddy, {}), false);
+  });
+
+  it('is there when one of them says who leads', async () => {
+    assert.equal(await found(eddy, { leader: true }), true);
+  });
+
+  it('is not missed while a busy cluster answers nothing at all', async () => {
+    assert.equal(await found(eddy, { anything: false }), true);
+  });
+
+  it('is not missed elsewhere, where elections may take longer', async () => {
+    assert.equal(await found('MkU3OEVBNTcwNTJENDM2Qg', {}), true);
+  });
+});

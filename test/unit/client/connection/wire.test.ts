@@ -1,0 +1,234 @@
+/** Connections that break: what waits for them fails with words, and nothing else happens. */
+import assert from 'node:assert/strict';
+import { type AddressInfo, createServer } from 'node:net';
+import { ClusterClient } from '../../../../src/client/clusterClient.ts';
+import { KafkaError } from '../../../../src/client/errors.ts';
+import { zeroUuid } from '../../../../src/protocol/bytes.ts';
+import { errorCodes } from '../../../../src/protocol/errors.ts';
+import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
+import { listGroupsApi } from '../../../../src/protocol/messages/listGroups.ts';
+import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
+import { offsetFetchApi } from '../../../../src/protocol/messages/offsetFetch.ts';
+import { produceApi } from '../../../../src/protocol/messages/produce.ts';
+import { shareGroupDescribeApi } from '../../../../src/protocol/messages/shareGroupDescribe.ts';
+import { streamsGroupDescribeApi } from '../../../../src/protocol/messages/streamsGroupDescribe.ts';
+import { decodeRecords } from '../../../../src/protocol/records.ts';
+import { type Answering, answers, FakeBroker } from '../fakeBroker.ts';
+
+describe('a connection to a broker', () => {
+  it('that is reset in the middle of a login is one failed request', async () => {
+    const server = createServer((socket) => {
+      socket.on('error', () => undefined);
+      socket.once('data', () => socket.resetAndDestroy());
+    });
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+    const { port } = server.address() as AddressInfo;
+    const sasl = { mechanism: 'PLAIN', username: 'me', password: 'secret' } as const;
+    const profile = { id: 'x', name: 'x', bootstrapServers: [`127.0.0.1:${port}`], security: { sasl } };
+    const client = new ClusterClient({ profile });
+    // What nobody listens to would end the process: the runner makes a failed test of it.
+    try {
+      await assert.rejects(client.metadata(), KafkaError);
+    } finally {
+      await client.close();
+      server.close();
+    }
+  });
+});
+
+describe('a client among brokers of any age', () => {
+  let broker: FakeBroker;
+  let client: ClusterClient;
+
+  async function connect(...apis: readonly Answering[]): Promise<void> {
+    broker = await FakeBroker.start(...apis);
+    client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
+  }
+
+  afterEach(async () => {
+    await client.close();
+    broker.close();
+  });
+
+  it('asks in the highest version that both know', async () => {
+    const versions: number[] = [];
+    await connect(
+      answers(listGroupsApi, 2, (_, version) => {
+        versions.push(version);
+        return {
+          errorCode: 0,
+          groups: [{ groupId: 'g', protocolType: 'consumer', groupState: '', groupType: '' }],
+        };
+      }),
+    );
+    assert.deepEqual(
+      (await client.groups()).map(({ groupId }) => groupId),
+      ['g'],
+    );
+    assert.deepEqual(versions, [2]);
+  });
+
+  it('marks a broker that is listed and cannot be reached, until it can', async () => {
+    const lone = await FakeBroker.start();
+    const groups = answers(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] }));
+    const port = Number(lone.address.split(':')[1]);
+    lone.close();
+    await connect(
+      groups,
+      answers(metadataApi, 7, () => {
+        const answer = broker.metadata('t');
+        return { ...answer, brokers: [...answer.brokers, { nodeId: 2, host: '127.0.0.1', port }] };
+      }),
+    );
+    const marks = async () => {
+      await client.groups();
+      return (await client.metadata()).brokers.map(({ id, unreachable }) => [id, unreachable]);
+    };
+    assert.deepEqual(await marks(), [
+      [1, undefined],
+      [2, true],
+    ]);
+    const back = await FakeBroker.startAt(port, groups);
+    try {
+      assert.deepEqual(await marks(), [
+        [1, undefined],
+        [2, undefined],
+      ]);
+    } finally {
+      back.close();
+    }
+  });
+
+  for (const [what, before, then] of [
+    ['a newer', 2, 5],
+    ['an older', 5, 2],
+  ] as const) {
+    it(`goes on with the next look where ${what} broker has started at the same address`, async () => {
+      const versions: number[] = [];
+      const knowsUpTo = (highest: number): Answering =>
+        answers(listGroupsApi, highest, (_, version) => {
+          versions.push(version);
+          return { errorCode: 0, groups: [] };
+        });
+      await connect(knowsUpTo(before));
+      await client.groups();
+      const port = Number(broker.address.split(':')[1]);
+      broker.close();
+      await assert.rejects(client.metadata(), { name: 'NETWORK' });
+      broker = await FakeBroker.startAt(port, knowsUpTo(then));
+      assert.equal((await client.metadata()).topics.length, 1);
+      await client.groups();
+      assert.deepEqual(versions, [before, then]);
+    });
+  }
+
+  it('learns the controller from the quorum as soon as there is one', async () => {
+    const well = { errorCode: 0, errorMessage: null };
+    const leader = { leaderId: 7, leaderEpoch: 3, highWatermark: 0, currentVoters: [], observers: [] };
+    const topic = {
+      topicName: '__cluster_metadata',
+      partitions: [{ ...well, ...leader, partitionIndex: 0 }],
+    };
+    const quorum = answers(describeQuorumApi, 0, () => ({ ...well, topics: [topic] }));
+    await connect();
+    const seen = [(await client.metadata()).controllerId];
+    const port = Number(broker.address.split(':')[1]);
+    for (const apis of [[quorum], []]) {
+      broker.close();
+      await assert.rejects(client.metadata(), { name: 'NETWORK' });
+      broker = await FakeBroker.startAt(port, ...apis);
+      seen.push((await client.metadata()).controllerId);
+    }
+    assert.deepEqual(seen, [1, 7, 1]);
+  });
+
+  it('waits as long as a quota asks it to', async () => {
+    const times: number[] = [];
+    await connect(
+      answers(listGroupsApi, 2, () => {
+        times.push(Date.now());
+        return { throttleTimeMs: 120, errorCode: 0, groups: [] };
+      }),
+    );
+    await client.groups();
+    await client.groups();
+    assert.ok((times[1] ?? 0) - (times[0] ?? 0) >= 100);
+  });
+
+  it('sends a batch that is too large in halves, in order', async () => {
+    const taken: string[] = [];
+    await connect(
+      answers(produceApi, 8, ({ topicData }) => {
+        const [partition] = topicData[0]?.partitionData ?? [];
+        const values = Array.from(
+          decodeRecords(partition?.records ?? Buffer.alloc(0)),
+          ({ value }) => `${value}`,
+        );
+        const errorCode = values.length > 2 ? errorCodes.MESSAGE_TOO_LARGE : 0;
+        const baseOffset = errorCode === 0 ? taken.push(...values) - values.length : -1;
+        return {
+          responses: [{ name: 't', topicId: '', partitionResponses: [{ index: 0, errorCode, baseOffset }] }],
+        };
+      }),
+    );
+    const records = ['a', 'b', 'c', 'd', 'e'].map((value) => ({ topic: 't', value: Buffer.from(value) }));
+    const sent = await client.produce(records, { acks: '1' });
+    assert.deepEqual([taken.join(''), sent.map(({ offset }) => offset)], ['abcde', [0, 1, 2, 3, 4]]);
+  });
+
+  it('tells once that a broker cannot be read, and ends', async () => {
+    await connect();
+    const told: string[] = [];
+    const reading = await client.read(
+      { ranges: [{ topic: 't', partition: 0, offset: 0 }] },
+      { onRecords: async () => undefined, onError: ({ name }) => told.push(name) },
+    );
+    await reading.done;
+    assert.deepEqual(told, ['UNSUPPORTED']);
+  });
+
+  it('describes groups of every protocol, each by its own question', async () => {
+    const listed = ['share', 'streams'].map((groupType) => ({
+      groupId: groupType,
+      protocolType: groupType,
+      groupState: 'Stable',
+      groupType,
+    }));
+    const about = { errorCode: 0, groupState: 'Stable', groupEpoch: 3, assignmentEpoch: 3 };
+    const who = { memberId: 'm', memberEpoch: 3, clientId: 'c', clientHost: '/127.0.0.1' };
+    const tasks = (activeTasks: readonly { subtopologyId: string; partitions: readonly number[] }[]) => ({
+      activeTasks,
+      standbyTasks: [],
+      warmupTasks: [],
+    });
+    const part = { repartitionSinkTopics: [], stateChangelogTopics: [], repartitionSourceTopics: [] };
+    await connect(
+      answers(listGroupsApi, 5, () => ({ errorCode: 0, groups: listed })),
+      answers(offsetFetchApi, 9, () => ({ groups: [] })),
+      answers(shareGroupDescribeApi, 1, () => {
+        const topicPartitions = [{ topicId: zeroUuid, topicName: 't', partitions: [0] }];
+        const member = { ...who, subscribedTopicNames: ['t'], assignment: { topicPartitions } };
+        const group = { ...about, groupId: 'share', assignorName: 'simple', members: [member] };
+        return { throttleTimeMs: 0, groups: [group] };
+      }),
+      answers(streamsGroupDescribeApi, 0, () => {
+        const topology = { epoch: 1, subtopologies: [{ ...part, subtopologyId: '0', sourceTopics: ['t'] }] };
+        const assignment = tasks([{ subtopologyId: '0', partitions: [0] }]);
+        const more = {
+          topologyEpoch: 1,
+          processId: 'p',
+          clientTags: [],
+          taskOffsets: [],
+          taskEndOffsets: [],
+        };
+        const member = { ...who, ...more, assignment, targetAssignment: assignment, isClassic: false };
+        return { throttleTimeMs: 0, groups: [{ ...about, groupId: 'streams', topology, members: [member] }] };
+      }),
+    );
+    const groups = await client.describeGroups();
+    assert.deepEqual(
+      groups.map(({ groupId, type, state, members }) => [groupId, type, state, members[0]?.assignment]),
+      ['share', 'streams'].map((kind) => [kind, kind, 'Stable', [{ topic: 't', partitions: [0] }]]),
+    );
+  });
+});

@@ -1,0 +1,28 @@
+import assert from 'node:assert/strict';
+import { awaitTopic } from '../../../../src/client/consume/awaitTopic.ts';
+import { FakeCluster } from '../../dashboard/fakeCluster.ts';
+import { useFakeClock } from '../../fakeClock.ts';
+
+describe('waiting for a topic', () => {
+  const clock = useFakeClock();
+
+  it('ends when it is there, whatever the cluster answers before', async () => {
+    const cluster = new FakeCluster();
+    cluster.down = true;
+    const waiting = awaitTopic(cluster.connection.service, 'orders', () => true, 5);
+    await clock.advance(20);
+    cluster.down = false;
+    await clock.advance(20);
+    cluster.topics.set('orders', [0, 0]);
+    await clock.advance(5);
+    assert.equal((await waiting)?.partitions.length, 2);
+  });
+
+  it('ends when nobody wants it any more', async () => {
+    let isWanted = true;
+    const waiting = awaitTopic(new FakeCluster().connection.service, 'orders', () => isWanted, 5);
+    isWanted = false;
+    await clock.advance(5);
+    assert.equal(await waiting, undefined);
+  });
+});

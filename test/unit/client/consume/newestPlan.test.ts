@@ -1,0 +1,126 @@
+/** The newest records of partitions as they are: with gaps, with years between them, with clocks that are wrong. */
+import assert from 'node:assert/strict';
+import fc from 'fast-check';
+import { NewestPlan } from '../../../../src/client/consume/newestPlan.ts';
+import type { StoredRecord } from '../../../../src/messages/message.ts';
+import { byAge } from '../../../../src/messages/recordList.ts';
+import { record } from '../../dashboard/messages/story.ts';
+
+interface Log {
+  readonly records: readonly StoredRecord[];
+  readonly end: number;
+}
+
+/** `offsets` with a record each; a millisecond an offset unless told. */
+function log(
+  partition: number,
+  offsets: readonly number[],
+  end: number,
+  time = (offset: number) => offset,
+): Log {
+  return {
+    records: offsets.map((offset) => record(offset, { partition, timestamp: time(offset) })),
+    end,
+  };
+}
+
+const every = (count: number, from = 0): number[] =>
+  Array.from({ length: count }, (_, index) => from + index);
+
+/** Follows a plan to its end. */
+function newest(wanted: number, logs: readonly Log[], stable?: number) {
+  const partitions = logs.map(({ end }, partition) => ({ partition, low: 0, end, stable: stable ?? end }));
+  const plan = new NewestPlan(wanted, partitions);
+  const read: StoredRecord[] = [];
+  const rounds: number[] = [];
+  for (let stretches = plan.next(); stretches.length > 0; stretches = plan.next()) {
+    const found = stretches.flatMap(({ partition, offset, until }) =>
+      (logs[partition]?.records ?? []).filter((one) => one.offset >= offset && one.offset < until),
+    );
+    read.push(...found);
+    rounds.push(found.length);
+    plan.found(found);
+  }
+  return { read, rounds, kept: byAge(read).slice(-wanted) };
+}
+
+describe('the newest records', () => {
+  it('of one partition are its last ones, read at once', () => {
+    const { kept, rounds } = newest(100, [log(0, every(1_000), 1_000, () => 7)]);
+    assert.deepEqual([rounds, kept[0]?.offset, kept.length], [[100], 900, 100]);
+  });
+
+  it('are all there are where one of fifty partitions has them all', () => {
+    const logs = every(50).map((partition) =>
+      log(partition, partition === 7 ? every(1_000) : [], partition === 7 ? 1_000 : 0),
+    );
+    assert.deepEqual(newest(5_000, logs).rounds, [1_000]);
+  });
+
+  it('are those of the busy partition where the others have had nothing new for long', () => {
+    const logs = every(50).map((partition) =>
+      partition === 7
+        ? log(7, every(20_000), 20_000, (offset) => 1e9 + offset)
+        : log(partition, every(500), 500),
+    );
+    const { kept, read, rounds } = newest(5_000, logs);
+    assert.ok(kept.every(({ partition }) => partition === 7));
+    assert.ok(read.length < 13_000 && rounds.length <= 3, `${read.length} in ${rounds.length} rounds`);
+  });
+
+  it('are found behind long gaps, without reading anything twice', () => {
+    const offsets = [...every(100), ...every(3, 999_000)];
+    const { kept, read, rounds } = newest(50, [log(0, offsets, 1_000_000)]);
+    assert.equal(kept.length, 50);
+    assert.equal(new Set(read).size, read.length);
+    assert.ok(rounds.length < 10, `${rounds.length} rounds`);
+    assert.equal(newest(500, [log(0, offsets, 1_000_000)]).kept.length, 103);
+  });
+
+  it('begin at the oldest open transaction, and reach behind it', () => {
+    const plan = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 95 }]);
+    assert.deepEqual(plan.next(), [{ partition: 0, offset: 90, until: 100 }]);
+    const long = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 50 }]);
+    assert.deepEqual(long.next(), [{ partition: 0, offset: 90, until: 100 }]);
+    long.found([]);
+    assert.deepEqual(long.next(), []);
+  });
+
+  it('are looked for in shorter stretches where there is too much', () => {
+    const plan = new NewestPlan(100, [{ partition: 0, low: 0, end: 100_000, stable: 100_000 }]);
+    plan.next();
+    plan.found([]);
+    const [long] = plan.next();
+    assert.deepEqual(long, { partition: 0, offset: 99_100, until: 99_900 });
+    plan.tooLong();
+    const [short] = plan.next();
+    assert.equal(short?.until, 99_900);
+    assert.ok((short?.offset ?? 0) > 99_800);
+  });
+
+  it('are as many as there are, up to those wanted, and no older one stands in for a newer one', () => {
+    const partition = fc.record({
+      gaps: fc.array(fc.integer({ min: 1, max: 400 }), { maxLength: 60 }),
+      pace: fc.integer({ min: 0, max: 1_000 }),
+    });
+    fc.assert(
+      fc.property(
+        fc.array(partition, { minLength: 1, maxLength: 6 }),
+        fc.integer({ min: 1, max: 80 }),
+        (made, wanted) => {
+          const logs = made.map(({ gaps, pace }, index) => {
+            let offset = -1;
+            const offsets = gaps.map((gap) => (offset += gap));
+            return log(index, offsets, offset + 1, (one) => 1_000_000 - (offset - one) * pace);
+          });
+          const all = byAge(logs.flatMap(({ records }) => records));
+          const { kept } = newest(wanted, logs);
+          assert.equal(kept.length, Math.min(wanted, all.length));
+          const times = (records: readonly StoredRecord[]) => records.map(({ timestamp }) => timestamp);
+          assert.deepEqual(times(kept), times(all.slice(-wanted)));
+        },
+      ),
+      { numRuns: 500 },
+    );
+  });
+});

@@ -1,0 +1,170 @@
+/** What a reader sees of a batch, and where it stands afterwards. */
+import assert from 'node:assert/strict';
+import { readableRecords } from '../../../../src/client/consume/recordReader.ts';
+import { codecs } from '../../../../src/compression/codecs.ts';
+import type { StoredRecord } from '../../../../src/messages/message.ts';
+import { controlRecordType, encodeControlKey } from '../../../../src/protocol/controlRecords.ts';
+import { encodeBatch, type NewBatch } from '../../../../src/protocol/records.ts';
+
+const all = [0, 1, 2, 3, 4];
+
+/** Offsets 10 to 14, of which some are there. */
+function batch(change: Partial<NewBatch>, deltas: readonly number[]): Buffer {
+  return encodeBatch({
+    baseOffset: 10,
+    lastOffsetDelta: 4,
+    records: deltas.map((offsetDelta) => ({
+      offsetDelta,
+      timestamp: 1000 + offsetDelta,
+      key: null,
+      value: Buffer.from(`v${offsetDelta}`),
+    })),
+    ...change,
+  });
+}
+
+function read(
+  position: { offset: number; until?: number },
+  batches: readonly Buffer[],
+  transactions: Parameters<typeof readableRecords>[2] = {},
+): { records: readonly StoredRecord[]; offsets: readonly number[]; next: number } {
+  const place = { topic: 't', partition: 0, ...position };
+  const found = readableRecords(place, Buffer.concat(batches), transactions);
+  const records = [...{ [Symbol.iterator]: () => found }];
+  return { records, offsets: records.map(({ offset }) => offset), next: place.offset };
+}
+
+describe('readableRecords', () => {
+  it('skips what lies before the asked offset in the first batch', () => {
+    assert.deepEqual(read({ offset: 12 }, [batch({}, all)]).offsets, [12, 13, 14]);
+  });
+
+  it('moves behind offsets that compaction took away', () => {
+    const { records, next } = read({ offset: 10 }, [batch({}, [0, 2])]);
+    assert.deepEqual(
+      records.map(({ offset, timestamp }) => [offset, timestamp]),
+      [
+        [10, 1000],
+        [12, 1002],
+      ],
+    );
+    assert.equal(next, 15);
+  });
+
+  it('shows no control records, and moves behind them', () => {
+    const { offsets, next } = read({ offset: 10 }, [batch({ control: true }, [0])]);
+    assert.deepEqual([offsets, next], [[], 15]);
+  });
+
+  it('uses the append time where the broker stamps', () => {
+    const [record] = read({ offset: 14 }, [batch({ logAppendTime: 2000 }, [4])]).records;
+    assert.equal(record?.timestamp, 2000);
+  });
+
+  it('never moves back', () => {
+    assert.equal(read({ offset: 99 }, [batch({}, [0])]).next, 99);
+  });
+
+  it('leaves alone the batch that an answer cuts off', () => {
+    const cut = batch({ baseOffset: 15 }, all).subarray(0, 80);
+    const { offsets, next } = read({ offset: 10 }, [batch({}, all), cut]);
+    assert.deepEqual([offsets, next], [[10, 11, 12, 13, 14], 15]);
+  });
+
+  it('ends before its until, and is then behind it', () => {
+    const { offsets, next } = read({ offset: 11, until: 13 }, [batch({}, all)]);
+    assert.deepEqual([offsets, next], [[11, 12], 15]);
+  });
+
+  it('stands behind a batch that cannot be read', () => {
+    const position = { topic: 't', partition: 0, offset: 10 };
+    const broken = batch({ codec: 1, compression: codecs }, all);
+    broken.fill(0xff, 70);
+    assert.throws(() => readableRecords(position, broken).next(), /cannot be decompressed/);
+    assert.equal(position.offset, 15);
+  });
+});
+
+describe('readableRecords of transactions', () => {
+  const one = (baseOffset: number, change: Partial<NewBatch> = {}): Buffer =>
+    batch({ baseOffset, lastOffsetDelta: 0, producerId: 7, transactional: true, ...change }, [0]);
+  const marker = (baseOffset: number, type: 'abort' | 'commit', producerId = 7): Buffer => {
+    const record = { key: encodeControlKey(controlRecordType[type]), value: Buffer.alloc(6) };
+    return one(baseOffset, { producerId, control: true, records: [record] });
+  };
+  const batches = [
+    one(10),
+    one(11),
+    one(12, { producerId: 8 }),
+    one(13, { transactional: false }),
+    marker(14, 'abort'),
+    one(15),
+  ];
+  const aborted = [{ producerId: 7, firstOffset: 11 }];
+  const outcomes = (records: readonly StoredRecord[]) =>
+    records.map(({ offset, transaction }) => [offset, transaction?.outcome]);
+
+  it('leaves out aborted ones until their marker, and no other producer', () => {
+    assert.deepEqual(read({ offset: 10 }, batches, { aborted }).offsets, [10, 12, 13, 15]);
+    assert.deepEqual(read({ offset: 10 }, batches).offsets, [10, 11, 12, 13, 15]);
+  });
+
+  it('marks aborted ones for who asks for all', () => {
+    const { records } = read({ offset: 10 }, batches, {
+      aborted,
+      isolation: 'read_committed',
+      open: new Map(),
+    });
+    assert.deepEqual(outcomes(records), [
+      [10, undefined],
+      [11, 'aborted'],
+      [12, undefined],
+      [13, undefined],
+      [15, undefined],
+    ]);
+  });
+
+  it('marks open ones until they end, also in a later answer', () => {
+    const open = new Map();
+    const first = read({ offset: 10 }, [one(10), one(11, { producerId: 8 })], { open }).records;
+    assert.deepEqual(outcomes(first), [
+      [10, 'open'],
+      [11, 'open'],
+    ]);
+    const later = [one(12), marker(13, 'commit'), marker(14, 'abort', 8), one(15)];
+    const second = read({ offset: 12 }, later, { open }).records;
+    assert.deepEqual(outcomes([...first, ...second]), [
+      [10, 'committed'],
+      [11, 'aborted'],
+      [12, 'committed'],
+      [15, 'open'],
+    ]);
+    assert.equal(open.size, 1);
+  });
+});
+
+describe('a record that was read', () => {
+  it('tells how it is stored; records of a batch share that', () => {
+    const record = { key: Buffer.from('key'), value: Buffer.from('v'), headers: [{ key: 'h', value: null }] };
+    const stored = batch(
+      { records: [record, record], codec: 4, compression: codecs, leaderEpoch: 3, producerId: 9 },
+      [],
+    );
+    const [first, second] = read({ offset: 10 }, [stored]).records;
+    assert.deepEqual(first?.batch, {
+      baseOffset: 10,
+      lastOffset: 14,
+      records: 2,
+      bytes: stored.length,
+      compression: 'zstd',
+      leaderEpoch: 3,
+      timestampType: 'CreateTime',
+      producerId: 9,
+      transactional: false,
+    });
+    assert.equal(second?.batch, first?.batch);
+    // Key, value and the header's key; and in its batch with lengths, deltas and counts.
+    assert.deepEqual([first?.size, first?.storedSize], [5, 14]);
+    assert.deepEqual(first?.headers, [{ key: 'h', value: null }]);
+  });
+});

@@ -1,0 +1,61 @@
+/** What the coordinator knows of a group, joined with what the leaders know of its partitions. */
+import assert from 'node:assert/strict';
+import { type GroupState, partitionsOf, withLag } from '../../../../src/client/groups/groups.ts';
+
+const topic = 'ecommerce.order.event.created.v1';
+const group: GroupState = {
+  groupId: 'billing',
+  state: 'Stable',
+  protocolType: 'consumer',
+  protocol: 'range',
+  coordinator: 2,
+  members: [
+    { memberId: 'a', clientId: 'one', host: '127.0.0.1', assignment: [{ topic, partitions: [0, 1] }] },
+    { memberId: 'b', clientId: 'two', host: '127.0.0.1', assignment: [] },
+  ],
+  committed: [
+    { topic, partition: 2, offset: 40 },
+    { topic, partition: 0, offset: 90 },
+  ],
+};
+
+describe('group lag', () => {
+  const ends = [0, 1, 2].map((partition) => ({ topic, partition, low: 0, high: 100 - partition }));
+
+  it('covers partitions that are owned or were committed, in order', () => {
+    assert.deepEqual(
+      partitionsOf(group).map((item) => item.partition),
+      [0, 1, 2],
+    );
+  });
+
+  it('joins end, commit and owner', () => {
+    assert.deepEqual(withLag(group, ends).partitions, [
+      { topic, partition: 0, start: 0, end: 100, committed: 90, lag: 10, removed: 0, memberId: 'a' },
+      {
+        topic,
+        partition: 1,
+        start: 0,
+        end: 99,
+        committed: undefined,
+        lag: undefined,
+        removed: 0,
+        memberId: 'a',
+      },
+      { topic, partition: 2, start: 0, end: 98, committed: 40, lag: 58, removed: 0, memberId: undefined },
+    ]);
+  });
+
+  it('has a start offset in a share group, and the lag that the cluster counts', () => {
+    const shared = [{ topic, partition: 0, offset: 40, lag: 7 }];
+    const share = { ...group, type: 'share', committed: [], shared } as const;
+    const [first, second] = withLag(share, ends).partitions;
+    assert.deepEqual([first?.startOffset, first?.lag, first?.committed], [40, 7, undefined]);
+    assert.deepEqual([second?.startOffset, second?.lag], [undefined, undefined]);
+  });
+
+  it('says nothing about lag while the end is unknown', () => {
+    const [first] = withLag(group, []).partitions;
+    assert.deepEqual([first?.end, first?.lag, first?.committed], [undefined, undefined, 90]);
+  });
+});

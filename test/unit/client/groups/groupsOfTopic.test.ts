@@ -1,0 +1,71 @@
+/** Groups beside topics, from what is known already. */
+import assert from 'node:assert/strict';
+import { groupsByTopic } from '../../../../src/client/groups/groupsOfTopic.ts';
+import type { GroupDetail, GroupMember, GroupPartition } from '../../../../src/client/model.ts';
+
+function group(
+  groupId: string,
+  partitions: readonly GroupPartition[],
+  members: readonly GroupMember[] = [],
+): GroupDetail {
+  return {
+    groupId,
+    state: 'Stable',
+    protocolType: 'consumer',
+    protocol: 'range',
+    coordinator: 1,
+    members,
+    partitions,
+  };
+}
+
+function partition(topic: string, index: number, change: Partial<GroupPartition>): GroupPartition {
+  const offsets = { start: undefined, end: undefined, committed: undefined };
+  const nothing = { ...offsets, lag: undefined, removed: 0, memberId: undefined };
+  return { topic, partition: index, ...nothing, ...change };
+}
+
+describe('groupsByTopic', () => {
+  const member = (
+    memberId: string,
+    partitions: readonly number[],
+    subscribedTopics?: string[],
+  ): GroupMember => ({
+    memberId,
+    clientId: memberId,
+    host: '',
+    assignment: partitions.length === 0 ? [] : [{ topic: 'orders', partitions }],
+    subscribedTopics,
+  });
+  const billing = group(
+    'billing',
+    [
+      partition('orders', 0, { lag: 3, memberId: 'a' }),
+      partition('orders', 1, { lag: 4, memberId: 'a' }),
+      partition('orders', 2, { memberId: 'b' }),
+      partition('refunds', 0, {}),
+    ],
+    [member('a', [0, 1], ['orders']), member('b', [2], ['orders'])],
+  );
+  const audit = group('audit', [partition('orders', 0, { lag: 0 })]);
+
+  it('lists the groups of each topic with lag and owners', () => {
+    const found = groupsByTopic([billing, audit]);
+    const rows = (topic: string) =>
+      found.get(topic)?.map((item) => [item.group.groupId, item.partitions.length, item.lag, item.members]);
+    assert.deepEqual(rows('orders'), [
+      ['billing', 3, 7, 2],
+      ['audit', 1, 0, 0],
+    ]);
+    assert.deepEqual(rows('refunds'), [['billing', 1, undefined, 0]]);
+    assert.equal(rows('unread'), undefined);
+  });
+
+  it('counts who waits for a partition as the tree does in the group itself, and nobody who reads other topics', () => {
+    const members = (...of: readonly GroupMember[]) =>
+      groupsByTopic([group('billing', [partition('orders', 0, {})], of)]).get('orders')?.[0]?.members;
+    assert.equal(members(member('a', [0], ['orders']), member('idle', [], ['orders'])), 2);
+    assert.equal(members(member('a', [0], ['orders']), member('b', [], ['refunds'])), 1);
+    assert.equal(members(member('a', []), member('b', [])), 2, 'a rebalance tells nothing of them');
+  });
+});

@@ -1,0 +1,80 @@
+/** Messages of a file: read whole first, then sent in pieces that can be stopped. */
+import assert from 'node:assert/strict';
+import { wordsFor } from '../../../../src/base/words.ts';
+import { firstRows, readMessages, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
+import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
+import { english } from '../../ui/editor/localizer.ts';
+
+const message = (value: string | null, parts: Partial<MessageToSend> = {}): MessageToSend => ({
+  value: value === null ? null : Buffer.from(value),
+  ...parts,
+});
+
+async function send(
+  messages: readonly MessageToSend[],
+  options: { failAt?: number; stopAt?: number; keep?: boolean } = {},
+) {
+  const batches: (readonly RecordToSend[])[] = [];
+  const stop = new AbortController();
+  const service = {
+    produce: async (records: readonly RecordToSend[]) => {
+      if (batches.length === options.failAt) throw new Error('gone');
+      batches.push(records);
+      return [];
+    },
+  };
+  const outcome = await sendMessages({
+    service,
+    topic: 'orders',
+    messages,
+    keepsPartitions: options.keep === true,
+    signal: stop.signal,
+    onProgress: () => {
+      if (batches.length === options.stopAt) stop.abort();
+    },
+  });
+  return { outcome, batches };
+}
+
+describe('messages of a file', () => {
+  const many = Array.from({ length: 1_200 }, (_, index) => message(String(index), { partition: index % 3 }));
+
+  it('are sent in their order, in pieces a broker takes, with their partitions only when asked', async () => {
+    const { outcome, batches } = await send(many);
+    assert.deepEqual(outcome, { sent: 1_200 });
+    assert.deepEqual(
+      batches.map(({ length }) => length),
+      [500, 500, 200],
+    );
+    assert.deepEqual(
+      batches.flat().map(({ value }) => String(value)),
+      many.map(({ value }) => String(value)),
+    );
+    assert.ok(batches.flat().every(({ topic, partition }) => topic === 'orders' && partition === undefined));
+    assert.equal((await send(many, { keep: true })).batches[0]?.[2]?.partition, 2);
+    const large = [1, 2, 3].map(() => message('x'.repeat(300_000)));
+    assert.deepEqual(
+      (await send(large)).batches.map(({ length }) => length),
+      [1, 1, 1],
+    );
+  });
+
+  it('end where it is cancelled or fails, and say how many were sent', async () => {
+    assert.deepEqual((await send(many, { stopAt: 1 })).outcome, { sent: 500 });
+    const { outcome } = await send(many, { failAt: 2 });
+    assert.deepEqual([outcome.sent, outcome.failure?.unsure], [1_000, 200]);
+  });
+
+  it('are read whole, or not at all', async () => {
+    const { signal } = new AbortController();
+    const read = await readMessages('{"value":"1"}\n{"value":"2"}\n{', signal);
+    assert.ok(read !== undefined && 'refusal' in read);
+    assert.equal(read.line, 3);
+  });
+
+  it('show their first rows', () => {
+    const words = wordsFor(english, 'en');
+    const rows = firstRows([message('a\n  b', { key: Buffer.from('k') }), message(null), ...many], words);
+    assert.deepEqual(rows.split('\n'), ['k → a b', '(tombstone)', '0', '1', '2', '…']);
+  });
+});

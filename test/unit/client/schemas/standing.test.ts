@@ -1,0 +1,121 @@
+/** A local schema against the embedded registry's routes: finding its subject, comparing, and registering with references. */
+import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { lookUpSource, registerSource } from '../../../../src/client/schemas/registerSource.ts';
+import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
+import { standingOf } from '../../../../src/client/schemas/standing.ts';
+import { chosenSubjects, SubjectSearch } from '../../../../src/client/schemas/subjectSearch.ts';
+import { parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
+import type { Refusal } from '../../../../src/registry/refusal.ts';
+import { handle } from '../../../../src/registry/routes.ts';
+import { Store } from '../../../../src/registry/store.ts';
+import * as kinds from '../../../../src/schema/kinds.ts';
+import type { SchemaReference, SchemaSource } from '../../../../src/schema/schema.ts';
+
+function record(
+  name: string,
+  type: string,
+  ...references: SchemaReference[]
+): SchemaSource & SchemaReference {
+  return {
+    kind: 'AVRO',
+    name,
+    text: JSON.stringify({ type: 'record', name, fields: [{ name: 'total', type }] }),
+    references,
+  };
+}
+
+describe('a local schema and its subject', () => {
+  const subject = 'orders-value';
+  const tools = { kinds, digest: (of: string) => hash('sha256', of) };
+  let store: Store;
+  let registry: RegistryClient;
+  const server = createServer(async (incoming, outgoing) => {
+    const [path = '', query] = incoming.url?.split('?') ?? [];
+    const request = {
+      method: incoming.method ?? '',
+      path,
+      query: new Map(new URLSearchParams(query)),
+      body: await text(incoming),
+    };
+    try {
+      const { response, records = [] } = handle(request, store, tools);
+      for (const one of records) store.replay(one);
+      outgoing.end(JSON.stringify(response));
+    } catch (error) {
+      const { code, status, message } = error as Refusal;
+      outgoing.writeHead(status).end(JSON.stringify({ error_code: code, message }));
+    }
+  });
+  before(() => once(server.listen(0, '127.0.0.1'), 'listening'));
+  after(() => void server.close());
+  beforeEach(() => {
+    store = new Store();
+    registry = new RegistryClient({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
+  });
+
+  it('is new, compatible, registered or incompatible', async () => {
+    const standing = (type: string) => standingOf(registry, subject, record('Order', type));
+    assert.equal((await standing('int')).state, 'new');
+    await registerSource(registry, subject, record('Order', 'int'));
+    assert.equal((await standing('long')).state, 'compatible');
+    await registerSource(registry, subject, record('Order', 'long'));
+    assert.deepEqual(await standing('int'), { subject, state: 'registered', version: 1, latest: 2 });
+    const refused = await standing('string');
+    assert.ok(refused.state === 'incompatible');
+    assert.deepEqual(
+      refused.reasons.map(({ place }) => record('Order', 'string').text.slice(place?.start, place?.end)),
+      ['"total"'],
+    );
+  });
+
+  it('keeps the subject that a reference has, and registers nothing by looking', async () => {
+    await registerSource(registry, 'money', record('Money', 'int'));
+    await registry.register(subject, {
+      ...record('Order', 'Money'),
+      references: [{ name: 'Money', subject: 'money', version: 1 }],
+    });
+    const changed = record('Order', 'Money', record('Money', 'long'));
+    assert.deepEqual(await standingOf(registry, subject, changed), {
+      subject,
+      state: 'unlinked',
+      version: 1,
+      missing: ['money'],
+    });
+    assert.deepEqual(await registry.versions('money'), [1]);
+    await registerSource(registry, subject, changed);
+    assert.deepEqual((await lookUpSource(registry, subject, changed))?.references, [
+      { name: 'Money', subject: 'money', version: 2 },
+    ]);
+  });
+
+  it('refuses a cycle of references', async () => {
+    await assert.rejects(
+      registerSource(registry, subject, record('A', 'B', record('B', 'A'), record('A', 'B'))),
+      /cycle/,
+    );
+    assert.deepEqual(await registry.subjects(), []);
+  });
+
+  it('is found by the name of its type', async () => {
+    await registerSource(registry, 'sales-value', record('Order', 'Money', record('Money', 'int')));
+    assert.deepEqual(await new SubjectSearch(registry).find(record('Order', 'long'), 'a.avsc'), [
+      'sales-value',
+    ]);
+  });
+
+  it('is found by the choices of the team', () => {
+    const topics = [
+      { topic: 'a', key: 'a.avsc' },
+      { topic: 'b*', value: 'a.avsc' },
+      { topic: 'c', value: { file: 'a.avsc', subject } },
+    ];
+    const choices = parseTopicChoices(JSON.stringify({ topics }), '/shop');
+    assert.deepEqual(chosenSubjects(choices, '/shop/a.avsc'), ['a-key', subject]);
+    assert.equal(chosenSubjects(choices, '/shop/b.avsc'), undefined);
+  });
+});

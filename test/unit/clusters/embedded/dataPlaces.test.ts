@@ -1,0 +1,32 @@
+/** The kept cluster of a workspace, in whichever folder VS Code gives to its windows. */
+import assert from 'node:assert/strict';
+import { mkdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { dataPlaces, placesIn } from '../../../../src/clusters/embedded/dataPlaces.ts';
+import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
+
+describe('data of a workspace', () => {
+  const root = temporaryDirectory();
+  const storage = (workspace: string): string => join(root(), workspace, 'eddy.eddy-kafka');
+  const cluster = (workspace: string): string => join(storage(workspace), 'cluster');
+
+  // The second is one of a workbench in a browser.
+  for (const workspace of ['0c1d2e3f4a5b6c7d8e9f0a1b2c3d4e5f', '-1f2e3d4c', '-7']) {
+    it(`is in one place for every window of ${workspace}`, async () => {
+      await mkdir(cluster('another'), { recursive: true });
+      for (const given of [workspace, `${workspace}-1`, `${workspace}-9`]) {
+        assert.equal(placesIn(storage(given)).kept, cluster(workspace));
+      }
+      await mkdir(cluster(workspace), { recursive: true });
+      assert.equal(placesIn(storage(`${workspace}-1`)).kept, cluster(workspace));
+    });
+  }
+
+  it('is found where an older version has left it', async () => {
+    await mkdir(cluster('abc-2'), { recursive: true });
+    for (const given of ['abc', 'abc-1', 'abc-2']) {
+      assert.equal(placesIn(storage(given)).kept, cluster('abc-2'));
+    }
+    assert.ok(dataPlaces(cluster('abc-2')).includes(cluster('abc')));
+  });
+});

@@ -1,0 +1,75 @@
+/** What a window finds of the cluster in memory that ran when it closed: times are those of files. */
+import assert from 'node:assert/strict';
+import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { MemoryCluster, removeForgotten } from '../../../../src/clusters/embedded/memoryCluster.ts';
+import type { ServerOptions } from '../../../../src/server/control.ts';
+import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
+
+const hour = 60 * 60;
+const options: ServerOptions = {
+  ports: [9092],
+  autoCreateTopics: true,
+  defaultPartitions: 3,
+  defaultReplicationFactor: 1,
+  memoryLimitMebibytes: 1024,
+  topics: [],
+};
+
+describe('a cluster in memory whose window closed', () => {
+  const root = temporaryDirectory();
+  const fileOf = (workspace: string): string => join(root(), workspace, 'eddy.eddy-kafka', 'memory', 'saved');
+  let remembered: Map<string, unknown>;
+
+  beforeEach(() => {
+    remembered = new Map();
+  });
+
+  function cluster(): MemoryCluster {
+    return new MemoryCluster(fileOf('a'), {
+      get: <Value>(key: string) => remembered.get(key) as Value | undefined,
+      update: async (key, value) => void remembered.set(key, value),
+    });
+  }
+
+  function save(workspace: string, secondsAgo: number): void {
+    const at = Date.now() / 1000 - secondsAgo;
+    mkdirSync(dirname(fileOf(workspace)), { recursive: true });
+    writeFileSync(fileOf(workspace), 'x');
+    utimesSync(fileOf(workspace), at, at);
+  }
+
+  it('goes on as it was when the window is back soon', async () => {
+    await cluster().runs(options);
+    save('a', 5);
+    assert.deepEqual(await cluster().left(), { kind: 'fresh', options });
+  });
+
+  it('waits for its start when the window is back later, and is not missed twice', async () => {
+    await cluster().runs(options);
+    save('a', hour);
+    assert.deepEqual(await cluster().left(), { kind: 'none' });
+    assert.ok(existsSync(fileOf('a')));
+    assert.deepEqual(await cluster().left(), { kind: 'none' });
+  });
+
+  it('is lost when its process died before it was written, and not when it was stopped', async () => {
+    mkdirSync(dirname(fileOf('a')), { recursive: true });
+    await cluster().runs(options);
+    assert.deepEqual(await cluster().left(), { kind: 'none' });
+    await cluster().runs(options);
+    writeFileSync(join(dirname(fileOf('a')), '.lock'), '999999999 - -');
+    assert.deepEqual(await cluster().left(), { kind: 'lost' });
+    assert.deepEqual(await cluster().left(), { kind: 'none' });
+    await cluster().runs(options);
+    await cluster().ended();
+    assert.deepEqual(await cluster().left(), { kind: 'none' });
+  });
+
+  it('is forgotten after a week, in all workspaces', async () => {
+    save('a', 6 * 24 * hour);
+    save('b', 8 * 24 * hour);
+    await removeForgotten(fileOf('a'));
+    assert.deepEqual([existsSync(fileOf('a')), existsSync(fileOf('b'))], [true, false]);
+  });
+});

@@ -1,0 +1,79 @@
+/** Whose cluster has a port, asked in Kafka's own words: it is the same on every system. */
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { isEddyCluster } from '../../../../src/client/connection/metadata.ts';
+import { isThisMachine, probeCluster } from '../../../../src/clusters/embedded/probe.ts';
+import { safeSettings, securityOf } from '../../../../src/clusters/embedded/securityOf.ts';
+import { startCluster } from '../../../../src/server/hosting.ts';
+import type { KafkaServer } from '../../../../src/server/server.ts';
+import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
+import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
+
+describe('what answers at a port', () => {
+  const directory = temporaryDirectory();
+  let server: KafkaServer | undefined;
+
+  afterEach(async () => {
+    await server?.close();
+    server = undefined;
+  });
+
+  const kept = (): { readonly storage: { readonly directory: string; readonly flush: 'os' } } => ({
+    storage: { directory: directory(), flush: 'os' },
+  });
+  const options = {
+    ports: [0],
+    autoCreateTopics: true,
+    defaultPartitions: 1,
+    defaultReplicationFactor: 1,
+    memoryLimitMebibytes: 64,
+    topics: [],
+  };
+  const onFailure = (error: unknown): void => assert.fail(String(error));
+  const host = { onFailure, log: () => undefined, memoryChanged: () => undefined };
+  for (const [where, storage] of [
+    ['memory', () => ({})],
+    ['files', kept],
+  ] as const) {
+    it(`is known as a cluster of Eddy in ${where}`, async () => {
+      server = await startCluster({ ...options, ...storage() }, host);
+      const found = await probeCluster(`127.0.0.1:${server.listening[0]?.port}`);
+      assert.ok(found);
+      assert.equal(isEddyCluster(found.info), true);
+      assert.equal(isThisMachine(found.machine), true);
+      // Still an id that Kafka's tools take: 16 bytes in base64url.
+      assert.match(found.info.clusterId, /^[\w-]{22}$/);
+    });
+  }
+
+  it('is known to a window with the same security settings, and to no other', async () => {
+    const secrets = new Map<string, string>();
+    const storage = {
+      get: async (key: string) => secrets.get(key),
+      store: async (key: string, value: string) => void secrets.set(key, value),
+    };
+    const settings = safeSettings({ protocol: 'SASL_SSL', authorizer: true, clientCertificates: true });
+    const read = async () =>
+      securityOf(settings, await new KeyStore(storage, directory()).keysFor(settings), Date.now());
+    server = await startCluster({ ...options, security: (await read()).listener }, host);
+    const address = `127.0.0.1:${server.listening[0]?.port}`;
+    const found = await probeCluster(address, (await read()).own);
+    assert.equal(isThisMachine(found?.machine), true);
+    assert.equal(await probeCluster(address), undefined);
+  });
+
+  it('is not taken for Eddy when the id is of somebody else', () => {
+    assert.equal(isEddyCluster({ clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' }), false);
+  });
+
+  it('is nothing where no Kafka answers', async () => {
+    const web = createServer((socket) => {
+      socket.on('error', () => undefined);
+      socket.end('HTTP/1.1 400 Bad Request\r\n\r\n');
+    }).listen(0, '127.0.0.1');
+    await once(web, 'listening');
+    assert.equal(await probeCluster(`127.0.0.1:${(web.address() as AddressInfo).port}`), undefined);
+    web.close();
+  });
+});

@@ -1,0 +1,84 @@
+/** What settings and keys make of the embedded cluster's security, and that both stay over restarts. */
+import assert from 'node:assert/strict';
+import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { noSecurity, safeSettings, securityOf } from '../../../../src/clusters/embedded/securityOf.ts';
+import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
+
+describe('security of the embedded cluster', () => {
+  let directory = '';
+  const secrets = new Map<string, string>();
+  const storage = {
+    get: async (key: string) => secrets.get(key),
+    store: async (key: string, value: string) => void secrets.set(key, value),
+  };
+  const secured = async (settings: Parameters<typeof safeSettings>[0]) => {
+    const safe = safeSettings(settings);
+    return securityOf(safe, await new KeyStore(storage, directory).keysFor(safe), Date.now());
+  };
+
+  beforeEach(async () => {
+    directory = await mkdtemp(join(tmpdir(), 'eddy-keys-'));
+    secrets.clear();
+  });
+
+  afterEach(() => rm(directory, { recursive: true }));
+
+  it('is off unless it is asked for, and then touches nothing', async () => {
+    const open = await secured({ users: ['app'], clientCertificates: true, authorizer: true });
+    assert.deepEqual([open.listener, open.own], [{}, {}]);
+    assert.deepEqual([noSecurity.listener, noSecurity.own], [{}, {}]);
+    assert.deepEqual([await readdir(directory), secrets.size], [[], 0]);
+  });
+
+  it('makes a certificate and passwords once, and keeps them', async () => {
+    const settings = { protocol: 'SASL_SSL', mechanisms: ['PLAIN'], users: ['app'] };
+    const [first, second] = [
+      await secured(settings),
+      await secured({ ...settings, users: ['app', 'other'] }),
+    ];
+    const { tls, sasl } = first.listener;
+    assert.deepEqual(second.listener.tls, tls);
+    assert.deepEqual(
+      sasl?.users.map(({ name }) => name),
+      ['eddy', 'app'],
+    );
+    assert.deepEqual(second.listener.sasl?.users.slice(0, 2), sasl?.users);
+    assert.equal(await readFile(join(directory, 'ca.pem'), 'utf8'), first.own.tls?.ca);
+    assert.equal((await stat(join(directory, 'cluster.pem'))).mode & 0o077, 0);
+    const { sasl: own } = first.own;
+    assert.ok(own?.mechanism === 'PLAIN' && own.username === 'eddy' && own.password.length >= 16);
+    assert.equal((await readdir(directory)).includes('clients'), false);
+  });
+
+  it('lets Eddy do everything, by login or by certificate', async () => {
+    const rights = { authorizer: true, superUsers: ['anna', 'User:x'] };
+    const byLogin = await secured({ ...rights, protocol: 'SASL_PLAINTEXT', mechanisms: ['OAUTHBEARER'] });
+    assert.deepEqual(byLogin.listener.authorizer?.superUsers, ['User:eddy', 'User:anna', 'User:x']);
+    assert.equal(byLogin.own.sasl?.mechanism, 'OAUTHBEARER');
+    const certified = { ...rights, protocol: 'SSL', clientCertificates: true, users: ['a/b'] };
+    const byCertificate = await secured(certified);
+    assert.deepEqual(byCertificate.listener.authorizer?.superUsers, [
+      'User:CN=eddy',
+      'User:CN=anna',
+      'User:x',
+    ]);
+    assert.equal(byCertificate.listener.tls?.clientCa?.match(/BEGIN CERTIFICATE/g)?.length, 2);
+    assert.deepEqual(await readdir(join(directory, 'clients')), ['a%2Fb.pem', 'eddy.pem']);
+    // Where nobody is known by name, nobody could do anything.
+    assert.equal((await secured({ ...rights, protocol: 'SSL' })).listener.authorizer, undefined);
+  });
+
+  it('takes what makes sense of any settings', () => {
+    const settings = safeSettings({
+      protocol: 'TLS',
+      mechanisms: ['GSSAPI', 3],
+      users: [' app ', '', 'app', 'eddy'],
+    });
+    assert.deepEqual(
+      [settings.protocol, settings.mechanisms, settings.users],
+      ['PLAINTEXT', ['SCRAM-SHA-512'], ['app']],
+    );
+  });
+});

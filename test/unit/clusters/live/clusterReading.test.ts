@@ -1,0 +1,110 @@
+/** What the tree knows of groups while their coordinator cannot be asked. */
+import assert from 'node:assert/strict';
+import type { ClusterService } from '../../../../src/client/clusterService.ts';
+import { KafkaError } from '../../../../src/client/errors.ts';
+import type { GroupDetail } from '../../../../src/client/model.ts';
+import { type KnownGroup, readParts } from '../../../../src/clusters/live/clusterReading.ts';
+import { orders, partition, reading, topic } from '../../sidebar/support.ts';
+
+const group = (groupId: string, state = 'Stable'): GroupDetail => ({
+  groupId,
+  state,
+  protocolType: 'consumer',
+  protocol: 'range',
+  coordinator: 1,
+  members: [],
+  partitions: [],
+});
+const moving = new KafkaError({ code: 16, name: 'NOT_COORDINATOR', retriable: true, message: '' });
+
+/** A cluster that lists these groups, and answers for one asked by name as told. */
+function clusterWith(
+  listed: readonly GroupDetail[],
+  describeGroup: (groupId: string) => Promise<GroupDetail>,
+): ClusterService {
+  return {
+    describeGroups: async () => listed,
+    describeGroup,
+  } as unknown as ClusterService;
+}
+
+const read = async (service: ClusterService, before: readonly KnownGroup[]) =>
+  (await readParts(service, reading().cluster, [], before)).groups.map(({ groupId, state, lastKnown }) =>
+    [groupId, state, lastKnown === true ? 'last known' : ''].join(' ').trim(),
+  );
+
+describe('groups that are not listed any more', () => {
+  it('stay as they were last known while their coordinator moves', async () => {
+    const service = clusterWith([group('audit')], () => Promise.reject(moving));
+    assert.deepEqual(await read(service, [group('audit'), group('billing')]), [
+      'audit Stable',
+      'billing Stable last known',
+    ]);
+  });
+
+  it('go when the coordinator says so', async () => {
+    const service = clusterWith([], async (groupId) => group(groupId, 'Dead'));
+    assert.deepEqual(await read(service, [group('billing')]), []);
+  });
+
+  it('are as the new coordinator has them once it answers', async () => {
+    const service = clusterWith([], async (groupId) => group(groupId, 'Empty'));
+    assert.deepEqual(await read(service, [{ ...group('billing'), lastKnown: true }]), ['billing Empty']);
+  });
+
+  it('are asked for a few at a time, however many there were', async () => {
+    let asked = 0;
+    const service = clusterWith([], async (groupId) => {
+      asked += 1;
+      return group(groupId, 'Dead');
+    });
+    const many = Array.from({ length: 100 }, (_, index) => group(`g-${String(index).padStart(2, '0')}`));
+    const left = await read(service, many);
+    assert.equal(asked + left.length, 100);
+    assert.ok(asked < 50, `${asked} at once`);
+    assert.ok(left.every((words) => words.endsWith('last known')));
+  });
+
+  it('are asked for by name while they cannot be described, and else stay as they are listed', async () => {
+    const failure = { name: 'NOT_COORDINATOR', message: '', retriable: true };
+    const listed = ['audit', 'billing', 'new'].map((groupId) => ({ ...group(groupId, 'Listed'), failure }));
+    const answer = async (groupId: string) =>
+      groupId === 'audit' ? group(groupId, 'Empty') : Promise.reject(moving);
+    assert.deepEqual(await read(clusterWith(listed, answer), [group('audit'), group('billing')]), [
+      'audit Empty',
+      'billing Stable last known',
+      'new Listed',
+    ]);
+  });
+
+  it('are not asked for where they may not be described', async () => {
+    const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
+    const service = clusterWith([{ ...group('billing', 'Empty'), failure }], assert.fail);
+    assert.deepEqual(await read(service, [group('billing')]), ['billing Empty']);
+  });
+
+  it('were never known at the first look', async () => {
+    assert.deepEqual(await read(clusterWith([group('a')], assert.fail), []), ['a Stable']);
+  });
+});
+
+describe('the moves of partitions', () => {
+  const moves = [{ topic: orders, partition: 0, to: [9], from: [1] }];
+  const service = {
+    ...clusterWith([], async (groupId) => group(groupId)),
+    admin: { describeMoves: async () => moves },
+  };
+  const read = async (isr: readonly number[]) => {
+    const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];
+    return (await readParts(service as unknown as ClusterService, { ...reading().cluster, topics }, [], []))
+      .moves;
+  };
+
+  it('are known also where the broker that they lead to is down', async () => {
+    assert.deepEqual(await read([1]), moves);
+  });
+
+  it('are not asked for while all replicas are in sync', async () => {
+    assert.deepEqual(await read([1, 9]), []);
+  });
+});

@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { Activities } from '../../../../src/clusters/live/activities.ts';
+import { StoppedActivities } from '../../../../src/clusters/live/stoppedActivities.ts';
+
+describe('what a reload has stopped', () => {
+  const schedule = { kind: 'schedule', topic: 'a.b', interval: 5_000 } as const;
+  const kept = new Map<string, unknown>();
+  const memory = {
+    get: <Value>(key: string) => kept.get(key) as Value | undefined,
+    update: async (key: string, value: unknown) => void kept.set(key, value),
+  };
+
+  beforeEach(() => kept.clear());
+
+  it('is known to the next window, once', () => {
+    const activities = new Activities();
+    const first = new StoppedActivities(activities, memory);
+    assert.deepEqual(first.stopped, []);
+    activities.begin('schedule', schedule, () => {});
+    first.dispose();
+    activities.end('schedule');
+    assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, [schedule]);
+    assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, []);
+  });
+
+  it('is nothing that somebody had stopped before', () => {
+    const activities = new Activities();
+    const first = new StoppedActivities(activities, memory);
+    activities.begin('schedule', schedule, () => {});
+    activities.end('schedule');
+    first.dispose();
+    assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, []);
+  });
+});

@@ -1,0 +1,68 @@
+/** Whether an import has brought all that is needed to connect: else everything is asked. */
+import assert from 'node:assert/strict';
+import {
+  type ClusterDraft,
+  dependsOnEncoding,
+  hasSecret,
+  isComplete,
+} from '../../../src/connection/clusterDraft.ts';
+import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
+
+const saved: SavedCluster = {
+  id: 'x',
+  name: '',
+  bootstrapServers: ['a:1'],
+  readOnly: false,
+  protocol: 'PLAINTEXT',
+};
+const nothing: Omit<ClusterDraft, 'saved'> = { secrets: {}, stored: new Set() };
+
+describe('a cluster that was asked about', () => {
+  it('has a secret that was typed, or is stored and not given up', () => {
+    assert.equal(hasSecret({ saved, ...nothing }, 'key'), false);
+    assert.equal(hasSecret({ saved, ...nothing, secrets: { key: 'k' } }, 'key'), true);
+    assert.equal(hasSecret({ saved, secrets: {}, stored: new Set(['key']) }, 'key'), true);
+    assert.equal(hasSecret({ saved, secrets: { key: null }, stored: new Set(['key']) }, 'key'), false);
+  });
+
+  it('depends on URL-encoding when client id or secret have such signs, or nobody sees them', () => {
+    const draft = { saved: { ...saved, clientId: 'me' }, ...nothing, secrets: { clientSecret: 'a-Z_0.~' } };
+    assert.equal(dependsOnEncoding(draft), false);
+    assert.equal(dependsOnEncoding({ ...draft, secrets: { clientSecret: 'a+b' } }), true);
+    assert.equal(dependsOnEncoding({ ...draft, saved: { ...saved, clientId: 'api://me' } }), true);
+    const stored = new Set(['clientSecret'] as const);
+    assert.equal(dependsOnEncoding({ ...draft, stored }), false);
+    assert.equal(dependsOnEncoding({ ...draft, secrets: {}, stored }), true);
+  });
+
+  it('is complete without a login when it has servers', () => {
+    assert.equal(isComplete({ saved, ...nothing }), true);
+    assert.equal(isComplete({ saved: { ...saved, bootstrapServers: [] }, ...nothing }), false);
+  });
+
+  it('needs user and password, or a token, or what fetches one', () => {
+    const sasl: SavedCluster = { ...saved, protocol: 'SASL_SSL' };
+    const secrets = { password: 'p', token: 't' };
+    assert.equal(isComplete({ saved: sasl, ...nothing, secrets }), false);
+    const plain: SavedCluster = { ...sasl, mechanism: 'PLAIN', username: 'me' };
+    assert.equal(isComplete({ saved: plain, ...nothing }), false);
+    assert.equal(isComplete({ saved: plain, ...nothing, secrets }), true);
+    const oauth: SavedCluster = { ...sasl, mechanism: 'OAUTHBEARER' };
+    assert.equal(isComplete({ saved: oauth, ...nothing, secrets }), true);
+    const fetched = { ...oauth, tokenEndpoint: 'https://x/' };
+    assert.equal(isComplete({ saved: fetched, ...nothing, secrets }), false);
+    assert.equal(isComplete({ saved: fetched, ...nothing, secrets: { clientSecret: 's' } }), true);
+  });
+
+  it('needs the region of Amazon MSK, and keys where neither the environment nor a profile has them', () => {
+    const iam: SavedCluster = { ...saved, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
+    assert.equal(isComplete({ saved: iam, ...nothing }), false);
+    assert.equal(isComplete({ saved: { ...iam, awsRegion: 'eu-west-1' }, ...nothing }), true);
+    const told = { ...iam, bootstrapServers: ['b-1.x.kafka.eu-west-1.amazonaws.com:9098'] };
+    assert.equal(isComplete({ saved: told, ...nothing }), true);
+    const typed = { ...told, hasAwsKeys: true };
+    assert.equal(isComplete({ saved: typed, ...nothing }), false);
+    const secrets = { accessKeyId: 'i', secretAccessKey: 's' };
+    assert.equal(isComplete({ saved: typed, ...nothing, secrets }), true);
+  });
+});

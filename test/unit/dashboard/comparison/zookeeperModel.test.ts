@@ -1,0 +1,85 @@
+/** Kafka with ZooKeeper as a model: 3 brokers, 2 topics with 53 partitions on all of them, of which the lost broker leads 18. */
+import assert from 'node:assert/strict';
+import {
+  type BrokerLoss,
+  firstReading,
+  type ModelStep,
+  playLoss,
+  playOutage,
+  sessionEnd,
+  settingsFor,
+} from '../../../../src/dashboard/comparison/zookeeperModel.ts';
+
+const controller: BrokerLoss = {
+  wasController: true,
+  otherBrokers: 2,
+  topics: 2,
+  partitions: 53,
+  replicas: 53,
+  inSync: 53,
+  led: 18,
+  movable: 18,
+};
+const other: BrokerLoss = { ...controller, wasController: false };
+
+function table(steps: readonly ModelStep[]): readonly unknown[] {
+  return steps.map(({ at, type, reads, writes, brokerRequests }) => [
+    at,
+    type,
+    reads,
+    writes,
+    brokerRequests,
+  ]);
+}
+
+describe('the model of Kafka with ZooKeeper', () => {
+  it('elects a controller, which reads everything and then moves leaders', () => {
+    assert.deepEqual(table(playLoss(controller, settingsFor(1_000))), [
+      [0, 'silent', 0, 0, 0],
+      [917, 'sessionEnds', 0, 0, 0],
+      [927, 'controllerElected', 8, 1, 0],
+      [961, 'allRead', 75, 1, 0],
+      [1_001, 'leadersMoved', 146, 72, 14],
+    ]);
+  });
+
+  it('takes as much longer as the session does', () => {
+    const times = playLoss(controller, settingsFor(18_000)).map(({ at }) => at);
+    assert.deepEqual(times, [0, 16_500, 16_510, 16_544, 16_584]);
+    assert.deepEqual(sessionEnd(settingsFor(18_000)), { earliest: 12_000, middle: 16_500, latest: 21_000 });
+  });
+
+  it('moves the leaders of another broker first, and then takes it out of the other ISRs', () => {
+    assert.deepEqual(table(playLoss(other, settingsFor(1_000))), [
+      [0, 'silent', 0, 0, 0],
+      [917, 'sessionEnds', 0, 0, 0],
+      [931, 'leadersMoved', 21, 18, 4],
+      [953, 'isrWritten', 74, 53, 8],
+    ]);
+  });
+
+  it('asks nothing of brokers for partitions that nobody else can lead', () => {
+    const alone = { ...other, replicas: 3, inSync: 3, led: 3, movable: 0 };
+    const [, , moved, written] = playLoss(alone, settingsFor(1_000));
+    assert.deepEqual([moved?.reads, moved?.writes, moved?.brokerRequests], [6, 0, 0]);
+    assert.deepEqual([written?.reads, written?.writes, written?.brokerRequests], [9, 3, 4]);
+  });
+
+  it('changes nothing while ZooKeeper is gone', () => {
+    assert.deepEqual(table(playOutage(10_000)), [
+      [0, 'zookeeperGone', 0, 0, 0],
+      [10_000, 'zookeeperBack', 0, 0, 0],
+    ]);
+  });
+
+  it('reads more before it acts, the more partitions there are', () => {
+    const readings = [1_000, 10_000, 100_000].map((partitions) =>
+      firstReading({ otherBrokers: 2, topics: partitions / 10, partitions }, settingsFor(1_000)),
+    );
+    assert.deepEqual(readings, [
+      { reads: 1_112, ms: 240 },
+      { reads: 11_012, ms: 2_220 },
+      { reads: 110_012, ms: 22_020 },
+    ]);
+  });
+});

@@ -1,0 +1,148 @@
+import assert from 'node:assert/strict';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { ClusterInfo, NewTopic } from '../../../../src/client/model.ts';
+import { Activities } from '../../../../src/clusters/live/activities.ts';
+import { Example, type ExampleConnection } from '../../../../src/dashboard/example/example.ts';
+import { PracticePool } from '../../../../src/dashboard/groups/practicePool.ts';
+import type { RecordToSend } from '../../../../src/messages/message.ts';
+import { Templates } from '../../../../src/run/templates.ts';
+import { useFakeClock } from '../../fakeClock.ts';
+import { FakeConsumer } from '../fakeCluster.ts';
+
+const name = 'ecommerce.order.event.created.v1';
+
+describe('the example', () => {
+  const clock = useFakeClock();
+  let topics: { readonly name: string; readonly id: string }[];
+  let made: number;
+  let sent: RecordToSend[];
+  let groups: string[];
+  let consumers: FakeConsumer[];
+  let kept: Map<string, unknown>;
+  let ticks: (() => void)[];
+  let connection: ExampleConnection | undefined;
+  let activities: Activities;
+  let practice: PracticePool;
+  let example: Example;
+
+  beforeEach(() => {
+    [topics, sent, groups, consumers, ticks] = [[], [], [], [], []];
+    made = 0;
+    kept = new Map();
+    connection = clusterOf();
+    activities = new Activities();
+    practice = new PracticePool(activities, { reading: undefined });
+    example = makeExample();
+  });
+
+  function makeExample(): Example {
+    return new Example({
+      clusters: {
+        get own(): boolean | undefined {
+          return connection && true;
+        },
+        get current(): ExampleConnection | undefined {
+          return connection;
+        },
+      },
+      practice,
+      activities,
+      memory: { get: (key) => kept.get(key), update: async (key, value) => void kept.set(key, value) },
+      templates: new Templates(),
+      every: (_milliseconds, tick) => {
+        ticks.push(tick);
+        return () => void ticks.splice(ticks.indexOf(tick), 1);
+      },
+      topicsChanged: async () => undefined,
+    });
+  }
+
+  function clusterOf(): ExampleConnection {
+    const add = (topic: string): void => void topics.push({ name: topic, id: `id-${++made}` });
+    return {
+      startPracticeConsumer: (options) => {
+        const consumer = new FakeConsumer(options);
+        consumers.push(consumer);
+        groups.push(options.groupId);
+        return consumer;
+      },
+      service: {
+        profile: { id: 'embedded', name: 'Embedded', bootstrapServers: [] },
+        metadata: async () =>
+          ({
+            topics: topics.map((topic) => ({ ...topic })),
+            brokers: [{}, {}, {}],
+          }) as unknown as ClusterInfo,
+        createTopic: async (topic: NewTopic) => add(topic.name),
+        deleteTopics: async (names) => {
+          topics = topics.filter((topic) => !names.includes(topic.name));
+        },
+        produce: async (records) => {
+          await nextTurn();
+          sent.push(...records);
+          for (const { topic } of records) if (!topics.some((one) => one.name === topic)) add(topic);
+          return records.map(({ topic }, offset) => ({
+            topic,
+            partition: 0,
+            offset,
+            inSync: 3,
+            replicas: 3,
+          }));
+        },
+        describeGroup: async () => ({ members: [] }) as never,
+        admin: {
+          removeMembers: async () => [],
+          deleteGroups: async (ids) => {
+            groups = groups.filter((group) => !ids.includes(group));
+            return new Map();
+          },
+        },
+      },
+    };
+  }
+
+  it('lets orders arrive, each with a key that stands in it, and one slow consumer read them', async () => {
+    const view = await example.start();
+    assert.deepEqual(view, { topic: name, group: 'eddy-example', messagesPerSecond: 20, isRunning: true });
+    await example.start();
+    assert.deepEqual([ticks.length, topics.length, consumers.length], [1, 1, 1]);
+    assert.equal(consumers[0]?.state.messagesPerSecond, 15);
+    await clock.advance(20);
+    assert.equal(sent.length, 4);
+    for (const { key, value } of sent) {
+      const order: { readonly orderId: string } = JSON.parse(Buffer.from(value ?? []).toString());
+      assert.equal(order.orderId, Buffer.from(key ?? []).toString());
+    }
+    assert.equal(new Set(sent.map(({ key }) => String(key))).size, 4);
+  });
+
+  it('goes on where it was stopped, also in a later session', async () => {
+    await example.start();
+    example.stop();
+    assert.deepEqual([ticks.length, example.view?.isRunning], [0, false]);
+    example = makeExample();
+    assert.equal((await example.start())?.topic, name);
+    assert.equal(topics.length, 1);
+  });
+
+  it('leaves nothing behind, not even by an order that is on its way, and nothing that is not its own', async () => {
+    topics.push({ name, id: 'of a person' });
+    assert.equal((await example.start())?.topic, 'ecommerce.order.event.created.v2');
+    assert.equal(await example.remove(), true);
+    assert.deepEqual(topics, [{ name, id: 'of a person' }]);
+    assert.deepEqual([groups, ticks, example.view], [[], [], null]);
+    assert.equal(consumers[0]?.state.phase, 'closed');
+  });
+
+  it('runs on no other cluster, and ends with its own', async () => {
+    await example.start();
+    await clock.advance(20);
+    connection = clusterOf();
+    assert.equal(example.view, null);
+    for (const tick of ticks) tick();
+    await clock.advance(10);
+    assert.equal(ticks.length, 0);
+    connection = undefined;
+    assert.equal(await example.start(), null);
+  });
+});

@@ -1,0 +1,27 @@
+/** When a group's lag is explained by an open transaction. */
+import assert from 'node:assert/strict';
+import { withWait } from '../../../../src/dashboard/groups/waitingGroup.ts';
+import { storySnapshot } from '../../webview/fixtures/story.ts';
+
+describe('a group and an open transaction', () => {
+  const group = storySnapshot();
+  const row = group.partitions[1];
+  const held = (stableEnd: number) => [
+    { topic: group.topic, partition: 1, stableEnd, transactionalId: 'billing-1', seconds: 40 },
+  ];
+
+  it('waits for it where it has committed all that is before it', () => {
+    assert.deepEqual(withWait(group, held(row?.committed ?? 0)).reading, {
+      kind: 'waits',
+      partition: 1,
+      transactionalId: 'billing-1',
+      seconds: 40,
+    });
+    assert.equal(withWait(group, held(-1)), group);
+  });
+
+  it('is told to rebalance first', () => {
+    const rebalancing = { ...group, reading: { kind: 'rebalancing' } } as const;
+    assert.equal(withWait(rebalancing, held(row?.committed ?? 0)), rebalancing);
+  });
+});

@@ -1,0 +1,176 @@
+import assert from 'node:assert/strict';
+import { exportChosen } from '../../../../src/dashboard/messages/exportChosen.ts';
+import { type ExportFormat, jsonOf, writeRecords } from '../../../../src/dashboard/messages/exportRecords.ts';
+import type { RecordsResult } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import { cell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
+import { record } from './story.ts';
+
+const at = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
+
+describe('an export', () => {
+  it('has JSON values digit for digit, text as strings and bytes in base64', () => {
+    const big = jsonOf(record(1, { ...at, value: ' {"id": 12345678901234567890}\n' }));
+    assert.match(big, /"value":\{"id": 12345678901234567890\},/);
+    assert.deepEqual(
+      JSON.parse(jsonOf(record(2, { ...at, key: null, value: 'no {json', headers: { a: '"' } }))),
+      {
+        partition: 0,
+        offset: 2,
+        timestamp: '2026-11-22T05:07:21.047Z',
+        key: null,
+        value: 'no {json',
+        headers: [{ key: 'a', value: '"' }],
+      },
+    );
+    assert.deepEqual(JSON.parse(jsonOf(record(3, { value: new Uint8Array([0, 255]) }))).value, {
+      base64: 'AP8=',
+    });
+    assert.equal(JSON.parse(jsonOf(record(3, { value: null }))).value, null);
+  });
+
+  it('has the exact value beside the JSON where that does not tell it', () => {
+    const fields = (value: string) => {
+      const { value: json, exactValue } = JSON.parse(jsonOf(record(1, { value })));
+      return [json, exactValue];
+    };
+    assert.deepEqual(fields('{"a":1}\n'), [{ a: 1 }, '{"a":1}\n']);
+    assert.deepEqual(fields('"a"'), ['a', '"a"']);
+    assert.deepEqual(fields('null'), [null, 'null']);
+    assert.deepEqual(fields('{"base64":"AA=="}'), [{ base64: 'AA==' }, '{"base64":"AA=="}']);
+    for (const plain of ['{"a":1}', '[]', '12', 'true', 'text']) assert.equal(fields(plain)[1], undefined);
+  });
+
+  it('has repeated headers and headers without a value in CSV', () => {
+    const headers = ['1', '2', null].map((value) => ({
+      key: 'a',
+      value: value === null ? null : Buffer.from(value),
+    }));
+    const row = writeCsvRow({ ...record(5, { ...at, key: null, value: null }), headers });
+    assert.match(row, /,"\[\[""a"",""1""\],\[""a"",""2""\],\[""a"",null\]\]",/);
+  });
+
+  it('quotes CSV, and lets no spreadsheet take a cell for a formula', () => {
+    assert.equal(
+      writeCsvRow(record(5, { ...at, key: 'a"b', value: 'x,\ny', headers: { h: '1' } })),
+      '2026-11-22T05:07:21.047Z,0,5,"a""b","x,\ny","{""h"":""1""}",8',
+    );
+    for (const text of ['=1+1', '+1', '-1', '@x', '\t=1', '\r=1']) {
+      assert.equal(cell(text), `"'${text}"`);
+    }
+    assert.equal(cell('a=1'), '"a=1"');
+    assert.equal(
+      writeCsvRow(record(5, { ...at, key: null, value: null })),
+      '2026-11-22T05:07:21.047Z,0,5,,,,0',
+    );
+  });
+
+  it('is written in pieces, each waited for', async () => {
+    const records = Array.from({ length: 2_000 }, (_, offset) =>
+      record(offset, { value: { text: 'x'.repeat(200) } }),
+    );
+    const pieces: string[] = [];
+    const done: number[] = [];
+    let writing = false;
+    const target = {
+      write: async (text: string): Promise<void> => {
+        assert.equal(writing, false);
+        writing = true;
+        await new Promise((resolve) => setImmediate(resolve));
+        writing = false;
+        pieces.push(text);
+      },
+    };
+    await writeRecords(records, 'json', target, (count) => done.push(count));
+    assert.ok(pieces.length > 5);
+    assert.equal((JSON.parse(pieces.join('')) as unknown[]).length, 2_000);
+    assert.deepEqual(
+      done,
+      done.toSorted((one, other) => one - other),
+    );
+    assert.deepEqual(JSON.parse(await written([], 'json')), []);
+  });
+
+  it('marks messages of aborted and of open transactions, as the list does', async () => {
+    const outcomes = ['aborted', 'open', 'committed'] as const;
+    const records = [
+      record(0, { ...at, value: 'v' }),
+      ...outcomes.map((outcome, index) => record(index + 1, { ...at, value: 'v', transaction: { outcome } })),
+    ];
+    const objects = JSON.parse(await written(records, 'json')) as { readonly transaction?: string }[];
+    assert.deepEqual(
+      objects.map(({ transaction }) => transaction),
+      [undefined, 'aborted', 'open', undefined],
+    );
+    const lines = (await written(records, 'jsonl')).trimEnd().split('\n');
+    assert.deepEqual(
+      lines.map((line) => (JSON.parse(line) as { readonly transaction?: string }).transaction),
+      [undefined, 'aborted', 'open', undefined],
+    );
+    const [head, ...rows] = (await written(records, 'csv')).trimEnd().split('\r\n');
+    assert.equal(head, '\uFEFFtimestamp,partition,offset,key,value,headers,size,transaction');
+    assert.deepEqual(
+      rows.map((row) => row.split(',').slice(6)),
+      [
+        ['8', ''],
+        ['8', 'aborted'],
+        ['8', 'open'],
+        ['8', ''],
+      ],
+    );
+  });
+
+  it('has no column for transactions where every message is committed', async () => {
+    const records = [record(0), record(1, { transaction: { outcome: 'committed' } })];
+    const [head, ...rows] = (await written(records, 'csv')).trimEnd().split('\r\n');
+    assert.equal(head, '\uFEFFtimestamp,partition,offset,key,value,headers,size');
+    assert.deepEqual(
+      rows,
+      records.map((one) => writeCsvRow(one)),
+    );
+  });
+
+  async function written(records: Parameters<typeof writeRecords>[0], format: ExportFormat): Promise<string> {
+    let text = '';
+    const write = async (piece: string): Promise<void> => {
+      text += piece;
+    };
+    await writeRecords(records, format, { write }, () => undefined);
+    return text;
+  }
+
+  it('takes what was chosen, says how it goes, and closes the file even when the disk is full', async () => {
+    const said: RecordsResult[] = [];
+    let closed = 0;
+    const all = [record(1), record(2)];
+    const lists = { topic: 'orders', all, shown: all.slice(1), selected: undefined };
+    const open = (write: () => Promise<void>) => async () => ({
+      scope: 'shown' as const,
+      format: 'csv' as const,
+      name: 'orders.csv',
+      write,
+      close: async () => {
+        closed++;
+      },
+    });
+    await exportChosen(
+      lists,
+      open(async () => undefined),
+      (result) => said.push(result),
+    );
+    assert.deepEqual(said.at(-1), { kind: 'exported', count: 1, file: 'orders.csv' });
+    await exportChosen(
+      lists,
+      open(async () => Promise.reject(new Error('ENOSPC'))),
+      (result) => said.push(result),
+    );
+    assert.deepEqual(said.at(-1), { kind: 'exportFailed', message: 'ENOSPC' });
+    assert.equal(closed, 2);
+    said.length = 0;
+    await exportChosen(
+      lists,
+      async () => undefined,
+      (result) => said.push(result),
+    );
+    assert.deepEqual(said, []);
+  });
+});

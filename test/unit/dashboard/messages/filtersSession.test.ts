@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { FiltersSession } from '../../../../src/dashboard/messages/filtersSession.ts';
+import type { RecordsFilter } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import type { PanelNews, PanelRequest } from '../../../../src/dashboard/panelProtocol.ts';
+import type { PanelFrame } from '../../../../src/dashboard/viewSession.ts';
+
+const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
+
+describe('the session of saved filters', () => {
+  it('remembers filters that work, and puts the one that is chosen in the box', async () => {
+    const stored = new Map<string, unknown>();
+    const said: PanelNews[] = [];
+    const session = new FiltersSession({ post: (message) => void said.push(message) } as PanelFrame, {
+      memory: { get: (key) => stored.get(key), update: async (key, value) => void stored.set(key, value) },
+      pickFilter: async (_topic, saved) => saved.all[0]?.filter,
+    });
+    const send = async (message: PanelRequest): Promise<void> => await session.receive(message);
+    await send({ type: 'chooseFilter', topic: 'orders', filter: filter('') });
+    assert.deepEqual(said, []);
+    await send({ type: 'rememberFilter', topic: 'orders', filter: filter('offset > 5') });
+    await send({ type: 'rememberFilter', topic: 'orders', filter: filter('offset >') });
+    await send({ type: 'chooseFilter', topic: 'orders', filter: filter('') });
+    assert.deepEqual(said, [{ type: 'filterChosen', filter: filter('offset > 5') }]);
+    assert.equal(session.receive({ type: 'chooseFilter', topic: 5 }), undefined);
+  });
+});

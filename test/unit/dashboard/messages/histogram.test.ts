@@ -1,0 +1,137 @@
+import assert from 'node:assert/strict';
+import { HistogramSampler } from '../../../../src/dashboard/messages/histogramSampler.ts';
+import { bordersOf, countsOf, stepFor } from '../../../../src/messages/buckets.ts';
+import { FakeCluster } from '../fakeCluster.ts';
+import { record } from './story.ts';
+
+const now = 10_000_000_000;
+const question = { topic: 'orders', partitions: [0, 1], range: null, live: true, now, records: [] };
+
+describe('records over time', () => {
+  it('are counted in steps a person would choose, at most about sixty', () => {
+    assert.equal(stepFor({ from: 0, until: 5 * 60_000 }), 5_000);
+    assert.equal(stepFor({ from: 0, until: 20_000 }), 1_000);
+    assert.equal(stepFor({ from: 0, until: 7 * 86_400_000 }), 3 * 3_600_000);
+    for (const span of [1, 59_999, 3_600_000, 86_400_000, 3e11, 1.7e15]) {
+      const range = { from: 123, until: 123 + span };
+      assert.ok(bordersOf(range, stepFor(range)).length <= 63, String(span));
+    }
+    assert.deepEqual(bordersOf({ from: 1_500, until: 3_200 }, 1_000), [1_000, 2_000, 3_000, 4_000]);
+  });
+
+  it('are what lies between the offsets of two borders, of all partitions', () => {
+    const borders = [
+      new Map([[0, 5]]),
+      new Map([
+        [0, 8],
+        [1, 2],
+      ]),
+      new Map([
+        [0, 8],
+        [1, 6],
+      ]),
+    ];
+    assert.deepEqual(countsOf(borders, [0, 1]), [3, 4]);
+  });
+
+  it('are counted without reading; what is past is asked for once', async () => {
+    const cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    const ages = [250_000, 249_000, 100_000, 2_000];
+    await cluster.add(ages.map((age, offset) => record(offset, { timestamp: now - age })));
+    await cluster.add([record(0, { partition: 1, timestamp: now - 1_000 })]);
+    const sampler = new HistogramSampler(cluster.connection.service);
+    const histogram = await sampler.sample(question);
+    assert.ok(histogram !== null);
+    assert.equal(histogram.live, true);
+    assert.equal(
+      histogram.counts.reduce((sum, count) => sum + count, 0),
+      5,
+    );
+    assert.equal(histogram.counts[0], 2);
+    assert.equal(cluster.readings.size, 0);
+    const before = cluster.asked;
+    await sampler.sample({ ...question, now: now + 2_000 });
+    assert.ok(cluster.asked - before < 12, `${cluster.asked - before} questions`);
+  });
+
+  it('of a topic that rests are those of all its time, and there are none of an empty one', async () => {
+    const cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    const sampler = new HistogramSampler(cluster.connection.service);
+    assert.equal(await sampler.sample(question), null);
+    await cluster.add([record(0, { timestamp: 5_000 }), record(1, { timestamp: 65_500 })]);
+    const histogram = await sampler.sample(question);
+    assert.deepEqual([histogram?.from, histogram?.step, histogram?.live], [4_000, 2_000, false]);
+    assert.equal(histogram?.counts.at(-1), 1);
+  });
+
+  const day = 24 * 3_600_000;
+  const total = (counts: readonly number[] = []) => counts.reduce((sum, count) => sum + count, 0);
+
+  for (const [what, timestamp] of [
+    ['microseconds', now * 1_000],
+    ['next to nothing', 5],
+  ] as const) {
+    for (const place of [0, 500, 1_000]) {
+      it(`fill the chart though one timestamp is ${what}, at offset ${place}`, async () => {
+        const cluster = new FakeCluster();
+        cluster.topics.set('orders', [0, 0]);
+        const records = Array.from({ length: 1_001 }, (_, offset) =>
+          record(offset, { timestamp: offset === place ? timestamp : now - day + offset * 60_000 }),
+        );
+        await cluster.add(records);
+        const sampler = new HistogramSampler(cluster.connection.service);
+        const histogram = await sampler.sample({ ...question, records });
+        const { counts = [], outside } = histogram ?? {};
+        assert.ok(counts.length <= 61 && counts.filter((count) => count > 0).length >= 25, counts.join());
+        // An early one behind others is counted where it stands.
+        const isSeen = timestamp > now || place === 0;
+        assert.deepEqual([total(counts), outside], isSeen ? [1_000, 1] : [1_001, 0]);
+        assert.ok(cluster.asked < 200, `${cluster.asked} questions`);
+        const before = cluster.asked;
+        await sampler.sample({ ...question, records, now: now + 2_000 });
+        assert.equal(cluster.asked - before, 1);
+      });
+    }
+  }
+
+  it('are counted behind a wrong timestamp, too, where Kafka finds none by time', async () => {
+    const cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    const records = Array.from({ length: 1_001 }, (_, offset) =>
+      record(offset, { timestamp: offset === 0 ? now * 1_000 : now - day + offset * 60_000 }),
+    );
+    await cluster.add(records);
+    const sampler = new HistogramSampler(cluster.connection.service);
+    const histogram = await sampler.sample({ ...question, records: records.slice(-400) });
+    const { live, counts = [], outside } = histogram ?? {};
+    assert.deepEqual([live, total(counts), outside], [false, 1_000, 1]);
+    assert.ok(Math.max(...counts) < 40, counts.join());
+    const before = cluster.ranges.length;
+    await cluster.add([record(1_001, { timestamp: now - 3_600_000 })]);
+    await sampler.sample({ ...question, records: records.slice(-400) });
+    assert.ok(before <= 40 && cluster.ranges.length - before <= 3, 'what was read once is known');
+  });
+
+  it('of a topic that rests are shown, too, where the cluster does not tell the last timestamp', async () => {
+    const cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    const { service } = cluster.connection;
+    const offsetsForTimes: typeof service.admin.offsetsForTimes = async (partitions, time) =>
+      time === 'max-timestamp'
+        ? { items: [], failures: [] }
+        : await service.admin.offsetsForTimes(partitions, time);
+    const older = { ...service, admin: { ...service.admin, offsetsForTimes } };
+    await cluster.add([record(0, { timestamp: now - 3_600_000 })]);
+    const sampler = new HistogramSampler(older);
+    const resting = await sampler.sample(question);
+    assert.deepEqual([resting?.live, resting?.counts[0]], [false, 1]);
+    await cluster.add([record(0, { partition: 1, timestamp: now * 1_000 })]);
+    const withWrongOne = await sampler.sample(question);
+    assert.deepEqual([withWrongOne?.live, withWrongOne?.counts[0], withWrongOne?.outside], [false, 1, 1]);
+    await cluster.add([record(1, { timestamp: now - 1_000 })]);
+    const written = await sampler.sample(question);
+    assert.deepEqual([written?.live, written?.counts.reduce((sum, count) => sum + count)], [true, 1]);
+  });
+});

@@ -1,0 +1,14 @@
+/** A cluster without a registry, in a workspace without choices. */
+import { inEnglish } from '../../../../src/cli/english.ts';
+import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import type { TopicSchemas } from '../../../../src/dashboard/messages/recordsDecoding.ts';
+
+export const noSchemas: TopicSchemas = {
+  decoderFor: async () => ({
+    decoder: new RecordDecoder({ registry: undefined, choices: {}, l10n: inEnglish }),
+    problems: [],
+  }),
+  choose: async () => false,
+  open: async () => undefined,
+  onDidSave: () => ({ dispose: () => undefined }),
+};

@@ -1,0 +1,499 @@
+import assert from 'node:assert/strict';
+import { inEnglish } from '../../../../src/cli/english.ts';
+import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
+import type { ExportOffer } from '../../../../src/dashboard/messages/exportChosen.ts';
+import type { RecordsFrom, RecordsState } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import { RecordsSession } from '../../../../src/dashboard/messages/recordsSession.ts';
+import type { PanelNews, PanelRequest, PanelView } from '../../../../src/dashboard/panelProtocol.ts';
+import { ShownInPanel } from '../../../../src/dashboard/shownInPanel.ts';
+import type { PanelFrame } from '../../../../src/dashboard/viewSession.ts';
+import type { Transaction } from '../../../../src/messages/message.ts';
+import { avroOrder, bytes, FakeRegistry, orderJson } from '../../client/schemas/orders.ts';
+import { useFakeClock } from '../../fakeClock.ts';
+import { FakeCluster } from '../fakeCluster.ts';
+import { noSchemas } from './noSchemas.ts';
+import { noDialogs, record } from './story.ts';
+
+const place = (offset: number, partition = 0) => ({ partition, offset });
+
+describe('the session of the Messages view', () => {
+  const clock = useFakeClock();
+  let cluster: FakeCluster;
+  let session: RecordsSession;
+  let said: PanelNews[];
+  let copied: string[];
+  let registry: FakeRegistry;
+  let offered: ExportOffer[];
+  let stored: Map<string, unknown>;
+  let fields: readonly string[];
+  let frame: { -readonly [Key in keyof PanelFrame]: PanelFrame[Key] };
+
+  beforeEach(async () => {
+    cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    said = [];
+    copied = [];
+    registry = new FakeRegistry();
+    offered = [];
+    stored = new Map();
+    const post = (message: PanelNews): void => void said.push(structuredClone(message));
+    frame = {
+      connection: cluster.connection,
+      cluster: await cluster.connection.service.metadata(),
+      view: 'messages',
+      post,
+      postChanges: post,
+      forgetTrouble: () => undefined,
+      poll: async () => undefined,
+      touched: () => undefined,
+      changed: async () => undefined,
+      now: () => 2_000_000,
+    };
+    session = new RecordsSession(frame, {
+      shown: new ShownInPanel(),
+      copyText: async (text) => void copied.push(text),
+      topicSchemas: {
+        ...noSchemas,
+        decoderFor: async () => ({
+          decoder: new RecordDecoder({ registry, choices: {}, l10n: inEnglish }),
+          problems: [],
+        }),
+      },
+      chooseExport: async (offer) => {
+        offered.push(offer);
+        return undefined;
+      },
+      sendBackDialogs: noDialogs,
+      memory: { get: (key) => stored.get(key), update: async (key, value) => void stored.set(key, value) },
+      pickColumn: async (paths) => {
+        fields = paths;
+        return 'offset + 1';
+      },
+    });
+    await send({ type: 'recordsWindow', first: 0, count: 100 });
+  });
+
+  afterEach(() => session.close());
+
+  async function send(message: PanelRequest): Promise<void> {
+    await session.receive(JSON.parse(JSON.stringify(message)));
+  }
+
+  async function look(view: PanelView | null): Promise<void> {
+    session.attend(view);
+    await settled();
+  }
+
+  /** The view is in front, and reads. */
+  async function read(
+    from: RecordsFrom = { kind: 'tail' },
+    partitions: number[] | null = null,
+    uncommitted = false,
+  ): Promise<void> {
+    await send({ type: 'readRecords', query: { topic: 'orders', from, partitions, uncommitted } });
+    await look('messages');
+  }
+
+  /** Lets pending work finish, and lets the session post its next update. */
+  const settled = (): Promise<void> => clock.advance(150);
+
+  function state(): RecordsState {
+    const found = said.findLast((message) => message.type === 'records');
+    assert.ok(found?.type === 'records');
+    return found.records;
+  }
+
+  function rows(): readonly number[] {
+    const found = said.findLast((message) => message.type === 'recordRows');
+    return found?.type === 'recordRows' ? found.rows.items.map(({ offset }) => offset) : [];
+  }
+
+  function last<T extends PanelNews['type']>(type: T): Extract<PanelNews, { type: T }> {
+    const found = said.findLast((message) => message.type === type);
+    assert.ok(found !== undefined, `no ${type} was said`);
+    return found as Extract<PanelNews, { type: T }>;
+  }
+
+  it('decodes what is there when the registry is back, and keeps selection and filter', async () => {
+    registry.failure = 'unreachable';
+    await cluster.add([record(0, { value: bytes(`00 00000001 ${avroOrder}`) }), record(1)]);
+    await read();
+    assert.equal(state().schemaTrouble, 'unreachable');
+    assert.equal(last('recordRows').rows.items[1]?.undecoded?.value, 'unreachable');
+    await send({ type: 'selectRecord', place: place(0), all: false });
+    await send({
+      type: 'filterRecords',
+      filter: { text: 'value.name == "Kim"', mode: 'expression', matchCase: false },
+    });
+    assert.deepEqual(rows(), []);
+    registry.failure = undefined;
+    await send({ type: 'decodeAgain' });
+    assert.deepEqual([state().schemaTrouble, state().selected?.index, state().unjudged], [null, 0, null]);
+    assert.deepEqual(
+      last('recordRows').rows.items.map(({ value }) => value),
+      [orderJson],
+    );
+    await send({ type: 'copyRecord', place: place(0), part: 'value' });
+    await send({ type: 'resendRecord', place: place(0) });
+    assert.deepEqual(copied, [orderJson]);
+    assert.equal(last('recordDetail').detail?.value?.decoding?.schema?.name, 'shop.Order');
+    const { valueFormat, valueSchema } = last('draft').draft;
+    assert.deepEqual([valueFormat, valueSchema], ['avro', 'orders-value 1']);
+  });
+
+  it('shows what there is and then what comes, the newest first', async () => {
+    await cluster.add([0, 1, 2].map((offset) => record(offset)));
+    await read();
+    assert.deepEqual([state().phase, state().read, state().shown], ['live', 3, 3]);
+    await cluster.add([record(3), record(0, { partition: 1, timestamp: 1_000_001 })]);
+    await settled();
+    assert.deepEqual(rows(), [3, 2, 0, 1, 0]);
+    assert.deepEqual(state().span, { from: 1_000_000, until: 1_000_003 });
+  });
+
+  it('counts what a filter could not judge, shows only that, and goes back', async () => {
+    const sizes = [5, 'large', 1, null, 'small'];
+    await cluster.add(sizes.map((size, offset) => record(offset, { value: { size } })));
+    await read();
+    const filter = { text: 'value.size > 3', mode: 'expression', matchCase: false } as const;
+    await send({ type: 'filterRecords', filter });
+    assert.deepEqual([rows(), state().unjudged?.count, state().unjudged?.only], [[0], 3, false]);
+    const reasons = () => state().unjudged?.reasons.map(({ reason }) => reason);
+    assert.deepEqual(reasons(), ['value.size is a text', 'value.size is null']);
+    await send({ type: 'showUnjudged', only: true });
+    await cluster.add([record(5, { value: { size: 'new' } }), record(6, { value: { size: 9 } })]);
+    await settled();
+    assert.deepEqual([rows(), state().unjudged?.count], [[5, 4, 3, 1], 4]);
+    await send({ type: 'showUnjudged', only: false });
+    assert.deepEqual(rows(), [6, 0]);
+    await send({ type: 'filterRecords', filter: { ...filter, text: 'value.size' } });
+    assert.deepEqual([state().unjudged?.count, new Set(reasons()).size], [7, 3]);
+    await send({ type: 'filterRecords', filter: { ...filter, text: 'value.size == 1' } });
+    assert.deepEqual([rows(), state().unjudged], [[2], null]);
+  });
+
+  it('shows fields in columns of their own, and remembers them for the topic', async () => {
+    const cells = () => last('recordRows').rows.items.map((row) => row.cells);
+    await cluster.add([
+      record(0, { value: '{"id": 9007199254740993, "customer": {"name": "Kim"}, "in": [1]}' }),
+      record(1, { value: 'text', headers: { source: 'app' } }),
+    ]);
+    await read();
+    await send({ type: 'addColumn', names: ['value', 'customer', 'name'] });
+    await send({ type: 'addColumn', names: ['value', 'id'] });
+    assert.deepEqual(state().columns, ['value.customer.name', 'value.id']);
+    assert.deepEqual(cells(), [
+      [null, null],
+      ['Kim', '9007199254740993'],
+    ]);
+    await send({ type: 'chooseColumn' });
+    assert.deepEqual(fields, ['value["in"][0]', 'key', 'value', 'headers.source']);
+    await send({ type: 'removeColumn', path: 'value.id' });
+    assert.deepEqual(cells(), [
+      [null, '2'],
+      ['Kim', '1'],
+    ]);
+    await send({ type: 'readRecords', query: { ...state().query, topic: 'other' } });
+    await settled();
+    assert.deepEqual(state().columns, []);
+    await read();
+    assert.deepEqual(state().columns, ['value.customer.name', 'offset + 1']);
+  });
+
+  it('sorts by offset when that is chosen, and marks what came wherever it stands', async () => {
+    await cluster.add([0, 1, 2].map((offset) => record(offset)));
+    await read();
+    await cluster.add([record(3, { timestamp: 5 })]);
+    await settled();
+    const marked = () => last('recordRows').rows.items.filter(({ isNew }) => isNew);
+    assert.deepEqual([rows(), marked().map(({ offset }) => offset)], [[2, 1, 0, 3], [3]]);
+    await send({ type: 'orderRecords', order: 'offset' });
+    assert.deepEqual(rows(), [3, 2, 1, 0]);
+    frame.now = () => 2_011_000;
+    await session.poll();
+    assert.deepEqual(marked(), []);
+  });
+
+  it('reads from the earliest, the latest, an offset and a time, and only the partitions asked for', async () => {
+    await cluster.add([0, 1, 2, 3].map((offset) => record(offset)));
+    await cluster.add([0, 1].map((offset) => record(offset, { partition: 1 })));
+    await read({ kind: 'earliest' });
+    assert.equal(state().read, 6);
+    await read({ kind: 'latest' });
+    assert.deepEqual([state().phase, state().read], ['live', 0]);
+    await read({ kind: 'offset', offset: 2 }, [0]);
+    assert.deepEqual(rows(), [3, 2]);
+    await read({ kind: 'time', at: 1_000_001, until: null }, [0]);
+    assert.deepEqual([state().phase, rows().join()], ['live', '3,2,1']);
+    await read({ kind: 'time', at: 1_000_001, until: 1_000_003 }, [0]);
+    assert.deepEqual([state().phase, rows().join()], ['ended', '2,1']);
+    assert.equal(cluster.readings.size, 0);
+  });
+
+  describe('of a topic with transactions', () => {
+    const pending: Transaction = { outcome: 'open' };
+
+    beforeEach(async () => {
+      pending.outcome = 'open';
+      cluster.openFrom.set(0, 3);
+      await cluster.add([
+        record(0),
+        record(1, { transaction: { outcome: 'aborted' } }),
+        record(2, { transaction: { outcome: 'committed' } }),
+        record(3, { transaction: pending }),
+        record(4),
+      ]);
+    });
+
+    function marks(): readonly unknown[] {
+      return last('recordRows').rows.items.map(({ offset, uncommitted }) => [offset, uncommitted]);
+    }
+
+    it('shows what is committed, and the rest when it is', async () => {
+      for (const from of [{ kind: 'tail' }, { kind: 'earliest' }] as const) {
+        await read(from);
+        assert.deepEqual([state().phase, rows()], ['live', [2, 0]]);
+      }
+      await read({ kind: 'time', at: 1_000_000, until: 1_000_004 });
+      assert.deepEqual([state().phase, rows()], ['ended', [2, 0]]);
+      await read({ kind: 'offset', offset: 4 }, [0]);
+      assert.deepEqual([state().phase, rows(), state().problems], ['live', [], []]);
+      await read();
+      cluster.openFrom.clear();
+      pending.outcome = 'committed';
+      await cluster.add([record(5)]);
+      await settled();
+      assert.deepEqual(rows(), [5, 4, 3, 2, 0]);
+    });
+
+    it('shows the others, too, marked as they are now', async () => {
+      await read({ kind: 'earliest' }, null, true);
+      assert.equal(state().phase, 'live');
+      assert.deepEqual(marks(), [
+        [4, null],
+        [3, 'open'],
+        [2, null],
+        [1, 'aborted'],
+        [0, null],
+      ]);
+      await send({ type: 'selectRecord', place: place(3), all: false });
+      assert.equal(state().selected?.uncommitted, 'open');
+      pending.outcome = 'committed';
+      await session.poll();
+      assert.deepEqual([marks()[1], state().selected?.uncommitted], [[3, null], null]);
+    });
+
+    it('lets go what was open where it skips how that has ended', async () => {
+      await read({ kind: 'tail' }, null, true);
+      await look('groups');
+      await cluster.add(Array.from({ length: 6_000 }, (_, index) => record(5 + index)));
+      await look('messages');
+      await send({ type: 'recordsWindow', first: 4_900, count: 1_000 });
+      assert.deepEqual([state().kept, rows().at(-1)], [5_000, 1_005]);
+    });
+  });
+
+  it('says where a partition has no such offset, and reads it from the nearest', async () => {
+    await cluster.add([0, 1, 2].map((offset) => record(offset)));
+    await read({ kind: 'offset', offset: 2 });
+    assert.deepEqual(state().problems, [
+      { partition: 1, name: 'OFFSET_OUT_OF_RANGE', message: '', offset: 0 },
+    ]);
+    assert.deepEqual(rows(), [2]);
+  });
+
+  it('filters what was read and what comes, and keeps the last valid filter', async () => {
+    await cluster.add([0, 1, 2].map((offset) => record(offset)));
+    await read();
+    await send({
+      type: 'filterRecords',
+      filter: { text: 'offset != 1', mode: 'expression', matchCase: false },
+    });
+    await cluster.add([record(3)]);
+    await settled();
+    assert.deepEqual(rows(), [3, 2, 0]);
+    await send({
+      type: 'filterRecords',
+      filter: { text: 'offset !=', mode: 'expression', matchCase: false },
+    });
+    assert.equal(state().filterError?.kind, 'expression');
+    assert.deepEqual([state().shown, state().read, rows().join()], [3, 4, '3,2,0']);
+    await send({ type: 'filterRecords', filter: { text: '', mode: 'text', matchCase: false } });
+    assert.deepEqual([state().filterError, rows().length], [null, 4]);
+  });
+
+  it('holds at a selection, counts what is newer, and follows again', async () => {
+    await cluster.add([0, 1].map((offset) => record(offset)));
+    await read();
+    await send({ type: 'selectRecord', place: place(0), all: false });
+    assert.equal(last('recordDetail').detail?.offset, 0);
+    await cluster.add([record(2), record(3)]);
+    await settled();
+    assert.deepEqual(rows(), [1, 0]);
+    assert.deepEqual([state().held, state().newer, state().read], [true, 2, 4]);
+    assert.deepEqual(state().selected, { partition: 0, offset: 0, index: 1, uncommitted: null });
+    await send({ type: 'filterRecords', filter: { text: 'order-0', mode: 'text', matchCase: false } });
+    assert.deepEqual([state().selected?.index, state().newer], [0, 0]);
+    await send({ type: 'holdRecords', held: false });
+    assert.equal(last('recordDetail').detail, null);
+    assert.deepEqual([state().held, state().selected, state().kept], [false, null, 4]);
+  });
+
+  it('rests while nobody looks, and goes on where it was', async () => {
+    await cluster.add([record(0)]);
+    await read();
+    await look('groups');
+    assert.equal(cluster.readings.size, 0);
+    await cluster.add([record(1)]);
+    await look('messages');
+    assert.deepEqual(rows(), [1, 0]);
+    await look(null);
+    assert.equal(cluster.readings.size, 0);
+  });
+
+  it('keeps reading when a page that comes back asks for the same, and tells it all', async () => {
+    await cluster.add([record(0)]);
+    await read();
+    await send({ type: 'selectRecord', place: place(0), all: false });
+    const [reading] = cluster.readings;
+    said.length = 0;
+    await send({ type: 'readRecords', query: state0() });
+    session.greet();
+    assert.deepEqual([[...cluster.readings][0] === reading, rows()], [true, [0]]);
+    assert.equal(last('recordDetail').detail?.offset, 0);
+  });
+
+  const state0 = () => ({
+    topic: 'orders',
+    from: { kind: 'tail' as const },
+    partitions: null,
+    uncommitted: false,
+  });
+
+  it('waits for a topic that is not there, and says so', async () => {
+    await send({ type: 'readRecords', query: { ...state0(), topic: 'missing' } });
+    await look('messages');
+    assert.deepEqual([state().phase, state().problems], ['waiting', []]);
+    cluster.topics.set('missing', [0]);
+    await cluster.add([record(0, { topic: 'missing' })]);
+    frame.cluster = await cluster.connection.service.metadata();
+    session.listed();
+    await settled();
+    assert.deepEqual([state().phase, rows()], ['live', [0]]);
+  });
+
+  it('shows all of a topic that was waited for, also from the latest', async () => {
+    const query = { ...state0(), topic: 'missing', from: { kind: 'latest' as const } };
+    await send({ type: 'readRecords', query });
+    await look('messages');
+    assert.equal(state().phase, 'waiting');
+    cluster.topics.set('missing', [0]);
+    await cluster.add([record(0, { topic: 'missing' })]);
+    frame.cluster = await cluster.connection.service.metadata();
+    session.listed();
+    await settled();
+    assert.deepEqual([state().phase, rows(), state().query.from.kind], ['live', [0], 'latest']);
+  });
+
+  it('reads a partition that had no leader when it began as soon as it has one', async () => {
+    await cluster.add([record(0), record(0, { partition: 1, timestamp: 1_000_001 })]);
+    cluster.leaderless.add(1);
+    await read();
+    assert.deepEqual([state().phase, rows().length], ['live', 1]);
+    assert.equal(state().problems[0]?.name, 'LEADER_NOT_AVAILABLE');
+    cluster.leaderless.clear();
+    await clock.advance(800);
+    assert.deepEqual([state().phase, rows().length, state().problems], ['live', 2, []]);
+    await cluster.add([record(1, { partition: 1 })]);
+    await settled();
+    assert.equal(rows().length, 3);
+  });
+
+  it('keeps the rows when the cluster is gone, says what failed, and reads another one anew', async () => {
+    await cluster.add([record(0)]);
+    await read();
+    [...cluster.readings][0]?.fail(
+      new (await import('../../../../src/client/errors.ts')).KafkaError({
+        code: -1,
+        name: 'NETWORK',
+        retriable: true,
+        message: 'gone',
+      }),
+    );
+    await settled();
+    assert.deepEqual([state().phase, state().problems[0]?.name, rows()], ['live', 'NETWORK', [0]]);
+    [...cluster.readings][0]?.recover();
+    await settled();
+    assert.deepEqual(state().problems, []);
+    await session.reconnect();
+    await settled();
+    assert.deepEqual(rows(), [0]);
+    session.listed();
+    await settled();
+    assert.deepEqual([state().phase, state().problems, rows()], ['live', [], [0]]);
+  });
+
+  it('fails in words when nobody answers, and tries again when asked to', async () => {
+    await cluster.add([record(0)]);
+    cluster.down = true;
+    await read();
+    assert.deepEqual([state().phase, state().problems[0]?.name], ['failed', 'NETWORK']);
+    cluster.down = false;
+    await send({ type: 'readRecords', query: state0() });
+    await settled();
+    assert.deepEqual([state().phase, rows()], ['live', [0]]);
+  });
+
+  it('copies, fills the form, and offers what there is to export', async () => {
+    await cluster.add([record(0, { value: '{}' }), record(1, { value: new Uint8Array([0]) })]);
+    await read();
+    await send({ type: 'copyRecord', place: place(0), part: 'key' });
+    await send({ type: 'copyRecord', place: place(0), part: 'kafka' });
+    assert.equal(copied[0], 'order-0');
+    await send({ type: 'copyRecord', place: place(1), part: 'value' });
+    assert.equal(copied[2], '00');
+    assert.match(copied[1] ?? '', /^PRODUCER\ntopic: orders\nkey: order-0\n\{\}\n###/);
+    await send({ type: 'resendRecord', place: place(0) });
+    assert.equal(last('draft').draft.key, 'order-0');
+    await send({ type: 'resendRecord', place: place(1) });
+    assert.equal(last('draft').draft.valueFormat, 'string(base64)');
+    await send({ type: 'copyRecord', place: place(9), part: 'key' });
+    assert.deepEqual(last('recordsResult').result, { kind: 'gone' });
+    await send({ type: 'exportRecords' });
+    assert.deepEqual([offered[0]?.topic, offered[0]?.all, offered[0]?.shown], ['orders', 2, 2]);
+  });
+
+  it('asks nothing more for the chart while nothing comes', async () => {
+    await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
+    await read();
+    const look = async (now: number): Promise<number> => {
+      const before = cluster.asked;
+      frame.now = () => now;
+      await session.poll();
+      await settled();
+      return cluster.asked - before;
+    };
+    assert.ok((await look(2_000_000)) > 0);
+    assert.deepEqual([await look(2_003_000), await look(2_006_000)], [0, 0]);
+    await cluster.add([record(2, { timestamp: 2_007_000 })]);
+    assert.ok((await look(2_009_000)) > 0);
+    assert.equal(await look(2_012_000), 0);
+  });
+
+  it('counts over time while it is looked at, and a range that is asked for', async () => {
+    await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
+    await read();
+    await session.poll();
+    await settled();
+    assert.equal(
+      last('histogram').histogram?.counts.reduce((sum, count) => sum + count, 0),
+      2,
+    );
+    await send({ type: 'recordsRange', range: { from: 1_989_000, until: 1_995_000 } });
+    await settled();
+    assert.equal(
+      last('histogram').histogram?.counts.reduce((sum, count) => sum + count, 0),
+      1,
+    );
+  });
+});

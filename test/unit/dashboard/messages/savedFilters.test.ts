@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import type { RecordsFilter } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import { type Memory, SavedFilters } from '../../../../src/dashboard/messages/savedFilters.ts';
+
+const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
+
+describe('the filters of a topic', () => {
+  let stored: Map<string, unknown>;
+  let memory: Memory;
+  let filters: SavedFilters;
+
+  beforeEach(() => {
+    stored = new Map();
+    memory = {
+      get: (key) => stored.get(key),
+      update: async (key, value) => void stored.set(key, structuredClone(value)),
+    };
+    filters = new SavedFilters(memory, 'orders');
+  });
+
+  const told = (): readonly string[] =>
+    new SavedFilters(memory, 'orders').all.map(({ name, filter: { text } }) => `${name ?? ''}: ${text}`);
+
+  it('are remembered with a name, and the last ten without', async () => {
+    await filters.save('large', filter('value.amount > 5'));
+    for (let number = 0; number < 12; number++) {
+      await filters.remember(filter(`offset == ${number}`));
+    }
+    for (const text of ['offset == 5', 'value.amount > 5', ' ']) {
+      await filters.remember(filter(text));
+    }
+    assert.deepEqual(told().slice(0, 3), ['large: value.amount > 5', ': offset == 5', ': offset == 11']);
+    assert.equal(told().length, 11);
+    assert.deepEqual(new SavedFilters(memory, 'payments').all, []);
+  });
+
+  it('can be named, renamed and deleted', async () => {
+    await filters.remember(filter('a == 1'));
+    await filters.save('one', filter('a == 1'));
+    await filters.save('two', filter('a == 2'));
+    assert.deepEqual(told(), ['one: a == 1', 'two: a == 2']);
+    await filters.rename({ name: 'one', filter: filter('a == 1') }, 'zero');
+    assert.deepEqual(told(), ['two: a == 2', 'zero: a == 1']);
+    await filters.rename({ name: 'zero', filter: filter('a == 1') }, 'two');
+    assert.deepEqual(told(), ['two: a == 1']);
+    await filters.remove({ name: 'two', filter: filter('a == 1') });
+    assert.deepEqual(told(), []);
+  });
+
+  it('are none where something else is stored', () => {
+    stored.set('eddy.messages.filters.orders', [5, { name: 'a' }, { name: 7, filter: filter('x') }]);
+    assert.deepEqual(filters.all, []);
+  });
+});

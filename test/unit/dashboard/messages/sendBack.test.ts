@@ -1,0 +1,209 @@
+/** Dead letters that go back, from the press in the Messages view to the mark in its list. */
+import assert from 'node:assert/strict';
+import { RecordsSession } from '../../../../src/dashboard/messages/recordsSession.ts';
+import type {
+  SendBackDialogs,
+  SendBackOutcome,
+  SendBackPlan,
+} from '../../../../src/dashboard/messages/sendBack.ts';
+import type { PanelNews } from '../../../../src/dashboard/panelProtocol.ts';
+import { ShownInPanel } from '../../../../src/dashboard/shownInPanel.ts';
+import type { RecordToSend } from '../../../../src/messages/message.ts';
+import { useFakeClock } from '../../fakeClock.ts';
+import { FakeCluster } from '../fakeCluster.ts';
+import { noSchemas } from './noSchemas.ts';
+import { record } from './story.ts';
+
+const topic = 'orders.DLT';
+const from = (original: string) => ({ topic, headers: { 'kafka_dlt-original-topic': original, own: 'a' } });
+
+describe('sending dead letters back', () => {
+  const clock = useFakeClock();
+  let cluster: FakeCluster;
+  let session: RecordsSession;
+  let said: PanelNews[];
+  let sent: RecordToSend[];
+  let plans: SendBackPlan[];
+  let outcomes: readonly SendBackOutcome[] | undefined;
+  let dialogs: { -readonly [Key in keyof SendBackDialogs]: SendBackDialogs[Key] };
+  let refused: string | undefined;
+
+  beforeEach(async () => {
+    cluster = new FakeCluster();
+    for (const name of [topic, 'orders', 'payments']) cluster.topics.set(name, [0]);
+    [said, sent, plans, outcomes, refused] = [[], [], [], undefined, undefined];
+    const { connection } = cluster;
+    const produce = async (records: readonly RecordToSend[]) => {
+      if (records.some((one) => one.topic === refused)) throw new Error('not allowed');
+      sent.push(...records);
+      return [];
+    };
+    const post = (message: PanelNews): void => void said.push(structuredClone(message));
+    dialogs = {
+      mayWrite: () => true,
+      chooseTopic: async () => null,
+      confirmSendBack: async (plan) => {
+        plans.push(plan);
+        return { keepsError: false };
+      },
+      whileSending: (_count, work) => work(new AbortController().signal, () => undefined),
+      saySentBack: (what) => {
+        outcomes = what;
+      },
+    };
+    session = new RecordsSession(
+      {
+        connection: { ...connection, service: { ...connection.service, produce } },
+        cluster: await connection.service.metadata(),
+        view: 'messages',
+        post,
+        postChanges: post,
+        forgetTrouble: () => undefined,
+        poll: async () => undefined,
+        touched: () => undefined,
+        changed: async () => undefined,
+        now: () => 2_000_000,
+      },
+      {
+        shown: new ShownInPanel(),
+        copyText: async () => undefined,
+        topicSchemas: noSchemas,
+        chooseExport: async () => undefined,
+        sendBackDialogs: dialogs,
+        memory: { get: () => undefined, update: async () => undefined },
+        pickColumn: async () => undefined,
+      },
+    );
+    await cluster.add([
+      record(0, from('orders')),
+      record(1, from('payments')),
+      record(2, from('orders')),
+      record(3, { topic }),
+      record(4, from('gone')),
+    ]);
+    await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
+    const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
+    await session.receive({ type: 'readRecords', query });
+    session.attend('messages');
+    await clock.advance(150);
+  });
+
+  afterEach(() => session.close());
+
+  const press = (offset?: number) =>
+    session.receive({ type: 'sendBack', place: offset === undefined ? null : { partition: 0, offset } });
+
+  /** Offsets of those that are marked. */
+  function marked(): readonly number[] {
+    const found = said.findLast((message) => message.type === 'recordRows');
+    assert.ok(found?.type === 'recordRows');
+    return found.rows.items.filter((row) => row.sentBack).map(({ offset }) => offset);
+  }
+
+  const arrived = () => sent.map((one) => `${one.topic} ${one.key}`);
+
+  it('shows how many go where, leaves out what has no topic, and marks what was sent', async () => {
+    await press();
+    assert.deepEqual(plans, [
+      {
+        cluster: 'Embedded',
+        routes: [
+          { topic: 'orders', count: 2 },
+          { topic: 'payments', count: 1 },
+        ],
+        missing: [{ topic: 'gone', count: 1 }],
+        homeless: 1,
+        already: 0,
+        again: false,
+        isPart: false,
+        tellsOfError: true,
+      },
+    ]);
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2', 'payments order-1']);
+    assert.deepEqual(
+      sent.map(({ headers }) => headers?.map(({ key }) => key)),
+      [['own'], ['own'], ['own']],
+    );
+    assert.deepEqual(marked(), [2, 1, 0]);
+  });
+
+  it('sends one, then the others, and one again only when that is all there is to send', async () => {
+    await press(0);
+    assert.deepEqual([arrived(), marked()], [['orders order-0'], [0]]);
+    await press();
+    assert.deepEqual([plans[1]?.already, plans[1]?.again], [1, false]);
+    assert.deepEqual(arrived().slice(1), ['payments order-1', 'orders order-2']);
+    await press(0);
+    assert.deepEqual([plans[2]?.already, plans[2]?.again], [1, true]);
+    assert.equal(arrived().length, 4);
+  });
+
+  it('asks for a topic where no header names one, and sends only what is shown', async () => {
+    const offered: unknown[] = [];
+    dialogs.chooseTopic = async (...question) => {
+      offered.push(question);
+      return 'payments';
+    };
+    await session.receive({
+      type: 'filterRecords',
+      filter: { text: 'offset >= 2 && offset < 4', mode: 'expression', matchCase: false },
+    });
+    await press();
+    assert.deepEqual(offered, [[1, 2, ['orders', 'payments']]]);
+    assert.deepEqual(arrived(), ['orders order-2', 'payments order-3']);
+    dialogs.chooseTopic = async () => undefined;
+    await session.receive({ type: 'filterRecords', filter: { text: '', mode: 'text', matchCase: false } });
+    await press();
+    assert.equal(plans.length, 2, 'the rest has a topic, or a missing one');
+  });
+
+  it('says that a topic may have more than the list', async () => {
+    const query = { topic, from: { kind: 'offset', offset: 2 }, partitions: null, uncommitted: false };
+    await session.receive({ type: 'readRecords', query });
+    await clock.advance(150);
+    await press();
+    await press(2);
+    assert.deepEqual(
+      plans.map(({ isPart }) => isPart),
+      [true, false],
+    );
+  });
+
+  it('says what failed, and sends the others all the same', async () => {
+    refused = 'orders';
+    await press();
+    assert.deepEqual(
+      outcomes?.map((one) => [one.topic, one.sent, one.count, one.failure?.message]),
+      [
+        ['orders', 0, 2, 'not allowed'],
+        ['payments', 1, 1, undefined],
+      ],
+    );
+    assert.deepEqual(marked(), [1]);
+  });
+
+  it('sends nothing to a cluster that is read-only, or when the answer is no', async () => {
+    dialogs.mayWrite = () => false;
+    await press();
+    assert.equal(plans.length, 0);
+    dialogs.mayWrite = () => true;
+    dialogs.confirmSendBack = async () => undefined;
+    await press();
+    assert.deepEqual(sent, []);
+  });
+
+  it('asks again when a topic was deleted during the question, and creates none', async () => {
+    dialogs.confirmSendBack = async (plan) => {
+      plans.push(plan);
+      cluster.topics.delete('payments');
+      return { keepsError: true };
+    };
+    await press();
+    assert.deepEqual(
+      plans.map(({ missing }) => missing.map((one) => one.topic)),
+      [['gone'], ['payments', 'gone']],
+    );
+    assert.deepEqual(arrived(), ['orders order-0', 'orders order-2']);
+    assert.equal(sent[0]?.headers?.length, 2);
+  });
+});

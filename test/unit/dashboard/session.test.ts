@@ -1,0 +1,645 @@
+import assert from 'node:assert/strict';
+import { KafkaError, localError } from '../../../src/client/errors.ts';
+import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
+import { Activities } from '../../../src/clusters/live/activities.ts';
+import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
+import type { OwnCluster } from '../../../src/dashboard/cluster/clusterSession.ts';
+import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
+import type { Draft, GroupSnapshot, PanelNews, PanelRequest } from '../../../src/dashboard/panelProtocol.ts';
+import { PanelSession } from '../../../src/dashboard/session.ts';
+import { ShownInPanel } from '../../../src/dashboard/shownInPanel.ts';
+import { countingFunctions } from '../kafkaFile/functions.ts';
+import { strings } from '../webview/fixtures/story.ts';
+import { FakeCluster } from './fakeCluster.ts';
+import { noSchemas } from './messages/noSchemas.ts';
+import { noDialogs } from './messages/story.ts';
+import { formSchemas } from './publish/formSchemas.ts';
+
+const topic = 'ecommerce.order.event.created.v1';
+const watch = { group: 'billing', topic };
+const draft: Draft = {
+  topic,
+  key: '',
+  value: '{}',
+  tombstone: false,
+  headers: [],
+  partition: null,
+  copies: 30,
+  keyFormat: '',
+  valueFormat: '',
+  timestamp: '',
+  acks: '',
+  every: '',
+  stopAfter: null,
+};
+
+const embedded: OwnCluster = {
+  nodes: [],
+  events: new ClusterEvents(),
+  changeNode: async () => undefined,
+  traceRequests: async () => undefined,
+  clients: [],
+  refreshNodes: async () => [],
+};
+
+describe('the panel session', () => {
+  let cluster: FakeCluster;
+  let running: boolean;
+  let said: PanelNews[];
+  let clock: number;
+  let live: LiveCluster;
+  /** Tells that the cluster is another one, or none. */
+  let connect: () => void;
+  let session: PanelSession;
+  let refusal: string | undefined;
+  let asked: (readonly [group: string, waiting: number])[];
+  let isAllowed: boolean;
+  /** The cluster is the embedded one. */
+  let isOwn: boolean;
+  let clipboard: string;
+  let opened: string[];
+  let ticks: (() => void)[];
+  let activities: Activities;
+  /** On the disk. */
+  let keptValue: string;
+  let loaded: Promise<void>;
+
+  beforeEach(() => {
+    asked = [];
+    isAllowed = true;
+    isOwn = false;
+    cluster = new FakeCluster();
+    cluster.topics.set(topic, [10, 20, 30]);
+    cluster.topics.set('__consumer_offsets', [0]);
+    cluster.committed.set('billing', [10, 15, 30]);
+    running = true;
+    said = [];
+    clock = 1_000_000;
+    activities = new Activities();
+    keptValue = '';
+    refusal = undefined;
+    [clipboard, opened, ticks] = ['', [], []];
+    loaded = Promise.resolve();
+    live = new LiveCluster({
+      get current() {
+        return running ? cluster.connection : undefined;
+      },
+      remote: {},
+      own: undefined,
+      onDidChange: (listener) => {
+        connect = listener;
+        return { dispose: () => undefined };
+      },
+      onDidChangeStatus: () => ({ dispose: () => undefined }),
+    });
+    session = new PanelSession({
+      live,
+      strings,
+      language: 'en',
+      showsUtc: () => false,
+      connection: () => (running ? cluster.connection : undefined),
+      post: (message) => said.push(structuredClone(message)),
+      keepPage: async () => undefined,
+      rules: { check: () => null, refusal: () => refusal },
+      topicDefaults: () => ({ partitions: 4, replicas: 3 }),
+      clusters: () => ({ selected: 'embedded', all: [] }),
+      selectCluster: async () => undefined,
+      startCluster: async () => {
+        running = true;
+        connect();
+      },
+      explainNaming: () => undefined,
+      loadTemplates: async () => {
+        await loaded;
+        return countingFunctions();
+      },
+      problemText: ({ code }) => code,
+      formSchemas: formSchemas(),
+      noProducerText: 'no producer',
+      readClipboard: async () => clipboard,
+      openKafkaText: async (text) => void opened.push(text),
+      publishFile: async (topic) => void opened.push(`a file to ${topic ?? 'any topic'}`),
+      every: (_milliseconds, tick) => {
+        ticks.push(tick);
+        return () => ticks.splice(0);
+      },
+      groupAction: async () => undefined,
+      practice: new PracticePool(activities, live),
+      activities,
+      largeValues: {
+        read: async () => keptValue,
+        write: async (value) => {
+          keptValue = value;
+        },
+      },
+      example: { view: null, onDidChange: () => ({ dispose: () => undefined }), stop: () => undefined },
+      exampleAction: async () => undefined,
+      mayPractise: async (group, waiting) => {
+        asked.push([group, waiting]);
+        return isAllowed;
+      },
+      own: () => (isOwn ? embedded : undefined),
+      shown: new ShownInPanel(),
+      chooseFault: async () => undefined,
+      abortTransaction: async () => undefined,
+      openJson: async () => undefined,
+      faultWords: ({ api }) => api,
+      topicSchemas: noSchemas,
+      chooseExport: async () => undefined,
+      sendBackDialogs: noDialogs,
+      memory: { get: () => undefined, update: async () => undefined },
+      pickFilter: async () => undefined,
+      pickColumn: async () => undefined,
+      copyText: async () => undefined,
+      changed: () => undefined,
+      now: () => clock,
+    });
+  });
+
+  afterEach(() => live.dispose());
+
+  function send(message: PanelRequest): Promise<void> {
+    return session.receive(JSON.parse(JSON.stringify(message)));
+  }
+
+  /** What a new page says. */
+  async function greet(watched = watch): Promise<void> {
+    await send({ type: 'watch', watch: watched });
+    await send({ type: 'ready', view: 'groups' });
+  }
+
+  async function tick(): Promise<void> {
+    clock += 1_000;
+    await session.poll();
+  }
+
+  function last<T extends PanelNews['type']>(type: T): Extract<PanelNews, { type: T }> {
+    const found = said.findLast((message) => message.type === type);
+    assert.ok(found !== undefined, `no ${type} was said`);
+    return found as Extract<PanelNews, { type: T }>;
+  }
+
+  function snapshot(): GroupSnapshot {
+    const { group } = last('group');
+    assert.ok(group);
+    return group;
+  }
+
+  it('says why a group is not known when it may not be described, and is in no trouble', async () => {
+    const error = new KafkaError({
+      code: 30,
+      name: 'GROUP_AUTHORIZATION_FAILED',
+      retriable: false,
+      message: 'No Describe permission on group "billing".',
+    });
+    cluster.refusal = error;
+    await greet();
+    const { name, message } = error;
+    assert.deepEqual(last('group'), { type: 'group', group: null, failure: { name, message } });
+    assert.equal(
+      said.some((one) => one.type === 'trouble' && one.trouble !== null),
+      false,
+    );
+  });
+
+  it('is in trouble where the watched group is seen while its coordinator is gone, and nowhere else', async () => {
+    await greet();
+    cluster.refusal = localError('NETWORK', 'refused');
+    await send({ type: 'openView', view: 'cluster' });
+    assert.equal(last('trouble').trouble, null);
+    await send({ type: 'openView', view: 'groups' });
+    assert.equal(last('trouble').trouble?.name, 'NETWORK');
+  });
+
+  it('greets a webview with its words, the cluster and the watched group', async () => {
+    await greet();
+    assert.deepEqual(last('init').strings, strings);
+    assert.deepEqual(last('cluster').cluster.topics, [{ name: topic, partitions: 3 }]);
+    assert.deepEqual(
+      snapshot().partitions.map((row) => row.lag),
+      [0, 5, 0],
+    );
+    assert.equal(snapshot().reset, true);
+  });
+
+  it('sends the points a webview does not have, and all of them to a new one', async () => {
+    await greet();
+    await tick();
+    await tick();
+    assert.equal(snapshot().reset, false);
+    assert.equal(snapshot().points.length, 1);
+    await greet();
+    assert.equal(snapshot().reset, true);
+    assert.equal(snapshot().points.length, 3);
+  });
+
+  it('says nothing twice that has not changed', async () => {
+    await greet();
+    const before = said.filter((message) => message.type !== 'group').length;
+    await tick();
+    await tick();
+    await tick();
+    assert.equal(said.filter((message) => message.type !== 'group').length, before);
+  });
+
+  it('polls once at a time, and once more when asked meanwhile', async () => {
+    await greet();
+    const before = cluster.asked;
+    clock += 500;
+    await Promise.all([session.poll(), session.poll(), session.poll()]);
+    assert.equal(cluster.asked - before, 2);
+  });
+
+  it('knows before sending whether a topic exists, and where a key goes', async () => {
+    await greet();
+    await send({ type: 'inspect', topic, key: 'order-1', keyFormat: '' });
+    assert.equal(last('facts').facts.exists, true);
+    assert.ok([0, 1, 2].includes(last('facts').facts.keyPartition ?? -1));
+    await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
+    const { exists, partitions, replicas, keyPartition } = last('facts').facts;
+    assert.deepEqual(
+      { exists, partitions, replicas, keyPartition },
+      { exists: false, partitions: 4, replicas: 3, keyPartition: null },
+    );
+  });
+
+  it('creates a topic, unless the rules refuse it', async () => {
+    await greet();
+    refusal = 'The team says no.';
+    await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
+    assert.equal(last('facts').facts.refusal, refusal);
+    await send({ type: 'createTopic', topic: 'orderCreated' });
+    assert.equal(cluster.topics.has('orderCreated'), false);
+    refusal = undefined;
+    [clipboard, opened, ticks] = ['', [], []];
+    await send({ type: 'createTopic', topic: 'orderCreated' });
+    assert.equal(cluster.topics.get('orderCreated')?.length, 4);
+    assert.equal(last('facts').facts.exists, true);
+  });
+
+  it('publishes copies, lists the send and keeps it for the next webview', async () => {
+    await greet();
+    await send({ type: 'publish', id: 'one', draft });
+    assert.equal(last('sends').finished, 'one');
+    assert.deepEqual(last('sends').sends[0]?.partitions, [
+      { partition: 0, first: 10, last: 19, count: 10 },
+      { partition: 1, first: 20, last: 29, count: 10 },
+      { partition: 2, first: 30, last: 39, count: 10 },
+    ]);
+    await greet();
+    assert.equal(last('sends').sends.length, 1);
+    await send({ type: 'clearSends' });
+    assert.equal(last('sends').sends.length, 0);
+  });
+
+  it('reports a failed send in the list and not as trouble', async () => {
+    await greet();
+    cluster.down = true;
+    await send({ type: 'publish', id: 'two', draft });
+    assert.equal(last('sends').sends[0]?.error?.name, 'NETWORK');
+    assert.equal(last('trouble').trouble, null);
+  });
+
+  it('cancels a publish that waits, and lists it as cancelled', async () => {
+    await greet();
+    cluster.isSilent = true;
+    const publishing = send({ type: 'publish', id: 'three', draft });
+    await new Promise((resolve) => setImmediate(resolve));
+    await send({ type: 'cancelPublish', id: 'another' });
+    await send({ type: 'cancelPublish', id: 'three' });
+    await publishing;
+    assert.deepEqual([last('sends').finished, last('sends').sends[0]?.error?.name], ['three', 'CANCELLED']);
+  });
+
+  it('keeps the time since when the cluster does not answer, and forgets it when it does', async () => {
+    await greet();
+    cluster.down = true;
+    await tick();
+    const since = clock;
+    await tick();
+    assert.deepEqual(last('trouble').trouble, {
+      of: 'poll',
+      name: 'NETWORK',
+      message: 'nobody answers',
+      since,
+    });
+    cluster.down = false;
+    await tick();
+    assert.equal(last('trouble').trouble, null);
+  });
+
+  it('shows a failed wish until something else is typed, however well polling goes', async () => {
+    await greet();
+    await send({ type: 'inspect', topic: 'x.y', key: '', keyFormat: '' });
+    cluster.down = true;
+    await send({ type: 'createTopic', topic: 'x.y' });
+    cluster.down = false;
+    await tick();
+    assert.equal(last('trouble').trouble?.of, 'action');
+    await send({ type: 'inspect', topic: 'x.z', key: '', keyFormat: '' });
+    assert.equal(last('trouble').trouble, null);
+  });
+
+  it('sends nothing of a form that cannot be sent, and says which field is wrong', async () => {
+    await greet();
+    await send({ type: 'publish', id: 'p', draft: { ...draft, key: '{{no.such}}', timestamp: 'noon' } });
+    const { id, problems } = last('draftProblems');
+    assert.deepEqual(
+      [id, ...problems.map(({ field, message }) => `${field} ${message}`)],
+      ['p', 'key template', 'timestamp pragma'],
+    );
+    assert.deepEqual(last('sends').sends, []);
+  });
+
+  it('has a large value for a new page, once it has come whole', async () => {
+    const value = 'x'.repeat(300_000);
+    const keep = (from: number, until: number) =>
+      send({ type: 'keepValue', part: value.slice(from, until), from, length: value.length });
+    const told = () => said.filter(({ type }) => type === 'largeValue').length;
+    await keep(0, 200_000);
+    await greet();
+    assert.equal(told(), 0);
+    await keep(200_000, 300_000);
+    await greet();
+    assert.equal(last('largeValue').value, value);
+    await send({ type: 'keepValue', part: '', from: 0, length: 0 });
+    await greet();
+    assert.equal(told(), 1);
+  });
+
+  it('publishes on a schedule until it is stopped, as one line that adds up', async () => {
+    await greet();
+    await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 2, every: '3s' } });
+    await new Promise((resolve) => setImmediate(resolve));
+    for (const tick of ticks) tick();
+    await new Promise((resolve) => setImmediate(resolve));
+    const { schedule } = last('schedule');
+    assert.deepEqual([schedule?.interval, schedule?.sent], [3_000, 4]);
+    assert.equal(last('sends').sends.length, 1);
+    await send({ type: 'stopSchedule' });
+    assert.equal(last('schedule').schedule, null);
+    assert.equal(ticks.length, 0);
+  });
+
+  it('finishes the send that waits when a schedule is stopped, and tells what it came to', async () => {
+    await greet();
+    cluster.isSilent = true;
+    await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
+    await new Promise((resolve) => setImmediate(resolve));
+    await send({ type: 'stopSchedule' });
+    assert.deepEqual([last('schedule').schedule?.isStopping, ticks.length], [true, 0]);
+    await send({ type: 'cancelPublish', id: 's' });
+    await new Promise((resolve) => setImmediate(resolve));
+    assert.deepEqual([last('schedule').schedule, last('sends').finished], [null, 's']);
+    assert.equal(last('sends').sends[0]?.error?.name, 'CANCELLED');
+  });
+
+  it('goes on without a panel, until it is stopped elsewhere', async () => {
+    await greet();
+    await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 1, every: '3s' } });
+    await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
+    session.setVisible(false);
+    await new Promise((resolve) => setImmediate(resolve));
+    for (const tick of ticks) tick();
+    await new Promise((resolve) => setImmediate(resolve));
+    assert.deepEqual(
+      activities.running.map(({ activity }) => activity),
+      [
+        { kind: 'schedule', topic, interval: 3_000 },
+        {
+          kind: 'practice',
+          group: 'billing',
+          topic,
+          protocol: 'classic',
+          consumers: 2,
+          messagesPerSecond: 50,
+        },
+      ],
+    );
+    session.setVisible(true);
+    await greet();
+    assert.deepEqual([last('schedule').schedule?.sent, last('practice').practice.consumers.length], [2, 2]);
+    for (const { stop } of activities.running) stop();
+    assert.deepEqual([last('schedule').schedule, last('practice').practice.consumers], [null, []]);
+    assert.deepEqual(activities.running, []);
+  });
+
+  it('ends with its cluster what goes on without a panel', async () => {
+    await greet();
+    await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
+    await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
+    session.setVisible(false);
+    running = false;
+    await session.follow();
+    assert.deepEqual([activities.running, ticks.length], [[], 0]);
+  });
+
+  it('ends a schedule with the connection', async () => {
+    await greet();
+    await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
+    running = false;
+    connect();
+    await tick();
+    assert.equal(last('schedule').schedule, null);
+    assert.equal(ticks.length, 0);
+  });
+
+  it('sends and starts nothing when the cluster changes while templates load', async () => {
+    await greet();
+    for (const type of ['publish', 'schedule'] as const) {
+      let load: () => void = () => undefined;
+      loaded = new Promise((resolve) => {
+        load = resolve;
+      });
+      const asked = send({ type, id: type, draft: { ...draft, key: '{{number.int}}', every: '3s' } });
+      const other = new FakeCluster();
+      other.topics.set(topic, [10, 20, 30]);
+      cluster = other;
+      connect();
+      await tick();
+      load();
+      await asked;
+      assert.deepEqual([other.topics.get(topic), ticks.length], [[10, 20, 30], 0], type);
+    }
+  });
+
+  it('starts no schedule once the panel is closed', async () => {
+    await greet();
+    let load: () => void = () => undefined;
+    loaded = new Promise((resolve) => {
+      load = resolve;
+    });
+    const asked = send({
+      type: 'schedule',
+      id: 's',
+      draft: { ...draft, key: '{{number.int}}', every: '3s' },
+    });
+    await session.close();
+    load();
+    await asked;
+    assert.equal(ticks.length, 0);
+    assert.deepEqual(cluster.topics.get(topic), [10, 20, 30]);
+  });
+
+  it('says of a schedule that ends by itself what it came to, before it is gone', async () => {
+    await greet();
+    cluster.down = true;
+    await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
+    await new Promise((resolve) => setImmediate(resolve));
+    for (let more = 0; more < 4; more++) {
+      for (const again of ticks) again();
+      await new Promise((resolve) => setImmediate(resolve));
+    }
+    assert.equal(ticks.length, 0);
+    const finished = said.findLastIndex((one) => one.type === 'sends' && one.finished === 's');
+    const gone = said.findLastIndex((one) => one.type === 'schedule' && one.schedule === null);
+    assert.ok(finished !== -1 && finished < gone, `${finished} ${gone}`);
+  });
+
+  it('takes a block from the clipboard, and opens the form as one', async () => {
+    clipboard = 'PRODUCER\ntopic: a.b\nkey: k\nvalue-format: long\n12\n###\n';
+    await send({ type: 'pasteKafka' });
+    const { draft: pasted } = last('draft');
+    assert.deepEqual(
+      [pasted.topic, pasted.key, pasted.value, pasted.valueFormat],
+      ['a.b', 'k', '12', 'long'],
+    );
+    await send({ type: 'saveKafka', draft: pasted });
+    assert.deepEqual(opened, [clipboard]);
+    clipboard = 'nothing';
+    await send({ type: 'pasteKafka' });
+    assert.deepEqual(last('draftProblems').problems, [{ field: null, message: 'no producer' }]);
+  });
+
+  it('starts practice consumers in a new cluster, where no coordinator answers yet', async () => {
+    isOwn = true;
+    await greet();
+    cluster.refusal = localError('NETWORK', 'refused');
+    await send({ type: 'practice', watch: { group: 'practice', topic }, protocol: 'classic', count: 1 });
+    assert.equal(last('practice').practice.consumers.length, 1);
+  });
+
+  it('asks once before practice consumers join a group that others use', async () => {
+    await greet();
+    cluster.committed.set(watch.group, [0]);
+    isAllowed = false;
+    await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
+    assert.deepEqual([asked.length, last('practice').practice.consumers], [1, []]);
+    assert.equal(last('practice').refused, true);
+    assert.equal(asked[0]?.[0], watch.group);
+    isAllowed = true;
+    await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
+    await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
+    assert.deepEqual([asked.length, last('practice').practice.consumers.length], [2, 2]);
+  });
+
+  it('does not ask where another window practises already', async () => {
+    const member = { memberId: 'm1', clientId: 'practice-1', host: '/127.0.0.1', assignment: [] };
+    cluster.members = [member];
+    await greet();
+    await send({ type: 'practice', watch: { group: 'practice', topic }, protocol: 'classic', count: 1 });
+    assert.deepEqual([asked, last('practice').practice.consumers.length], [[], 1]);
+  });
+
+  it('runs practice consumers in a group and shows them as such', async () => {
+    await greet({ group: '', topic: '' });
+    await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
+    assert.deepEqual(
+      last('practice').practice.consumers.map((row) => row.name),
+      ['practice-1', 'practice-2'],
+    );
+    cluster.members = [{ memberId: 'm1', clientId: 'practice-1', host: '/127.0.0.1', assignment: [] }];
+    await tick();
+    assert.equal(snapshot().consumers[0]?.practice, true);
+    await send({ type: 'practiceRate', name: 'practice-1', messagesPerSecond: 7 });
+    await tick();
+    assert.equal(snapshot().consumers[0]?.messagesPerSecond, 7);
+  });
+
+  it('knows the practice consumers of another window', async () => {
+    const member = { memberId: 'm1', host: '/127.0.0.1', assignment: [] };
+    cluster.members = [
+      { ...member, clientId: 'practice-1' },
+      { ...member, memberId: 'm2', clientId: 'app' },
+    ];
+    await greet();
+    assert.deepEqual(
+      snapshot().consumers.map(({ name, practice, messagesPerSecond }) => [
+        name,
+        practice,
+        messagesPerSecond,
+      ]),
+      [
+        ['app', false, null],
+        ['practice-1', true, null],
+      ],
+    );
+    await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
+    assert.deepEqual(
+      last('practice').practice.consumers.map(({ name }) => name),
+      ['practice-2'],
+    );
+  });
+
+  it('keeps who had what in view while a rebalance tells nothing', async () => {
+    const assigned = {
+      memberId: 'm1',
+      clientId: 'a',
+      host: '/h',
+      assignment: [{ topic, partitions: [0, 1, 2] }],
+    };
+    cluster.members = [assigned];
+    await greet();
+    cluster.state = 'PreparingRebalance';
+    cluster.members = [
+      { ...assigned, assignment: [] },
+      { memberId: 'm2', clientId: 'b', host: '/h', assignment: [] },
+    ];
+    await tick();
+    await tick();
+    assert.deepEqual(
+      snapshot().consumers.map((row) => row.partitions.length),
+      [3, 0],
+    );
+    assert.deepEqual(
+      snapshot().events.map((event) => event.kind === 'joined' && event.names),
+      [['b']],
+    );
+  });
+
+  it('says stopped without a cluster, and starts over with another one', async () => {
+    await greet();
+    await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
+    running = false;
+    connect();
+    await tick();
+    assert.equal(last('cluster').cluster.status, 'stopped');
+    assert.equal(last('practice').practice.consumers.length, 0);
+    await send({ type: 'startCluster' });
+    assert.equal(last('cluster').cluster.status, 'running');
+    assert.equal(snapshot().reset, true);
+    assert.equal(snapshot().points.length, 1);
+  });
+
+  it('answers a group that reads no topic with nothing', async () => {
+    cluster.committed.delete('billing');
+    await greet({ group: 'billing', topic: '' });
+    assert.equal(last('group').group, null);
+  });
+
+  it('ignores what is not a message', async () => {
+    await session.receive({ type: 'publish', id: 'x', draft: { ...draft, copies: 1e9 } });
+    await session.receive('publish');
+    assert.deepEqual(said, []);
+  });
+
+  it('stops the practice consumers when it ends', async () => {
+    await greet();
+    await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
+    await session.close();
+    assert.deepEqual(
+      cluster.consumers.map((one) => one.state.phase),
+      ['closed', 'closed'],
+    );
+  });
+});

@@ -1,0 +1,183 @@
+/** What lessons say when something else was done, or not enough. That their buttons lead to the end is shown on a live cluster. */
+import assert from 'node:assert/strict';
+import { learnTopic } from '../../../src/learn/lesson.ts';
+import { controller } from '../../../src/learn/lessons/controller.ts';
+import { coordinator } from '../../../src/learn/lessons/coordinator.ts';
+import { keys } from '../../../src/learn/lessons/keys.ts';
+import { lag } from '../../../src/learn/lessons/lag.ts';
+import { leader } from '../../../src/learn/lessons/leader.ts';
+import { names } from '../../../src/learn/lessons/names.ts';
+import { partitions } from '../../../src/learn/lessons/partitions.ts';
+import { resuming } from '../../../src/learn/lessons/resuming.ts';
+import { sharing } from '../../../src/learn/lessons/sharing.ts';
+import { english } from '../ui/editor/localizer.ts';
+import { checkOf, factsOf, runOf } from './classFacts.ts';
+
+const killed = (nodeId: number, at: number) =>
+  ({ type: 'drill', at, request: { type: 'killNode', nodeId } }) as const;
+const five = { a: [0], b: [1], c: [2], d: [], e: [] };
+const read = (partition: number, first: number, next: number) => ({
+  topic: learnTopic,
+  partition,
+  first,
+  next,
+});
+
+describe('Checks of the lessons', () => {
+  it('want three partitions, and messages in several of them', () => {
+    const lesson = partitions(english);
+    assert.equal(checkOf(lesson, 1, runOf([{ leaders: [] }])), 'waiting: The topic does not exist yet.');
+    assert.equal(
+      checkOf(lesson, 1, runOf([{ leaders: [1] }])),
+      'astray: The topic has too few partitions: 1.',
+    );
+    assert.match(checkOf(lesson, 1, runOf([{ leaders: [1, -1, 2] }])), /^waiting: Not every partition/);
+    const arrived = (...ends: readonly number[]) => runOf([{ ends: [5, 0, 0] }, { ends }]);
+    assert.match(checkOf(lesson, 2, arrived(9, 0, 0)), /4 of 12/);
+    assert.match(checkOf(lesson, 2, arrived(17, 0, 0)), /Use different keys/);
+    assert.equal(
+      checkOf(lesson, 2, arrived(10, 7, 0)),
+      'seen: New messages: 5 in partition 0, 7 in partition 1.',
+    );
+  });
+
+  it('take no old messages for new ones where a leader was away when the step opened', () => {
+    const start = factsOf({ ends: [4, 5, 6] });
+    const check = (...ends: readonly number[]) =>
+      checkOf(leader(english), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
+    assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
+    assert.match(check(4, 5, 7), /^seen: Yes/);
+  });
+
+  it('count from the first end offset that is known, and from 0 in a new topic', () => {
+    const run = runOf([{ ends: [] }, { ends: [4, 5, 6] }]);
+    assert.match(checkOf(partitions(english), 2, run), /0 of 12/);
+    assert.match(checkOf(partitions(english), 2, { ...run, start: factsOf({ leaders: [] }) }), /^seen/);
+  });
+
+  it('look at keys, whoever has written them', () => {
+    const lesson = keys(english);
+    const message = (key: string | null, partition: number, offset = 0) => ({ key, partition, offset });
+    const wrote = (...written: readonly ReturnType<typeof message>[]) => runOf([{}, { written }]);
+    assert.match(checkOf(lesson, 1, wrote(message('order-17', 0))), /1 of 3/);
+    assert.match(checkOf(lesson, 2, wrote(message('order-17', 0))), /partition 0, too/);
+    assert.match(checkOf(lesson, 3, wrote(message(null, 0))), /has no key/);
+    assert.match(checkOf(lesson, 3, wrote(message('anna', 1))), /^seen: With 3 partitions, the key anna/);
+  });
+
+  it('measure lag over seconds', () => {
+    const lesson = lag(english);
+    const at = (seconds: number, end: number, committed: number) => ({
+      seconds,
+      ends: [end],
+      committed: [committed],
+      members: { a: [0] },
+    });
+    assert.equal(
+      checkOf(lesson, 1, runOf([at(0, 0, 0), at(2, 60, 0)])),
+      'waiting: Messages that arrive each second: 0.',
+    );
+    assert.equal(
+      checkOf(lesson, 1, runOf([at(0, 0, 0), at(4, 120, 0)])),
+      'seen: 30 messages arrive each second.',
+    );
+    assert.equal(
+      checkOf(lesson, 2, runOf([at(0, 0, 0), at(4, 120, 40)])),
+      'seen: The lag grows by 20 messages each second.',
+    );
+    assert.match(checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 160)])), /^waiting: The lag is 80/);
+    assert.equal(
+      checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 235)])),
+      'seen: The consumer caught up in 4 s.',
+    );
+  });
+
+  it('tell a consumer that was killed from one that was stopped, and from an idle one', () => {
+    const lesson = sharing(english);
+    const dead = (name: string) => [{ name, isKilled: true, read: [] }];
+    assert.match(
+      checkOf(lesson, 4, runOf([{ members: five }, { members: { a: [0], b: [1] } }])),
+      /^astray: A consumer was stopped/,
+    );
+    assert.match(
+      checkOf(lesson, 4, runOf([{ members: five }, { members: five, consumers: dead('d') }])),
+      /^astray: d was idle/,
+    );
+    const silent = { seconds: 1, members: five, consumers: dead('a') };
+    assert.equal(checkOf(lesson, 4, runOf([{ members: five }, silent])), 'waiting: a sends no heartbeats.');
+    const after = { seconds: 12, members: { b: [1], c: [2], d: [0], e: [] } };
+    assert.equal(
+      checkOf(lesson, 4, runOf([{ members: five }, silent, after])),
+      'seen: d got partition 0 after 11 s. The group assigned all partitions again.',
+    );
+  });
+
+  it('count what was read twice by where the next consumer began', () => {
+    const lesson = resuming(english);
+    const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
+    const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
+    assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first] }])), /No other consumer/);
+    assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first, next()] }])), /waits up to 10 s for a/);
+    assert.match(
+      checkOf(lesson, 3, runOf([{}, { consumers: [first, next(read(0, 20, 21))] }])),
+      /^seen: Messages that were read twice: 4\./,
+    );
+    assert.match(
+      checkOf(lesson, 3, runOf([{}, { consumers: [first, next(read(0, 24, 30))] }])),
+      /^seen: This time no message/,
+    );
+  });
+
+  it('tell the wrong broker from the right one, and a stop from a crash', () => {
+    const down = (state: 'killed' | 'stopped', nodeId: number) =>
+      ([1, 2, 3] as const).map((id) => (id === nodeId ? state : 'running'));
+    const lesson = leader(english);
+    assert.equal(
+      checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
+      'astray: Broker 2 is down, not broker 1.',
+    );
+    assert.match(
+      checkOf(lesson, 1, runOf([{}, { nodes: down('stopped', 1) }])),
+      /^astray: Broker 1 was stopped/,
+    );
+    const moved = {
+      type: 'leader',
+      at: 905,
+      leader: 3,
+      before: 1,
+      why: 'notHeard',
+      partitions: [`${learnTopic}-0`],
+    } as const;
+    assert.equal(
+      checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 1) }], [killed(1, 5), moved])),
+      'seen: Broker 3 is the new leader after 900 ms.',
+    );
+    assert.match(
+      checkOf(coordinator(english), 2, runOf([{ members: five }, { nodes: down('killed', 3) }])),
+      /^astray/,
+    );
+  });
+
+  it('wait until nobody can be elected', () => {
+    const lesson = controller(english);
+    const nodes = ['killed', 'running', 'killed'] as const;
+    assert.match(
+      checkOf(lesson, 2, runOf([{ nodes: ['killed', 'running', 'running'] }])),
+      /still a majority/,
+    );
+    assert.equal(checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 2, nodes }])), 'waiting: ');
+    assert.equal(
+      checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 5, nodes }])),
+      'seen: No controller can be elected: 1 of 3 is no majority.',
+    );
+  });
+
+  it('never ask to delete a topic that was there before', () => {
+    const rules = { check: () => null, refusal: () => undefined };
+    const lesson = names(english, rules);
+    const start = runOf([{ otherTopics: ['payments'] }]);
+    assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
+    const later = { ...runOf([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };
+    assert.equal(lesson.steps[2]?.task(later), 'Delete the topic payments2.');
+  });
+});

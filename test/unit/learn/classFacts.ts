@@ -1,0 +1,105 @@
+/** Facts as a cluster of three brokers gives them, for the checks of lessons. Each test says only what matters to it. */
+import type { GroupDetail } from '../../../src/client/model.ts';
+import { type Facts, type Lesson, learnGroup, learnTopic, type Run } from '../../../src/learn/lesson.ts';
+import type { ClusterEvent, NodeState } from '../../../src/server/control.ts';
+
+export interface Situation {
+  readonly seconds?: number;
+  /** Leaders of the topic's partitions; none = no topic. */
+  readonly leaders?: readonly number[];
+  readonly isr?: readonly number[];
+  readonly ends?: readonly number[];
+  readonly committed?: readonly number[];
+  /** The partitions of each member, by name. */
+  readonly members?: Readonly<Record<string, readonly number[]>>;
+  readonly state?: string;
+  readonly coordinator?: number;
+  readonly controller?: number;
+  readonly nodes?: readonly NodeState[];
+  readonly consumers?: Facts['consumers'];
+  readonly written?: Facts['written'];
+  readonly shown?: Facts['shown'];
+  readonly otherTopics?: readonly string[];
+}
+
+const brokers = [1, 2, 3];
+
+export function factsOf(situation: Situation): Facts {
+  const { seconds = 0, nodes = ['running', 'running', 'running'], leaders = brokers } = situation;
+  const { isr = brokers, ends = leaders.map(() => 0), controller = 1, otherTopics = [] } = situation;
+  const partitions = leaders.map((leader, partition) => ({
+    partition,
+    leader,
+    leaderEpoch: 0,
+    replicas: brokers,
+    isr,
+    offlineReplicas: [],
+    error: undefined,
+  }));
+  const own = leaders.length === 0 ? [] : [{ name: learnTopic, id: 'a', internal: false, partitions }];
+  const others = otherTopics.map((name) => ({ name, id: name, internal: false, partitions: [] }));
+  return {
+    at: seconds * 1_000,
+    reading: {
+      at: seconds * 1_000,
+      withoutMajority: false,
+      cluster: {
+        clusterId: 'c',
+        controllerId: controller,
+        brokers: brokers.map((id) => ({ id, host: '127.0.0.1', port: id, rack: undefined })),
+        topics: [...own, ...others],
+      },
+      offsets: ends.map((high, partition) => ({ topic: learnTopic, partition, low: 0, high })),
+      groups: situation.members === undefined ? [] : [groupOf(situation, ends)],
+    },
+    nodes: nodes.map((state, index) => ({ nodeId: index + 1, port: index + 1, state })),
+    consumers: situation.consumers ?? [],
+    clients: [],
+    written: situation.written ?? [],
+    shown: situation.shown ?? {},
+  };
+}
+
+function groupOf(
+  { members = {}, committed, state, coordinator }: Situation,
+  ends: readonly number[],
+): GroupDetail {
+  return {
+    groupId: learnGroup,
+    state: state ?? (Object.keys(members).length === 0 ? 'Empty' : 'Stable'),
+    protocolType: 'consumer',
+    protocol: 'range',
+    coordinator: coordinator ?? 1,
+    members: Object.entries(members).map(([clientId, partitions]) => ({
+      memberId: clientId,
+      clientId,
+      host: '/127.0.0.1',
+      assignment: [{ topic: learnTopic, partitions }],
+    })),
+    partitions: ends.map((end, partition) => ({
+      topic: learnTopic,
+      partition,
+      start: 0,
+      end,
+      committed: committed?.[partition],
+      lag: committed === undefined ? undefined : end - (committed[partition] ?? 0),
+      removed: 0,
+      memberId: undefined,
+    })),
+  };
+}
+
+/** A step that has seen these situations, the first of them when it was opened. */
+export function runOf(situations: readonly Situation[], events: readonly ClusterEvent[] = []): Run {
+  const looks = situations.map(factsOf);
+  const [before = factsOf({})] = looks;
+  return { start: before, before, now: looks.at(-1) ?? before, looks, events };
+}
+
+export function checkOf(lesson: Lesson, step: number, run: Run): string {
+  const check = lesson.steps[step - 1]?.check(run);
+  if (check === undefined) throw new RangeError(`${lesson.id} has no step ${step}`);
+  return check.kind === 'waiting'
+    ? `waiting: ${check.missing ?? check.meter?.text ?? ''}`
+    : `${check.kind}: ${check.text}`;
+}

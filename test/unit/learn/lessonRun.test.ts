@@ -1,0 +1,98 @@
+/** A lesson that is being taken: steps that open one after the other, and what is said to whoever waits. */
+import assert from 'node:assert/strict';
+import { learnPage } from '../../../src/learn/learnPage.ts';
+import type { Act, Lesson } from '../../../src/learn/lesson.ts';
+import { LessonRun } from '../../../src/learn/lessonRun.ts';
+import { obstacleIn } from '../../../src/learn/obstacles.ts';
+import { english } from '../ui/editor/localizer.ts';
+import { factsOf } from './classFacts.ts';
+
+const act: Act = { label: 'Do it', run: () => undefined };
+
+/** Two steps, each done when the topic has got that many messages since it was opened. */
+const lesson: Lesson = {
+  id: 'counting',
+  title: 'Counting',
+  minutes: 1,
+  killsBrokers: true,
+  steps: [3, 5].map((count) => ({
+    task: () => `Send ${count}.`,
+    act: () => act,
+    check: ({ before, now }) => {
+      const sent = (now.reading.offsets[0]?.high ?? 0) - (before.reading.offsets[0]?.high ?? 0);
+      return sent < count
+        ? { kind: 'waiting', missing: `${sent} of ${count}` }
+        : { kind: 'seen', text: `${sent} came.` };
+    },
+  })),
+  why: { question: 'Why?', answer: 'Because.', act },
+};
+
+const moment = (seconds: number, end: number) => factsOf({ seconds, ends: [end] });
+
+describe('LessonRun', () => {
+  it('counts for a step only what happened since it was opened', () => {
+    const run = new LessonRun(lesson, moment(0, 10));
+    assert.equal(run.look(moment(1, 12), []), undefined);
+    assert.equal(run.look(moment(2, 14), [])?.text, '4 came.');
+    assert.equal(run.open?.task, 'Send 5.');
+    assert.equal(run.look(moment(3, 18), []), undefined);
+    run.look(moment(4, 19), []);
+    assert.deepEqual(run.done, [
+      { task: 'Send 3.', result: '4 came.' },
+      { task: 'Send 5.', result: '5 came.' },
+    ]);
+    assert.equal(run.open, undefined);
+    assert.equal(run.look(moment(5, 99), []), undefined);
+  });
+
+  it('says what is missing 20 s after the button was pressed, and no earlier', () => {
+    const run = new LessonRun(lesson, moment(0, 0));
+    run.look(moment(60, 1), []);
+    assert.equal(run.missing, undefined);
+    run.pressed(60_000);
+    run.look(moment(79, 1), []);
+    assert.equal(run.missing, undefined);
+    run.look(moment(80, 2), []);
+    assert.equal(run.missing, '2 of 3');
+  });
+});
+
+describe('The Learn view', () => {
+  const state = (run: LessonRun | undefined, clients: readonly string[] = []) => ({
+    lessons: [lesson],
+    run,
+    failure: undefined,
+    obstacle: undefined,
+    topics: ['learn'],
+    facts: { ...moment(0, 0), clients },
+    isDone: () => false,
+  });
+
+  it('lists lessons, and what they have left', () => {
+    const page = learnPage(state(undefined), english);
+    assert.ok(page.kind === 'list');
+    assert.deepEqual(page.lessons, [{ id: 'counting', title: '1. Counting', state: 'next', note: '1 min' }]);
+    assert.equal(page.rest?.text, 'Topics of the lessons: learn.');
+  });
+
+  it('names who is connected before a broker is killed', () => {
+    const run = new LessonRun(lesson, moment(0, 0));
+    const [page, quiet] = [state(run, ['shop-1']), state(run)].map((one) => learnPage(one, english));
+    assert.ok(page?.kind === 'lesson' && quiet?.kind === 'lesson');
+    assert.match(page.warning ?? '', /shop-1/);
+    assert.equal(quiet.warning, null);
+    assert.deepEqual([page.progress, page.step?.task], ['1 of 2', 'Send 3.']);
+  });
+
+  it('says what is in the way, with what helps', () => {
+    const obstacle = (facts: Parameters<typeof obstacleIn>[0], open?: Lesson) =>
+      obstacleIn(facts, open, english);
+    assert.equal(obstacle(undefined)?.act.label, 'Start cluster');
+    assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }))?.text, 'Broker 2 is down.');
+    assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }), lesson), undefined);
+    assert.match(obstacle(factsOf({ nodes: ['running'] }), lesson)?.text ?? '', /needs 3 brokers/);
+    const usesTopic = { ...lesson, usesTopic: true } as const;
+    assert.match(obstacle(factsOf({ leaders: [] }), usesTopic)?.text ?? '', /was deleted/);
+  });
+});

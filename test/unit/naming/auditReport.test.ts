@@ -1,0 +1,136 @@
+/** The audit as people and programs read it. */
+import assert from 'node:assert/strict';
+import { wordsFor } from '../../../src/base/words.ts';
+import { type Audit, auditing } from '../../../src/naming/audit.ts';
+import { auditText } from '../../../src/naming/auditExport.ts';
+import { auditReport } from '../../../src/naming/auditReport.ts';
+import { defaultConvention } from '../../../src/naming/convention.ts';
+import { english, sentence } from '../../../src/naming/sentence.ts';
+
+const l10n = {
+  t: (template: string, ...values: readonly (string | number | boolean)[]) =>
+    english(sentence(template, ...values.map(String))),
+};
+const head = { cluster: 'staging', time: 'November 27, 2026', template: defaultConvention.template };
+const source = { cluster: 'staging', at: '2026-11-27T02:00:00.000Z', convention: defaultConvention };
+
+function audited(...names: readonly string[]): Audit {
+  const work = auditing(names, { convention: defaultConvention, service: 'shop' });
+  for (;;) {
+    const step = work.next();
+    if (step.done === true) return step.value;
+  }
+}
+
+const reported = (audit: Audit) => auditReport(audit, head, wordsFor(l10n, 'en'));
+
+describe('the report of an audit', () => {
+  it('reads from the sum to the single name', () => {
+    const names = ['orders', '__consumer_offsets', 'a.b', 'a_b', 'shop.order.event.created.v1'];
+    const others = ['created.v2', 'create.v1', 'canceled.v1', 'cancelled.v1'].map(
+      (end) => `shop.order.event.${end}`,
+    );
+    const text = reported(audited(...names, ...others));
+    assert.equal(
+      text,
+      `# Topic Names on staging
+
+November 27, 2026. Naming convention: \`{service}.{domain}.{type}.{description}.{version}\`.
+
+| Topics                          | 9   |
+| ------------------------------- | --- |
+| Colliding                       | 2   |
+| Against the naming convention   | 1   |
+| Following the naming convention | 5   |
+| Not checked                     | 1   |
+
+## Problems
+
+| Name                         | Result    | Segment     | Suggestion                           | Reason |
+| ---------------------------- | --------- | ----------- | ------------------------------------ | --- |
+| \`a.b\`                        | collision |             |                                      | \`a.b\` collides with \`a_b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics. |
+| \`a.b\`                        | violation | service     | \`shop.a.event.b.v1\`                  | missing service, type, version |
+| \`a_b\`                        | collision |             |                                      | \`a_b\` collides with \`a.b\`: Kafka replaces "." with "_" in metric names, so it does not allow both topics. |
+| \`a_b\`                        | violation | service     | \`shop.a.event.b.v1\`                  | missing service, type, version |
+| \`orders\`                     | violation | service     | \`shop.orders.event.<description>.v1\` | missing service, type, description, version |
+| \`shop.order.event.create.v1\` | info      | description | \`shop.order.event.created.v1\`        | Event names describe what happened, but \`create\` reads like a command. Use the past tense. |
+
+## Colliding names
+
+Kafka replaces "." with "_" in metric names, so it does not allow topics that differ only in these characters.
+
+- \`a.b\` · \`a_b\`
+
+## Topics with several versions
+
+- \`shop.order.event.created.v1\` · \`shop.order.event.created.v2\`
+
+## Names that are almost the same
+
+- \`shop.order.event.canceled.v1\` · \`shop.order.event.cancelled.v1\`
+
+## Names not checked
+
+Kafka or a framework created these names, or your team excluded them from the naming convention.
+
+\`__consumer_offsets\`
+`,
+    );
+  });
+
+  it('says so when there is nothing to find', () => {
+    assert.match(reported(audited('shop.order.event.created.v1')), /## Problems\n\nNo problems found\./);
+    assert.doesNotMatch(reported(audited()), /## (?!Problems)/);
+  });
+
+  it('keeps what a table would take for its own', () => {
+    const odd = audited('a|b', 'a`b');
+    const [first = '', second = ''] = reported(odd)
+      .split('\n')
+      .filter((line) => line.includes('invalid'));
+    assert.match(`${first}\n${second}`, /`a\\\|b`/);
+    assert.match(`${first}\n${second}`, /`` a`b ``/);
+  });
+
+  it('shows a thousand findings and says how many more there are', () => {
+    const text = reported(audited(...Array.from({ length: 1_203 }, (_, index) => `orders-${index}-x`)));
+    assert.equal(text.split('\n').filter((line) => line.startsWith('| `orders-')).length, 1_000);
+    assert.match(text, /\n203 more problems are not shown/);
+  });
+
+  it('lists what was left alone shortly', () => {
+    const text = reported(audited(...Array.from({ length: 60 }, (_, index) => `__internal${index}`)));
+    assert.match(text, /, `__internal53`, and 10 more\n/);
+  });
+});
+
+describe('an audit for programs', () => {
+  it('is a CSV of a line a finding, which no spreadsheet takes for formulas', () => {
+    const [header, first, ...others] = auditText(audited('-orders', '__offsets'), source, 'csv').split(
+      '\r\n',
+    );
+    assert.equal(header, 'name,verdict,code,severity,segment,message,suggestion');
+    assert.equal(
+      first,
+      '"\'-orders",convention,missing-segment,warning,"service","""-orders"" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}.","shop.orders.event.<description>.v1"',
+    );
+    assert.deepEqual(others.slice(-2), ['"__offsets",ignored,,,,,', '']);
+  });
+
+  it('is one JSON object, complete', () => {
+    const audit = audited('orders', 'a.b', 'a_b');
+    const read = JSON.parse(auditText(audit, source, 'json'));
+    assert.deepEqual(Object.keys(read).slice(0, 3), ['cluster', 'at', 'convention']);
+    assert.deepEqual(read.counts, audit.counts);
+    assert.deepEqual(read.collisions, [['a.b', 'a_b']]);
+    assert.deepEqual(
+      read.names.map(({ name, verdict }: { name: string; verdict: string }) => [name, verdict]),
+      [
+        ['a.b', 'collision'],
+        ['a_b', 'collision'],
+        ['orders', 'convention'],
+      ],
+    );
+    assert.equal(read.names[2].findings[0].code, 'missing-segment');
+  });
+});

@@ -1,7 +1,0 @@
-/** The names in a text of a format that needs no syntax tree. */
-import type { Occurrence } from '../../../../../src/naming/source/recogniser.ts';
-import { recogniserOf } from '../../../../../src/naming/source/recognisers.ts';
-
-export function namesInText(path: string, text: string): readonly Occurrence[] {
-  return recogniserOf(path)?.find({ path, text, topicProperties: new Set() }).names ?? [];
-}

@@ -1,0 +1,99 @@
+/** What a consumer's document holds: the newest records, and honest about the rest. */
+import assert from 'node:assert/strict';
+import { RecordDecoder } from '../../../src/client/schemas/recordDecoder.ts';
+import { plainText } from '../../../src/kafkaFile/formats.ts';
+import type { ReceivedRecord } from '../../../src/messages/message.ts';
+import { RecordHistory } from '../../../src/run/recordHistory.ts';
+import { avroOrder, bytes, FakeRegistry } from '../client/schemas/orders.ts';
+import { english } from '../ui/editor/localizer.ts';
+
+const formats = { keyFormat: plainText, valueFormat: plainText };
+
+function record(offset: number, value = 'v'): ReceivedRecord {
+  return {
+    topic: 't',
+    partition: 0,
+    offset,
+    timestamp: 0,
+    key: null,
+    value: Buffer.from(value),
+    headers: [],
+    batch: {
+      leaderEpoch: 0,
+      timestampType: 'CreateTime',
+      compression: 'none',
+      records: 1,
+      transactional: false,
+    },
+  };
+}
+
+/** The offsets shown, and the remarks between them. */
+async function summary(history: RecordHistory): Promise<readonly string[]> {
+  return (await history.text())
+    .split('\n')
+    .flatMap((line) => [/offset (\d+) /.exec(line)?.[1] ?? (line.startsWith('— ') ? line : [])].flat());
+}
+
+describe('the history of a consumer', () => {
+  it('keeps records and remarks in order', async () => {
+    const history = new RecordHistory(formats, english);
+    history.remark('begin');
+    history.remark('begin');
+    history.add(record(1));
+    history.add(record(2));
+    history.remark('end');
+    history.add(record(3));
+    assert.deepEqual(await summary(history), ['— begin', '1', '2', '— end', '3']);
+    assert.deepEqual(await summary(history), await summary(history));
+  });
+
+  it('shows the newest of a burst and counts the others', async () => {
+    const history = new RecordHistory(formats, english);
+    for (let offset = 0; offset < 10_000; offset += 1) history.add(record(offset));
+    const lines = await summary(history);
+    assert.equal(lines[0], '— 9800 more messages arrived at once and are not shown.');
+    assert.deepEqual([lines.length, lines[1], lines.at(-1)], [201, '9800', '9999']);
+  });
+
+  it('lets old entries go, and says so', async () => {
+    const history = new RecordHistory(formats, english);
+    for (let offset = 0; offset < 3000; offset += 1) {
+      history.add(record(offset));
+      if (offset % 100 === 0) await history.text();
+    }
+    const lines = await summary(history);
+    assert.match(lines[0] ?? '', /Older messages were removed from this view\./);
+    assert.deepEqual([lines.length, lines[1], lines.at(-1)], [1001, '2000', '2999']);
+  });
+
+  it('is bounded in characters, too', async () => {
+    const history = new RecordHistory(formats, english);
+    for (let offset = 0; offset < 500; offset += 1) {
+      history.add(record(offset, 'x'.repeat(10_000)));
+      if (offset % 50 === 0) await history.text();
+    }
+    assert.ok((await history.text()).length < 1_100_000);
+    assert.equal((await summary(history)).at(-1), '499');
+  });
+
+  it('writes each record in the formats of its run', async () => {
+    const history = new RecordHistory(formats, english);
+    history.add(record(1, 'ab'));
+    history.formats = { ...formats, valueFormat: { name: 'string', encoding: 'hex' } };
+    history.add(record(2, 'ab'));
+    assert.match(await history.text(), /value: ab\n[\s\S]*value: 6162\n/);
+  });
+
+  it('shows what a schema has decoded, and hex with the reason where it has not', async () => {
+    const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices: {}, l10n: english });
+    const history = new RecordHistory({ ...formats, decoder }, english);
+    history.add({ ...record(1), value: bytes(`00 00000001 ${avroOrder}`) });
+    history.add({ ...record(2), value: bytes('00 00000009 02') });
+    history.remark('end');
+    assert.match(
+      await history.text(),
+      /value: \{"id":9007199254740993,"name":"Kim"\}\n.*\n.*00 09 02\n +Not decoded: Schema 9 is not in the registry\.\n— end/,
+    );
+  });
+});

@@ -1,0 +1,56 @@
+/** Where the debugger holds a run, and that it lets go of it. */
+import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/cli/english.ts';
+import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { actionsOf } from '../../../src/run/actions.ts';
+import { Stepper } from '../../../src/run/stepper.ts';
+
+const actions = actionsOf(
+  parseKafkaFile('-- @do: kill 2\nCONSUMER a\ntopic: a\n-- @expect-none\n-- @do: kill 2\n'),
+);
+const source = { name: 'a.kafka', path: '/a.kafka' };
+
+/** The titles at which it stops, when each stop is answered by this command. */
+async function stops(
+  command: string,
+  lines: readonly number[],
+  path = source.path,
+): Promise<readonly string[]> {
+  const seen: string[] = [];
+  let title = '';
+  const send = (message: object): void => {
+    if (!('event' in message) || message.event !== 'stopped') return;
+    seen.push(title);
+    setImmediate(() => stepper.handle({ seq: 3, command }));
+  };
+  const stepper = new Stepper({
+    source,
+    actions,
+    l10n: inEnglish,
+    send,
+    cancel: () => seen.push('cancelled'),
+  });
+  const breakpoints = lines.map((line) => ({ line }));
+  stepper.handle({ seq: 1, command: 'setBreakpoints', arguments: { source: { path }, breakpoints } });
+  stepper.handle({ seq: 2, command: 'configurationDone' });
+  await stepper.configured;
+  for (const action of actions) {
+    ({ title } = action);
+    await stepper.before(action);
+  }
+  return seen;
+}
+
+describe('the stepper', () => {
+  it('steps from the first action when the file has no breakpoint', async () => {
+    assert.deepEqual(await stops('next', [3], '/other.kafka'), ['kill 2', 'a', 'kill 2 (2)']);
+  });
+
+  it('runs to the block that has a breakpoint', async () => {
+    assert.deepEqual(await stops('continue', [3]), ['a']);
+  });
+
+  it('cancels the run when the session is stopped', async () => {
+    assert.deepEqual(await stops('disconnect', [1, 5]), ['kill 2', 'cancelled']);
+  });
+});

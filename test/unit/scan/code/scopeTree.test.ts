@@ -1,0 +1,61 @@
+/** What is known where, in scopes that lie in each other or apart. */
+import assert from 'node:assert/strict';
+import { type Scope, ScopeTree } from '../../../../src/scan/code/scopeTree.ts';
+
+interface Known {
+  readonly name: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+const known: readonly Known[] = [
+  { name: 'late in the file', from: 0, to: 100 },
+  { name: 'function', from: 10, to: 40 },
+  { name: 'file', from: 0, to: 100 },
+  { name: 'block', from: 20, to: 30 },
+  { name: 'other function', from: 40, to: 60 },
+];
+
+function names(scope: Scope<Known> | undefined): readonly string[] {
+  return scope === undefined ? [] : [...scope.own.map(({ name }) => name), ...names(scope.outer)];
+}
+
+describe('scopes', () => {
+  const tree = new ScopeTree(known);
+  const file = ['late in the file', 'file'];
+
+  const places: readonly (readonly [at: number, names: readonly string[]])[] = [
+    [5, file],
+    [10, ['function', ...file]],
+    [25, ['block', 'function', ...file]],
+    [30, ['function', ...file]],
+    [40, ['other function', ...file]],
+    [60, file],
+    [100, []],
+  ];
+  for (const [at, expected] of places) {
+    it(`around ${at} are ${expected.length === 0 ? 'none' : expected.join(', ')}`, () => {
+      assert.deepEqual(names(tree.around(at)), expected);
+    });
+  }
+
+  it('hold a whole range', () => {
+    assert.deepEqual(names(tree.around(25, 40)), ['function', ...file]);
+    assert.deepEqual(names(tree.around(25, 41)), file);
+  });
+
+  it('are in a range or not', () => {
+    const ranges: readonly (readonly [number, number, boolean])[] = [
+      [10, 40, true],
+      [15, 35, true],
+      [21, 35, false],
+      [41, 60, false],
+      [60, 100, false],
+    ];
+    for (const [from, to, expected] of ranges) assert.equal(tree.hasWithin({ from, to }), expected);
+  });
+
+  it('are none where nothing is known', () => {
+    assert.equal(new ScopeTree([]).around(1), undefined);
+  });
+});

@@ -1,0 +1,194 @@
+/** YAML, JSON and properties: which values are topics, in files within files and in texts that are not written as they read, too. */
+import assert from 'node:assert/strict';
+import { recogniserOf } from '../../../../src/scan/recognisers.ts';
+import { itFinds } from './markedNames.ts';
+
+describe('topic names under their keys', () => {
+  itFinds([
+    [
+      'with a number at the end',
+      'application.properties',
+      'spring.kafka.client-id=a\nkafkaTopic1=«a1»\nkafka.topic-2=«a2»\nkafka.topicName3=«a3»\n',
+    ],
+    [
+      'beside the settings of Kafka, but not what else is said of one topic',
+      'config.yaml',
+      'kafka: { brokers: ["kafka:9092"] }\ntopics: { letters: «letter-events» }\ntopic: { collection: a.b }\n',
+    ],
+    [
+      'in templates',
+      'templates/application.yml.j2',
+      `kafka:
+{% if letters %}
+  topic: «letters»
+{% endif %}
+  other-topic: {{ parcels }}
+  last-topic: shop.{{ stage }}`,
+    ],
+    ['in examples', 'app.properties.example', 'kafka.topic=«letters»\n'],
+    [
+      'in groups, but not what else is said of a topic',
+      'application.yml',
+      `app:
+  kafka:
+    topics:
+      letter: { sent: «letter.sent», read: «letter.read» }
+      parcel: { name: «parcel.sent», owner: team.parcels }`,
+    ],
+    [
+      'beside a type in a line of its own, also of an appender',
+      'log4j2.properties',
+      `out.type = kafka
+out.topic = «a1»
+in.type = mqtt
+in.topic = b1
+appender.log.type = Kafka
+appender.log.topic = «a2»
+logger.topic = debugger`,
+    ],
+    [
+      'but no words for a name, and no names of types',
+      'api.json',
+      `{"kafka": {
+        "topic": "topic", "topics": "TOPIC_NAME",
+        "KafkaTopicName": {"shape": "TopicName", "documentation": "letters"}
+      }}`,
+    ],
+    [
+      'also of Quarkus, where they have dots',
+      'application.properties',
+      'quarkus.kafka.devservices.topic-partitions.«shop.letters»=3',
+    ],
+    [
+      'but nothing of a service or a job that is called so',
+      'compose.yaml',
+      `services:
+  kafka-topics:
+    image: example/kafka
+    container_name: create-topics
+    hostname: topics
+    networks: [default]
+jobs:
+  kafka-topics:
+    runs-on: ubuntu-latest
+    environment: test`,
+    ],
+  ]);
+});
+
+describe('what is about Kafka, and no configuration of it, has no topic names', () => {
+  itFinds([
+    [
+      'a course',
+      'course.yaml',
+      'course: kafka\nweeks:\n  - name: kafka-basics\n    topics: [brokers, partitions]\n',
+    ],
+    ['questions', 'quiz.json', '{"questions": [{"topic": "kafka"}, {"topic": "java"}]}'],
+    ['a repository', '.github/settings.yml', 'repository:\n  name: kafka-service\n  topics: kafka, java\n'],
+    ['a list of repositories', 'all.json', '[{"full_name": "apache/kafka", "topics": ["kafka", "scala"]}]'],
+    [
+      'repositories',
+      'org.yaml',
+      '- name: kafka\n  topics: [java]\n- name: docs\n  uri: https://kafka.apache.org\n  topic: java\n',
+    ],
+    ['a site', 'mkdocs.yml', 'site_name: Kafka\nnav:\n  - Kafka: kafka.md\n  - Topics: topics.md\n'],
+    [
+      'but an address or a class tells a configuration',
+      'app.json',
+      '{"brokers": ["kafka:9092"], "topic": "«letters»"}',
+    ],
+  ]);
+});
+
+describe('topic names in files within files', () => {
+  itFinds([
+    [
+      'properties in a variable',
+      'compose.yaml',
+      `services:
+  connect:
+    environment:
+      - |
+        CONNECT_CONFIGURATION=
+        group.id=connect
+        offset.storage.topic=«offsets»
+  other:
+    environment:
+      CONNECT_CONFIGURATION: |
+        group.id=connect
+        offset.storage.topic=«offsets-2»`,
+    ],
+    [
+      'JSON in a variable',
+      'deployment.yaml',
+      `env:
+  SPRING_APPLICATION_JSON: '{"spring": {"kafka": {"template": {"default-topic": "«letters»"}}}}'`,
+    ],
+    [
+      'YAML, and properties in one line',
+      'map.yaml',
+      `data:
+  settings: |
+    kafka:
+      topic: «letters»
+  app.properties: "kafka.acks=all\\nkafka.topic=«parcels»\\n"`,
+    ],
+    [
+      'but none in what is said to people',
+      'chart.yaml',
+      `kafka: {}
+description: |
+  kafka:
+    topic: letters
+notes: |
+  Dear all,
+  topic: letters`,
+    ],
+  ]);
+});
+
+describe('topic names in texts that are not written as they read', () => {
+  itFinds([
+    [
+      'YAML in double quotes with lines that go on',
+      'compose.yaml',
+      `command: "bash -c 'echo one && \\
+    kafka-topics --create --topic «letters» && \\
+    kafka-topics --create --topic «parcels»'"`,
+    ],
+    [
+      'YAML without quotes, over several lines',
+      'compose.yaml',
+      `command: bash -c 'echo one &&
+    kafka-topics --create --topic «letters» &&
+
+    kafka-topics --create --topic «parcels»'`,
+    ],
+    [
+      'YAML in single quotes',
+      'compose.yaml',
+      `command: 'bash -c ''echo one &&
+    kafka-topics --create --topic «letters»'''`,
+    ],
+    [
+      'JSON with escapes',
+      'package.json',
+      String.raw`{"scripts": {"start": "echo \"one\ttwo\" && kcat -t «letters» && kcat -t «parcels»"}}`,
+    ],
+  ]);
+});
+
+describe('properties that code has for topics', () => {
+  const found = (path: string, text: string, ...keys: readonly string[]): readonly string[] =>
+    (recogniserOf(path)?.find({ path, text, topicProperties: new Set(keys) }).names ?? []).map(
+      ({ name }) => name,
+    );
+
+  it('are topics in all spellings, also in a file within a file', () => {
+    const text = 'shop:\n  order-channel: letters\n  orderChannel: parcels\n  other: b1\n';
+    assert.deepEqual(found('application.yml', text, 'shop.orderChannel'), ['letters', 'parcels']);
+    const map = `data:\n  application.yml: |\n${text.replace(/^/gm, '    ')}`;
+    assert.deepEqual(found('map.yaml', map, 'shop.order-channel'), ['letters', 'parcels']);
+    assert.deepEqual(found('app.properties', 'SHOP_ORDERCHANNEL=letters\n', 'other.key'), []);
+  });
+});

@@ -1,0 +1,116 @@
+/**
+ * Long files cost by their length, not by its square. Reads are counted, never time. What only a pattern looks at cannot
+ * be counted: those texts are so long that a pattern which begins anew at each mark would run for minutes.
+ */
+import assert from 'node:assert/strict';
+import type { ConfigEntry } from '../../../../src/scan/text/configTree.ts';
+import { settingNames } from '../../../../src/scan/text/settings.ts';
+import { namesInText } from './namesInText.ts';
+
+/** How often each key of a flat file with so many of them is read. */
+function readsPerKey(count: number): number {
+  let reads = 0;
+  const entries = Array.from({ length: count }, (_, index): ConfigEntry => {
+    const value = { kind: 'text', value: `orders-${index}`, start: 0 } as const;
+    return {
+      get key() {
+        reads += 1;
+        return `kafka.area${index}.topic`;
+      },
+      keyStart: 0,
+      value,
+    };
+  });
+  assert.equal(settingNames({ kind: 'map', entries }, new Set()).length, count);
+  // What is read once for the whole file is nothing for a key.
+  return Math.floor(reads / count);
+}
+
+describe('a long configuration', () => {
+  it('has each of its keys read as often as those of a short one', () => {
+    assert.equal(readsPerKey(1_000), readsPerKey(10));
+  });
+
+  it('has its names where they stand, also in a file within it', () => {
+    const lines = Array.from({ length: 3_000 }, (_, index) => `    app.area${index}.topic=orders-${index}`);
+    const text = `data:\n  kafka.properties: |\n    kafka.acks=all\n${lines.join('\n')}\n`;
+    const names = namesInText('config.yml', text);
+    assert.equal(names.length, lines.length);
+    assert.deepEqual(
+      names.filter(({ name, start, end }) => text.slice(start, end) !== name),
+      [],
+    );
+  });
+});
+
+describe('a text whose marks are never closed', () => {
+  const most = 256 * 1024;
+  const texts: readonly (readonly [path: string, first: string, mark: string])[] = [
+    ['chart.yml', 'topic: orders', 'x{{ '],
+    ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '\\"'],
+    ['create.sh', 'kafka-topics.sh --create --topic orders', '<<END\n'],
+    ['create.sh', 'kafka-topics.sh --create --topic orders', '$' + '{A '],
+    ['Dockerfile', 'RUN kafka-topics.sh --create --topic orders', '\n'],
+    ['notes.md', '`kcat -t orders`', '`'],
+    ['app.toml', 'topic = "orders"\na = ', 'kafka'],
+    ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}\nresource "', 'topic'],
+    ['read.sh', 'kafka-topics.sh --create --topic orders\nkcat', ' -G a'],
+    ['app.toml', 'topic = "orders"', '"""\n"""a" '],
+    ['app.toml', 'topic = "orders"', '/* '],
+    ['app.toml', 'topic = "orders"', 'a = [{ '],
+    ['app.toml', 'topic = "orders"', 'a b '],
+    ['app.ini', 'topic = orders', '\n  a'],
+    ['app.xml', '<kafka topic="orders"/>', '<!-'],
+    ['app.xml', '<kafka topic="orders"/>', '<!--'],
+    ['app.xml', '<kafka topic="orders"/>', '<a '],
+    ['app.xml', '<kafka topic="orders"/>', '<a a="'],
+    ['app.xml', '<kafka topic="orders"/><', 'a'],
+    ['app.xml', '<kafka topic="orders"/><a ', 'a'],
+    ['main.tf', 'resource "kafka_topic" "a" {\n  name = "orders"\n}', '/* '],
+    ['load.sql', "CREATE STREAM a WITH (KAFKA_TOPIC='orders');", '/* '],
+    ['load.sql', "CREATE STREAM a WITH (KAFKA_TOPIC='orders');", 'KAFKA BROKER '],
+    ['create.ps1', '$topic = "orders"', '$topics = @(\n'],
+    ['register.sh', '"connector.class": "a", "topics": "orders"', '"a'],
+    ['app.yml', 'a: "', '\\ '],
+    ['app.yml', 'topic: orders\nb: "', '\n '],
+  ];
+  for (const [path, first, mark] of texts) {
+    it(`is read once: ${JSON.stringify(mark)} in ${path}`, () => {
+      const text = `kafka:\n${first}\n${mark.repeat(most / mark.length)}`;
+      assert.ok(namesInText(path, text).length <= 1);
+    });
+  }
+});
+
+describe('a value with a long run of blanks or quotes', () => {
+  it('is trimmed in linear time', () => {
+    for (const filler of [' ', '"'])
+      assert.deepEqual(namesInText('app.properties', `kafka.topic=a${filler.repeat(256 * 1024)}b`), []);
+  });
+});
+
+describe('a long chain of placeholders', () => {
+  it('is followed once', () => {
+    const links = Array.from(
+      { length: 5_000 },
+      (_, index) => `kafka.a${index}.topic=\${kafka.a${index + 1}.topic}`,
+    );
+    const names = namesInText('app.properties', `${links.join('\n')}\nkafka.a5000.topic=orders`);
+    assert.deepEqual(
+      names.map(({ name }) => name),
+      ['orders'],
+    );
+  });
+});
+
+describe('locals of Terraform that hold each other twice', () => {
+  it('are read once each', () => {
+    const locals = Array.from({ length: 25 }, (_, i) => `  a${i} = concat(local.a${i + 1}, local.a${i + 1})`);
+    const text = `locals {\n${locals.join('\n')}\n  a25 = ["orders"]\n}
+resource "kafka_topic" "a" {\n  for_each = toset(local.a0)\n  name = each.key\n}\n`;
+    assert.deepEqual(
+      namesInText('main.tf', text).map(({ name }) => name),
+      ['orders'],
+    );
+  });
+});

@@ -1,0 +1,522 @@
+/** What the tree says, state by state. */
+import assert from 'node:assert/strict';
+import type { ConfigEntry } from '../../../src/client/adminService.ts';
+import { brokerError } from '../../../src/client/errors.ts';
+import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
+import { noSecurity, safeSettings } from '../../../src/clusters/embedded/securityOf.ts';
+import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
+import type { NodeStatus } from '../../../src/server/control.ts';
+import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
+import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
+import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
+import { heldPartition, orders, partition, reading, topic, words } from './support.ts';
+
+const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {
+  kind: 'running',
+  bootstrapServers: ['127.0.0.1:9092', '127.0.0.1:9093', '127.0.0.1:9094'],
+  nodes: [1, 2, 3].map((nodeId) => ({ nodeId, port: 9091 + nodeId, state: 'running' })),
+  memory: undefined,
+};
+
+function drilled(drills: Readonly<Record<number, NodeStatus['drill']>>): typeof running {
+  const nodes = running.nodes.map((item) => {
+    const drill = drills[item.nodeId];
+    return drill === undefined ? item : { ...item, drill };
+  });
+  return { ...running, nodes };
+}
+
+function draw(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
+  const state: ExplorerState = {
+    status: running,
+    reading: reading(),
+    failure: undefined,
+    remotes: [],
+    here: 'local',
+    remote: undefined,
+    showInternal: false,
+    arrangement: plainArrangement,
+    activities: [],
+    acls: undefined,
+    security: noSecurity.settings,
+    configs: () => undefined,
+    mark: () => undefined,
+    ...change,
+  };
+  return clusterTree(state, words);
+}
+
+function node(id: string, roots: readonly TreeNode[] = draw()): TreeNode {
+  const found = indexTree(roots).get(id);
+  assert.ok(found, `no node ${id}`);
+  return found;
+}
+
+describe('cluster tree', () => {
+  it('is empty when the cluster is stopped, so that the welcome shows', () => {
+    assert.deepEqual(draw({ status: { kind: 'stopped' } }), []);
+  });
+
+  it('says which transaction the readers of a topic wait for, in steps', () => {
+    const view = (seconds: number) => {
+      const transactions = { at: 0, open: [], held: [{ ...heldPartition, seconds }] };
+      return node(`topic ${orders}`, draw({ reading: reading({ transactions }) })).view;
+    };
+    assert.match(view(47).description ?? '', / · waits for transaction of billing-1, open for 40 s$/);
+    assert.match(view(200).description ?? '', /open for 3 min$/);
+    assert.equal(view(47).icon, 'watch');
+  });
+
+  it('begins with what goes on, each to be stopped', () => {
+    const activity = { kind: 'schedule', topic: 'orders', interval: 90_000 } as const;
+    const [row] = draw({ activities: [{ id: 'schedule', activity, stop: () => undefined }] });
+    assert.deepEqual([row?.view.label, row?.view.description], ['Running', '1']);
+    const [child] = row?.children ?? [];
+    assert.deepEqual(
+      [child?.view.spoken, child?.view.context, child?.target.activity],
+      ['Publishing every 90 s · orders', 'activity', 'schedule'],
+    );
+  });
+
+  it('says that the cluster starts, and that it is read for the first time', () => {
+    assert.equal(draw({ status: { kind: 'starting' } })[0]?.view.label, 'Starting the cluster…');
+    assert.equal(draw({ reading: undefined })[0]?.view.label, 'Loading the cluster…');
+  });
+
+  it('says what comes next until there is a topic', () => {
+    const steps = (change: Partial<ExplorerState> = {}): readonly (string | undefined)[] =>
+      node('cluster', draw(change))
+        .children.filter(({ view }) => view.context === 'next')
+        .map(({ view }) => view.command);
+    const { cluster } = reading();
+    const internal = cluster.topics.filter((one) => one.internal);
+    const empty = { ...reading(), cluster: { ...cluster, topics: internal } };
+    assert.deepEqual(steps({ reading: empty }), [
+      'eddy.topic.create',
+      'eddy.cluster.copyBootstrapServers',
+      'eddy.example.start',
+    ]);
+    assert.deepEqual(steps(), []);
+  });
+
+  it('shows a failed cluster with its reason and a way back', () => {
+    const [row] = draw({ status: { kind: 'failed', reason: 'assertion failed' } });
+    assert.deepEqual(
+      [row?.view.description, row?.view.command],
+      ['assertion failed', 'eddy.cluster.restart'],
+    );
+  });
+
+  it('keeps what was read last when the cluster does not answer, and says so first', () => {
+    const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
+    const roots = draw({ failure });
+    assert.deepEqual(
+      roots.map((root) => root.id),
+      ['notice unreachable', 'cluster'],
+    );
+    assert.equal(roots[0]?.view.command, 'eddy.refresh');
+    const { description, color } = node('cluster', roots).view;
+    assert.match(description ?? '', /^as of \d+:00:00 [AP]M · 127/);
+    assert.deepEqual(
+      [color, node('broker 1', roots).view.color],
+      ['disabledForeground', 'disabledForeground'],
+    );
+  });
+
+  it('says first that nobody can be elected while there is no majority', () => {
+    const roots = draw({ reading: reading({ withoutMajority: true }) });
+    assert.deepEqual(
+      roots.map((root) => root.view.label),
+      ['No majority: no leader can be elected', 'Embedded cluster'],
+    );
+  });
+
+  it('shows the lost majority as the cause when the remaining broker does not respond', () => {
+    const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
+    const roots = draw({ failure, status: drilled({ 2: { kind: 'isolated' }, 3: { kind: 'isolated' } }) });
+    assert.deepEqual(
+      roots.map((root) => root.id),
+      ['notice majority', 'notice unreachable', 'cluster'],
+    );
+  });
+
+  it('calls no broker the controller that is cut off from the others', () => {
+    const { view } = node('broker 1', draw({ status: drilled({ 1: { kind: 'isolated' } }) }));
+    assert.equal(view.description, 'isolated · leader of 2');
+  });
+
+  it('marks the controller by a word and an icon of its own', () => {
+    assert.equal(node('broker 1').view.description, 'controller · leader of 2');
+    assert.notEqual(node('broker 1').view.icon, node('broker 2').view.icon);
+    assert.match(node('broker 1').view.spoken, /controller/);
+  });
+
+  it('keeps the row of a killed broker, although the cluster no longer lists it', () => {
+    const nodes = running.nodes.map((item) =>
+      item.nodeId === 3 ? { ...item, state: 'killed' as const } : item,
+    );
+    const base = reading();
+    const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
+    const roots = draw({ status: { ...running, nodes }, reading: reading({ cluster }) });
+    const killed = node('broker 3', roots);
+    assert.equal(killed.view.description, 'killed');
+    assert.match(killed.view.tooltip ?? '', /^Broker 3: 127\.0\.0\.1:9094, killed\n/);
+    assert.equal(killed.view.context, 'broker.killed.own');
+    assert.equal(node('brokers', roots).view.description, '2 of 3');
+  });
+
+  const attached = {
+    kind: 'attached',
+    owner: 'another window',
+    bootstrapServers: ['127.0.0.1:9092'],
+  } as const;
+
+  it('keeps the row of a broker that only replicas tell of, or that cannot be reached', () => {
+    const { cluster } = reading();
+    const [first, second] = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
+    const brokers = [first, second].filter((broker) => broker !== undefined);
+    const roots = draw({ status: attached, reading: reading({ cluster: { ...cluster, brokers } }) });
+    assert.equal(node('brokers', roots).view.description, '1 of 3');
+    assert.equal(node('broker 2', roots).view.description, 'unreachable');
+    assert.match(node('broker 2', roots).view.tooltip ?? '', /cannot be reached from here/);
+    assert.equal(node('broker 3', roots).view.description, 'unreachable');
+    assert.match(
+      node(`partition ${orders}/1`, roots).view.description ?? '',
+      /^leader 2 · leader unreachable/,
+    );
+    assert.equal(node(`partition ${orders}/0`, roots).view.icon, undefined);
+  });
+
+  it('says by a word and an icon what is done to a broker, and offers to end it', () => {
+    const roots = draw({ status: drilled({ 1: { kind: 'slow', delayMs: 1_500 }, 2: { kind: 'isolated' } }) });
+    const [slow, isolated] = [node('broker 1', roots).view, node('broker 2', roots).view];
+    assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 2');
+    assert.equal(isolated.description, 'isolated · leader of 1');
+    assert.equal(slow.spoken, `Broker 1 · ${slow.description}`);
+    assert.equal(isolated.spoken, `Broker 2 · ${isolated.description}`);
+    assert.match(
+      slow.tooltip ?? '',
+      /each message between this broker and the others is delayed by 1,500 ms\./,
+    );
+    assert.match(isolated.tooltip ?? '', /disconnected from the other brokers/);
+    const icons = [slow.icon, isolated.icon, node('broker 3', roots).view.icon];
+    assert.equal(new Set(icons).size, 3);
+    assert.deepEqual(
+      [slow.context, isolated.context],
+      ['broker.running.own.slow', 'broker.running.own.isolated'],
+    );
+    const { description, context } = node('cluster', roots).view;
+    assert.deepEqual([description, context], ['2 faulty brokers · 127.0.0.1:9092', 'cluster.running.drill']);
+    assert.equal(node('cluster').view.context, 'cluster.running');
+  });
+
+  it('calls a broker fenced, not joining, when a drill keeps it from the others', () => {
+    const base = reading();
+    const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
+    const status = drilled({ 3: { kind: 'isolated' } });
+    const view = node('broker 3', draw({ status, reading: reading({ cluster }) })).view;
+    assert.equal(view.description, 'fenced · isolated · leader of 1');
+    assert.match(view.tooltip ?? '', /Fenced: /);
+  });
+
+  it('keeps a drill on a broker that is down, to be ended before or after its start', () => {
+    const nodes = drilled({ 3: { kind: 'isolated' } }).nodes.map((item) =>
+      item.nodeId === 3 ? { ...item, state: 'killed' as const } : item,
+    );
+    const view = node('broker 3', draw({ status: { ...running, nodes } })).view;
+    assert.equal(view.description, 'killed · isolated');
+    assert.equal(view.context, 'broker.killed.own.isolated');
+  });
+
+  it('says which faults the clients of a broker suffer, beside what the network does to it', () => {
+    const faults = [
+      { api: 'Produce', effect: { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' } },
+      { api: 'Fetch', effect: { kind: 'delay', delayMs: 500 }, times: 2 },
+    ] as const;
+    const nodes = running.nodes.map((item) => ({
+      ...item,
+      ...(item.nodeId === 1 ? {} : { faults: item.nodeId === 2 ? faults : faults.slice(0, 1) }),
+      ...(item.nodeId === 3 ? { drill: { kind: 'isolated' } as const } : {}),
+    }));
+    const roots = draw({ status: { ...running, nodes } });
+    const [two, three] = [node('broker 2', roots).view, node('broker 3', roots).view];
+    assert.equal(two.description, '2 faults · leader of 1');
+    assert.match(
+      two.tooltip ?? '',
+      /Fault: Produce: NOT_ENOUGH_REPLICAS\nFault: Fetch: delayed 500 ms \(2 left\)/,
+    );
+    assert.equal(two.context, 'broker.running.own.faulty');
+    assert.equal(three.description, 'isolated · fault on Produce · leader of 1');
+    assert.equal(three.context, 'broker.running.own.isolated.faulty');
+    assert.match(node('cluster', roots).view.description ?? '', /^2 faulty brokers/);
+  });
+
+  it('says how much memory is in use, and in the row itself when it full', () => {
+    const limitBytes = 64 * 1024 * 1024;
+    const memory = { logBytes: 0, residentBytes: 0, limitBytes, heldBytes: limitBytes, droppedBytes: 0 };
+    const calm = node('cluster', draw({ status: { ...running, memory: { ...memory, refusing: false } } }));
+    assert.match(calm.view.tooltip ?? '', /\nMemory: 64 of 64 MiB$/);
+    assert.equal(calm.view.description, '127.0.0.1:9092');
+    const full = node('cluster', draw({ status: { ...running, memory: { ...memory, refusing: true } } }));
+    assert.equal(full.view.description, '127.0.0.1:9092 · memory full');
+    assert.match(full.view.spoken, /memory full/);
+    assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
+  });
+
+  it('offers nothing to kill in a cluster of somebody else', () => {
+    const status: ClusterStatus = { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java' };
+    assert.equal(node('broker 1', draw({ status })).view.context, 'broker.running');
+    assert.equal(node('cluster', draw({ status })).view.label, 'Attached cluster');
+  });
+
+  it('says that the cluster of somebody else is gone, and starts one of its own instead', () => {
+    const [row, ...others] = draw({
+      status: { kind: 'gone', owner: 'java (process 7)' },
+      reading: undefined,
+    });
+    assert.deepEqual(others, []);
+    assert.equal(row?.view.label, 'The attached cluster stopped');
+    assert.equal(row?.view.description, 'java (process 7)');
+    assert.equal(row?.view.command, 'eddy.cluster.start');
+  });
+
+  it('gives messages, offsets and leader of a partition, short in the row and in full to screen readers', () => {
+    const { label, description, spoken } = node(`partition ${orders}/1`).view;
+    assert.deepEqual([label, description], ['P1', '1,001 messages · 0–1001 · leader 2']);
+    assert.equal(spoken, 'Partition 1 · leader 2 · ISR 1, 2, 3 · offsets 0 to 1001 · up to 1,001 messages');
+  });
+
+  it('sums the messages of a topic', () => {
+    const { description, tooltip } = node(`topic ${orders}`).view;
+    assert.equal(description, '3,003 messages · 3 partitions');
+    assert.match(tooltip ?? '', /up to 3,003 messages/);
+  });
+
+  it('hides internal topics until they are asked for', () => {
+    assert.equal(indexTree(draw()).has('topic __consumer_offsets'), false);
+    const shown = node('topic __consumer_offsets', draw({ showInternal: true }));
+    assert.deepEqual([shown.view.context, shown.view.description], ['topic.internal', '1 partition']);
+  });
+
+  it('says in words and by an icon that replicas are missing, and that a leader is', () => {
+    const cluster = {
+      ...reading().cluster,
+      topics: [topic(orders, [partition(0, { isr: [1, 2] }), partition(1, { leader: -1, isr: [] })])],
+    };
+    const roots = draw({ reading: reading({ cluster }) });
+    assert.match(
+      node(`partition ${orders}/0`, roots).view.description ?? '',
+      /^leader 1 · under-replicated · 1,000 messages/,
+    );
+    assert.match(node(`partition ${orders}/1`, roots).view.description ?? '', /^no leader · 1,001 messages/);
+    assert.match(node(`topic ${orders}`, roots).view.description ?? '', /^no leader · /);
+    assert.equal(node(`topic ${orders}`, roots).view.icon, 'error');
+  });
+
+  it('counts the names that depart from the convention, and leaves what is wrong with each to its tooltip', () => {
+    const mark = { word: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
+    const roots = draw({ mark: () => mark, showInternal: true });
+    const { view } = node(`topic ${orders}`, roots);
+    assert.deepEqual([view.icon, view.description], ['layers', '3,003 messages · 3 partitions']);
+    assert.match(view.tooltip ?? '', /The version is missing\.\nSuggested: a\.b\.event\.c\.v1/);
+    const topics = node('topics', roots).view;
+    assert.deepEqual([topics.description, topics.context], ['2 · 1 naming issue', 'topics.misnamed']);
+    assert.deepEqual([node('topics').view.description, node('topics').view.context], ['1', 'topics']);
+  });
+
+  it('gives every row a sentence of its own and no two rows one id', () => {
+    const ids: string[] = [];
+    const visit = (item: TreeNode): void => {
+      ids.push(item.id);
+      assert.ok(item.view.spoken.length > 0);
+      item.children.forEach(visit);
+    };
+    draw({ showInternal: true }).forEach(visit);
+    assert.equal(new Set(ids).size, ids.length);
+  });
+
+  it('shows who reads a topic beside it, and its configs once they were read', () => {
+    const entry = (name: string, source: ConfigEntry['source']): ConfigEntry => ({
+      name,
+      value: '1',
+      source,
+      isDefault: source === 'default',
+      sensitive: false,
+      readOnly: false,
+      type: 'string',
+      synonyms: [{ name, value: '2', source: 'default' }],
+      documentation: undefined,
+    });
+    const children = node(`topic ${orders}`).children.map(({ view }) => [view.label, view.context]);
+    assert.deepEqual(children.slice(-2), [
+      ['billing', 'group'],
+      ['Configs', 'configs'],
+    ]);
+    const read = draw({ configs: () => [entry('a.b', 'default'), entry('z', 'dynamic-topic')] });
+    const configs = node(`configs ${orders}`, read);
+    assert.equal(configs.view.description, '1 changed');
+    assert.deepEqual(
+      configs.children.map(({ view }) => [view.label, view.description]),
+      [
+        ['z', '1 (default: 2)'],
+        ['a.b', '1'],
+      ],
+    );
+  });
+
+  it('shows the configs of a broker that runs, with what was set for all of them', () => {
+    const entry: ConfigEntry = {
+      name: 'log.retention.ms',
+      value: '1',
+      source: 'dynamic-default-broker',
+      isDefault: false,
+      sensitive: false,
+      readOnly: false,
+      type: 'long',
+      synonyms: [{ name: 'log.retention.ms', value: '2', source: 'default' }],
+      documentation: undefined,
+    };
+    const configs = node('configs broker 1', draw({ configs: () => [entry] }));
+    assert.deepEqual(
+      [configs.view.context, configs.children[0]?.view.context, configs.children[0]?.view.description],
+      ['brokerConfigs', 'brokerConfig', '1 (default: 2)'],
+    );
+    const nodes = running.nodes.map((item) => ({ ...item, state: 'killed' as const }));
+    assert.deepEqual(node('broker 1', draw({ status: { ...running, nodes } })).children, []);
+  });
+
+  it('lists rights by resource where the cluster has them, a row for who has several', () => {
+    const rule = { principal: 'User:alice', host: '*', operation: 'Read', isDenied: false };
+    const acls = [
+      {
+        type: 'topic',
+        name: 'shop.',
+        isPrefix: true,
+        rules: [rule, { ...rule, operation: 'Write' }, { ...rule, host: '10.0.0.1', isDenied: true }],
+      },
+    ] as const;
+    const { view, children } = node('acls', draw({ acls }));
+    assert.equal(view.description, '3');
+    assert.deepEqual([children[0]?.view.label, children[0]?.view.description], ['shop.*', 'topic']);
+    assert.deepEqual(
+      children[0]?.children.map(({ view }) => [view.label, view.description]),
+      [
+        ['User:alice', 'Read, Write'],
+        ['User:alice', 'denied: Read · from 10.0.0.1'],
+      ],
+    );
+    assert.equal(node('acls', draw({ acls: brokerError(31) })).view.description, 'cannot be read');
+    assert.equal(indexTree(draw()).has('acls'), false);
+  });
+
+  it('shows how a secured cluster is reached, and by whom', () => {
+    const draws = (settings: object) =>
+      indexTree(draw({ security: safeSettings({ users: ['app'], ...settings }) }));
+    assert.equal(draws({}).has('security'), false);
+    const security = draws({ protocol: 'SASL_SSL' }).get('security');
+    assert.equal(security?.view.description, 'SASL_SSL');
+    assert.deepEqual(
+      security?.children.map(({ view }) => [view.label, view.context, view.argument]),
+      [
+        ['app', 'security.user', 'app'],
+        ['CA certificate', 'security.certificate', undefined],
+      ],
+    );
+    // Nobody is known by name.
+    assert.equal(draws({ protocol: 'SSL' }).get('security')?.children.length, 1);
+  });
+
+  it('says of how many partitions it knows the records while a broker is gone', () => {
+    const { offsets } = reading();
+    const some = draw({ reading: reading({ offsets: offsets.filter(({ partition }) => partition !== 1) }) });
+    assert.match(node(`topic ${orders}`, some).view.description ?? '', /messages in \d of \d partitions/);
+    assert.doesNotMatch(node(`topic ${orders}`).view.description ?? '', / in /);
+  });
+
+  it('tells a partition that is being moved from one whose broker is behind', () => {
+    const { cluster } = reading();
+    const moved = [partition(0, { replicas: [1, 2, 3], isr: [1, 2] })];
+    const moves = [{ topic: orders, partition: 0, to: [3], from: [1] }];
+    const draws = (change: object) =>
+      draw({ reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, ...change }) });
+    assert.match(node(`topic ${orders}`, draws({ moves })).view.description ?? '', /moving to broker 3/);
+    assert.equal(node(`partition ${orders}/0`, draws({ moves })).view.context, 'partition.moving');
+    assert.match(node(`topic ${orders}`, draws({})).view.description ?? '', /under-replicated/);
+  });
+
+  it('says that a move waits for a broker that is down, and lets it be cancelled', () => {
+    const { cluster } = reading();
+    const moved = [partition(0, { replicas: [1, 3], isr: [1], offlineReplicas: [3] })];
+    const moves = [{ topic: orders, partition: 0, to: [3], from: [1] }];
+    const tree = draw({
+      reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, moves }),
+    });
+    assert.match(node(`topic ${orders}`, tree).view.description ?? '', /move to broker 3 waits/);
+    assert.equal(node(`partition ${orders}/0`, tree).view.context, 'partition.moving');
+  });
+
+  it('says that configs may not be read, and which right is missing', () => {
+    const configs = node(`configs ${orders}`, draw({ configs: () => brokerError(29) }));
+    assert.equal(configs.view.description, 'cannot be read');
+    assert.match(configs.children[0]?.view.label ?? '', /DescribeConfigs/);
+  });
+
+  describe('with clusters that were added', () => {
+    const saved: SavedCluster = {
+      id: 'x1',
+      name: 'staging',
+      bootstrapServers: ['kafka.example.com:9093'],
+      readOnly: true,
+      protocol: 'SASL_SSL',
+    };
+
+    it('says in its tooltip that it was saved on another machine', () => {
+      const there = { ...saved, savedIn: 'wsl', caFile: '/home/me/ca.pem' };
+      const note =
+        /\nSaved in a remote window \(wsl\)\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
+      for (const remote of [undefined, there]) {
+        assert.match(draw({ remotes: [there], remote }).at(-1)?.view.tooltip ?? '', note);
+        assert.doesNotMatch(
+          draw({ remotes: [saved], remote: remote && saved }).at(-1)?.view.tooltip ?? '',
+          /Saved/,
+        );
+      }
+    });
+
+    it('has a row for each, and one to start the embedded one', () => {
+      const rows = draw({ status: { kind: 'stopped' }, reading: undefined, remotes: [saved] });
+      assert.deepEqual(
+        rows.map(({ view }) => [view.label, view.context, view.icon, view.command]),
+        [
+          ['Embedded cluster', 'cluster.stopped', 'database', 'eddy.cluster.start'],
+          ['staging', 'cluster.other.remote', 'lock', 'eddy.cluster.use'],
+        ],
+      );
+      assert.equal(rows[1]?.view.argument, 'x1');
+      assert.match(rows[1]?.view.description ?? '', /read-only/);
+    });
+
+    it('opens the one that is worked with, and keeps the embedded one a press away', () => {
+      const rows = draw({ remotes: [saved], remote: saved });
+      assert.deepEqual(
+        rows.map(({ view }) => [view.label, view.context, view.collapsible]),
+        [
+          ['Embedded cluster', 'cluster.other.embedded', 'none'],
+          ['staging', 'cluster.remote.readOnly', 'expanded'],
+        ],
+      );
+      assert.equal(rows[1]?.children.length, 2);
+    });
+
+    it('keeps its row when it cannot be read, so that it can be edited or left', () => {
+      const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'nobody answers' };
+      const rows = draw({ remotes: [saved], remote: saved, reading: undefined, failure });
+      assert.deepEqual(
+        rows.map(({ view }) => view.context),
+        ['cluster.other.embedded', 'failure.read.remote', 'cluster.other.remote'],
+      );
+      assert.equal(rows[1]?.view.command, 'eddy.cluster.test');
+      assert.equal(rows[1]?.view.argument, saved.id);
+    });
+  });
+});

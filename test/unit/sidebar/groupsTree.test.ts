@@ -1,0 +1,164 @@
+/** What the view of consumer groups says. */
+import assert from 'node:assert/strict';
+import type { ClusterReading, KnownGroup } from '../../../src/clusters/live/clusterReading.ts';
+import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
+import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
+import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
+import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
+import { heldPartition, orders, reading, words } from './support.ts';
+
+const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
+
+function draw(change: Partial<ExplorerState> = {}): GroupsTree {
+  return groupsTree(
+    { reading: reading(), failure: undefined, arrangement: plainArrangement, ...change },
+    words,
+  );
+}
+
+function node(id: string, change: Partial<ClusterReading> = {}): TreeNode {
+  const found = indexTree(draw({ reading: reading(change) }).rows).get(id);
+  assert.ok(found, `no node ${id}`);
+  return found;
+}
+
+describe('groups tree', () => {
+  it('has a row for each group that the filter leaves, and their number beside its title', () => {
+    const ids = (filter: string) => {
+      const { rows, description } = draw({ arrangement: { ...plainArrangement, filter } });
+      return [rows.map(({ id }) => id), description];
+    };
+    assert.deepEqual(ids(''), [['group billing'], '1']);
+    assert.deepEqual(ids('ship'), [[], '0 of 1, filtered']);
+    assert.deepEqual(draw({ reading: reading({ groups: [] }) }), { rows: [], description: '' });
+  });
+
+  it('tells of each kind of group what Kafka tells of it, in its words', () => {
+    const member = {
+      memberId: 'm',
+      clientId: 'c',
+      host: 'h',
+      assignment: [{ topic: orders, partitions: [0] }],
+    };
+    const partition = { topic: orders, partition: 0, start: 0, end: 9, removed: 0, memberId: 'm' };
+    const common = {
+      groupId: 'g',
+      state: 'Stable',
+      protocolType: '',
+      protocol: '',
+      coordinator: 1,
+      epoch: 4,
+    };
+    const seen = (group: Partial<KnownGroup>): string => {
+      const members = [member];
+      const partitions = [{ ...partition, committed: undefined, lag: undefined }];
+      const groups = [{ ...common, members, partitions, ...group }];
+      const all = [...indexTree(draw({ reading: reading({ groups }) }).rows).values()];
+      return all.map(({ view }) => [view.context, view.description, view.tooltip].join('\n')).join('\n');
+    };
+    const consumer = seen({ type: 'consumer', members: [{ ...member, revoking: member.assignment }] });
+    assert.match(consumer, /^group\.fixed\n(.*\n)*Epoch: 4\nMembers that still have to revoke partitions: 1/);
+    const share = seen({
+      type: 'share',
+      members: [member, { ...member, memberId: 'n' }],
+      partitions: [{ ...partition, committed: undefined, startOffset: 5, lag: 2 }],
+    });
+    assert.match(share, /lag 2 · 5 of 9(.*\n)*start offset 5/);
+    assert.equal(share.match(/partition 0/g)?.length, 2, 'both read it');
+    assert.doesNotMatch(share, /commit/);
+    const tasks = { active: ['0_1'], standby: ['1_0'], warmup: [] };
+    const streams = seen({ type: 'streams', members: [{ ...member, tasks, endpoint: 'shop:8080' }] });
+    assert.match(streams, /active 0_1 · standby 1_0(.*\n)*Endpoint shop:8080/);
+  });
+
+  it('says which transaction a group waits for, where it has read everything before it', () => {
+    const description = (stableEnd: number) =>
+      node('group billing', {
+        transactions: { at: 0, open: [], held: [{ ...heldPartition, stableEnd }] },
+      }).view.description;
+    assert.match(description(1000) ?? '', /waits for transaction of billing-1, open for 40 s/);
+    assert.doesNotMatch(description(1001) ?? '', /waits/);
+  });
+
+  it('mutes what is old and says how old it is, and does not call a cluster empty that cannot be read', () => {
+    const { rows, description } = draw({ failure });
+    assert.equal(rows[0]?.view.color, 'disabledForeground');
+    assert.match(description, /^as of .* · 1$/);
+    const labels = (change: Partial<ExplorerState>) =>
+      draw({ reading: undefined, ...change }).rows.map(({ view }) => view.label);
+    assert.deepEqual(labels({}), ['Loading the cluster…']);
+    assert.deepEqual(labels({ failure }), ['The cluster is not responding']);
+  });
+
+  it('sums lag per group and per member, and points out who idles', () => {
+    assert.equal(node('group billing').view.description, 'lag 3 · 2 members · 1 idle');
+    assert.equal(node('member billing a').view.description, 'lag 1 · partitions 0, 1');
+    assert.equal(node('member billing b').view.description, 'idle: no partition assigned');
+  });
+
+  it('orders members by client, and puts partitions nobody reads behind them', () => {
+    assert.deepEqual(
+      node('group billing').children.map((child) => child.id),
+      ['member billing b', 'member billing a', `lag billing ${orders}/2`],
+    );
+    const { description, spoken } = node(`lag billing ${orders}/2`).view;
+    assert.equal(description, 'lag 2 · 1000 of 1002');
+    assert.equal(spoken, `Partition 2 · lag 2 · committed 1000 · end offset 1002 · no consumer · ${orders}`);
+  });
+
+  it('marks a group whose coordinator cannot be asked, and keeps what it knew', () => {
+    const groups = (known: object = {}) =>
+      reading().groups.map((group) => ({ ...group, ...known, lastKnown: true }));
+    const { description, icon, tooltip, spoken } = node('group billing', { groups: groups() }).view;
+    assert.equal(description, 'lag 3 · 2 members · 1 idle · last known: Stable');
+    assert.match(
+      node('group billing', { groups: groups({ at: 1 }) }).view.description ?? '',
+      /1 idle · as of /,
+    );
+    assert.equal(icon, 'history');
+    assert.match(String(tooltip), /The group coordinator is not responding\./);
+    assert.match(spoken ?? '', /last known/);
+  });
+
+  it('has a group that may not be described as it is listed, and says what is missing', () => {
+    const message = 'No Describe permission on group "billing".';
+    const drawn = (name: string) => {
+      const groups = reading().groups.map((group) => ({
+        ...group,
+        members: [],
+        partitions: [],
+        failure: { name, message, retriable: false },
+      }));
+      return node('group billing', { groups });
+    };
+    const { view, children } = drawn('GROUP_AUTHORIZATION_FAILED');
+    assert.equal(view.description, 'members not known: needs Describe on the group');
+    assert.deepEqual([view.collapsible, children], ['none', []]);
+    assert.ok(view.tooltip?.endsWith(message) && !view.tooltip.includes('Nobody reads'));
+    assert.equal(drawn('UNSUPPORTED').view.description, 'members not known');
+  });
+
+  it('calls nobody idle while the group rebalances', () => {
+    const [group] = reading().groups;
+    assert.ok(group);
+    const rebalancing = {
+      ...group,
+      state: 'PreparingRebalance',
+      members: group.members.map((member) => ({ ...member, assignment: [] })),
+      partitions: [],
+    };
+    const changed = { groups: [rebalancing] };
+    assert.equal(node('group billing', changed).view.description, '2 members · PreparingRebalance');
+    assert.equal(node('member billing a', changed).view.description, 'waiting for partitions');
+  });
+
+  it('says none, not zero, where nothing is committed', () => {
+    const [group] = reading().groups;
+    assert.ok(group);
+    const partitions = group.partitions.map((item) => ({ ...item, committed: undefined, lag: undefined }));
+    assert.equal(
+      node(`lag billing ${orders}/2`, { groups: [{ ...group, partitions }] }).view.description,
+      'no committed offset · end offset 1002',
+    );
+  });
+});

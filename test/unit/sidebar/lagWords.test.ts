@@ -1,0 +1,49 @@
+/** Lag in words, and numbers of messages that nobody has counted. */
+import assert from 'node:assert/strict';
+import { messagesText } from '../../../src/base/words.ts';
+import { lagOf, removedOf, totalLag } from '../../../src/client/groups/lag.ts';
+import type { GroupPartition } from '../../../src/client/model.ts';
+import { lagNotes, lagText } from '../../../src/sidebar/lagWords.ts';
+import { words } from './support.ts';
+
+function partition(start: number, end: number, committed: number | undefined): GroupPartition {
+  const progress = { start, end, committed };
+  const counted = { lag: lagOf(progress), removed: removedOf(progress) };
+  return { topic: 't', partition: 0, memberId: undefined, ...progress, ...counted };
+}
+
+describe('lag in words', () => {
+  const short = (...partitions: readonly GroupPartition[]) => lagText(totalLag(partitions), words);
+
+  it('is short in a row', () => {
+    assert.equal(short(partition(0, 100, 40)), 'lag 60');
+    assert.equal(short(partition(50, 100, 0)), 'lag 50, 50 removed unread');
+    assert.equal(short(partition(0, 10, 500)), 'offset beyond the end');
+    assert.equal(short(partition(0, 10, 500), partition(0, 10, 7)), 'lag 3, offset beyond the end');
+    assert.equal(short(partition(0, 10, undefined)), 'lag unknown');
+  });
+
+  it('says of how many partitions it is while the others have no leader', () => {
+    const leaderless = { ...partition(0, 0, 7), end: undefined, lag: undefined };
+    assert.equal(short(partition(0, 100, 40), leaderless), 'lag 60 in 1 of 2 partitions');
+    assert.equal(short(leaderless), 'lag unknown');
+  });
+
+  it('says in a tooltip what happened and what decides', () => {
+    assert.deepEqual(lagNotes([partition(0, 100, 40)], words), []);
+    assert.deepEqual(lagNotes([partition(50, 100, 0), partition(0, 10, 500)], words), [
+      '50 removed before they were read.',
+      'Partition 0: committed offset 500 is beyond the end, 10.',
+      'auto.offset.reset determines where its consumers continue.',
+    ]);
+  });
+});
+
+describe('a number of messages out of offsets', () => {
+  it('is exact only where there are none: compaction and transactions leave fewer than offsets', () => {
+    assert.deepEqual(
+      [0, 1, 1_001].map((distance) => messagesText(distance, words)),
+      ['0 messages', 'up to 1 message', 'up to 1,001 messages'],
+    );
+  });
+});

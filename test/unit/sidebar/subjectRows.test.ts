@@ -1,0 +1,109 @@
+/** From a registry to the rows of the tree, and how seldom it is asked for them. */
+import assert from 'node:assert/strict';
+import { wordsFor } from '../../../src/base/words.ts';
+import { inEnglish } from '../../../src/cli/english.ts';
+import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
+import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
+import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
+import { schemasNode, subjectsOfTopics } from '../../../src/sidebar/schemaItems.ts';
+import { indexTree } from '../../../src/sidebar/tree.ts';
+
+const words = wordsFor(inEnglish, 'en');
+
+function watching(...subjects: readonly string[]) {
+  const state: { requests: number; failure?: Error | undefined } = { requests: 0 };
+  const answer = async <const Value>(value: Value): Promise<Value> => {
+    state.requests += 1;
+    if (state.failure !== undefined) throw state.failure;
+    return value;
+  };
+  const references = [{ name: 'shop.Money', subject: 'money', version: 1 }];
+  const registry: Partial<RegistryAdmin> = {
+    url: 'http://registry.example',
+    subjects: (withDeleted) => answer(withDeleted ? [...subjects, 'old'] : subjects),
+    versions: (_, withDeleted) => answer(withDeleted ? [1, 2] : [1]),
+    version: (subject) => answer({ kind: 'AVRO', text: '', references, subject, version: 1, id: 7 }),
+    level: (subject) => answer(subject === undefined ? 'BACKWARD' : 'FULL'),
+  };
+  const watch = new RegistryWatch(() => {});
+  watch.connect(registry as RegistryAdmin);
+  const rows = (arrangement = plainArrangement): readonly string[] => {
+    assert.ok(watch.known);
+    return [...indexTree([schemasNode(watch.known, arrangement, words)]).values()].map(
+      ({ view }) => view.spoken,
+    );
+  };
+  return { watch, state, rows };
+}
+
+describe('subjects in the tree', () => {
+  it('shows versions, references and what is deleted softly', async () => {
+    const { watch, rows } = watching('orders-value');
+    await watch.open();
+    assert.deepEqual(rows(), [
+      'Schemas · 1 · registry.example',
+      'orders-value · Avro · version 1 · FULL',
+      'Version 2 · deleted',
+      'Version 1 · ID 7',
+      'shop.Money · money · version 1',
+      'old · deleted',
+    ]);
+  });
+
+  it('asks again only when _schemas has grown', async () => {
+    const { watch, state } = watching('a');
+    await watch.look(1);
+    const { requests } = state;
+    await watch.look(1, Date.now() + 3_600_000);
+    assert.equal(state.requests, requests);
+    await watch.look(2);
+    assert.equal(state.requests, 2 * requests);
+  });
+
+  it('reads no subject of a large registry before it is opened', async () => {
+    const { watch, rows } = watching(...Array.from({ length: 2_000 }, (_, index) => `s${index}`));
+    await watch.open();
+    await watch.open('s5');
+    assert.deepEqual([...(watch.known?.details.keys() ?? [])], ['s5']);
+    assert.match(rows().at(-1) ?? '', /^More subjects: 1,001/);
+    assert.match(rows({ ...plainArrangement, filter: 's1999' })[0] ?? '', /1 of 2,000, filtered/);
+  });
+
+  for (const [failure, isRetried] of [
+    ['unreachable', true],
+    ['unauthorized', false],
+  ] as const) {
+    it(`keeps the rows when ${failure}, and ${isRetried ? 'tries' : 'does not try'} again by itself`, async () => {
+      const { watch, state, rows } = watching('a');
+      await watch.look(1);
+      state.failure = new RegistryError(failure, 'Why.');
+      await watch.refresh();
+      assert.deepEqual(rows().slice(0, 3), ['Schemas · cannot be read', 'Try again · Why.', 'a']);
+      state.failure = undefined;
+      await watch.look(1, Date.now() + 60_000);
+      assert.equal(watch.known?.failure === undefined, isRetried);
+    });
+  }
+
+  it('drops the answer of a registry that was left', async () => {
+    const { watch } = watching('a');
+    const reading = watch.refresh();
+    watch.connect({ url: 'other' } as RegistryAdmin);
+    await reading;
+    assert.deepEqual(watch.known, { url: 'other', details: new Map() });
+  });
+
+  it('gives a topic its own subjects', async () => {
+    const { watch } = watching(
+      'orders-value',
+      'orders-shop.Order',
+      'orders-eu-key',
+      'orders-eu',
+      'shop.Order',
+    );
+    await watch.refresh();
+    const labels = (topic: string) =>
+      subjectsOfTopics(watch.known, words)(topic).map(({ view }) => view.label);
+    assert.deepEqual(['orders', 'orders-eu'].map(labels), [['shop.Order', 'Value schema'], ['Key schema']]);
+  });
+});

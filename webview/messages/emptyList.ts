@@ -1,0 +1,71 @@
+/** The Messages view without a message: what hides them all, and one button that shows them again. */
+import type { TemplateResult } from 'lit-html';
+import type { PanelStrings, RecordsState } from '../../src/dashboard/panelProtocol.ts';
+import { openView } from '../actions.ts';
+import { type EmptyOptions, emptyState } from '../emptyState.ts';
+import { changeDraft } from '../publish/publishActions.ts';
+import { fill, type Numbers } from '../words.ts';
+import { changeFilter, read, startFrom } from './recordsActions.ts';
+import { showUnjudged, unjudgedWords } from './unjudged.ts';
+
+export function emptyList(records: RecordsState, strings: PanelStrings, numbers: Numbers): TemplateResult {
+  return emptyState(
+    filtered(records, strings, numbers) ?? notRead(records, strings) ?? none(records, strings),
+  );
+}
+
+/** By the filter: messages have been read. */
+function filtered(
+  { unjudged, kept }: RecordsState,
+  strings: PanelStrings,
+  numbers: Numbers,
+): EmptyOptions | undefined {
+  if (unjudged !== null && !unjudged.only) {
+    return {
+      sentence: strings.recordsFiltered,
+      why: unjudgedWords(unjudged, strings, numbers),
+      action: { label: strings.showUnjudged, icon: 'filter', onPress: () => showUnjudged(true) },
+    };
+  }
+  return kept === 0
+    ? undefined
+    : {
+        sentence: strings.recordsFiltered,
+        why: fill(strings.recordsFilteredWhy, numbers.count(kept)),
+        action: { label: strings.clearFilter, icon: 'close', onPress: () => changeFilter({ text: '' }) },
+      };
+}
+
+/** By what was chosen to be read. */
+function notRead({ query }: RecordsState, strings: PanelStrings): EmptyOptions | undefined {
+  const { from, partitions } = query;
+  const close = (label: string, onPress: () => void): Required<EmptyOptions>['action'] => ({
+    label,
+    icon: 'close',
+    onPress,
+  });
+  if (from.kind === 'time') {
+    return { sentence: strings.timeHides, action: close(strings.removeTime, () => startFrom('tail')) };
+  }
+  if (partitions !== null) {
+    const all = close(strings.showPartitions, () => read({ partitions: null }));
+    return { sentence: strings.partitionsHide, action: all };
+  }
+  return from.kind === 'latest' || from.kind === 'offset'
+    ? { sentence: strings.startHides, action: close(strings.showEarlier, () => startFrom('tail')) }
+    : undefined;
+}
+
+function none({ phase, query }: RecordsState, strings: PanelStrings): EmptyOptions {
+  const publish = (): void => {
+    changeDraft({ topic: query.topic });
+    openView('publish');
+  };
+  return phase === 'live'
+    ? {
+        sentence: strings.recordsEmpty,
+        why: strings.recordsEmptyLive,
+        action: { label: strings.publishRecord, icon: 'send', onPress: publish },
+      }
+    : { sentence: strings.recordsEmpty };
+}

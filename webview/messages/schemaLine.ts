@@ -1,0 +1,64 @@
+/** What is said of schemas: which one has decoded a key or value, why none has, and the way to another. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type {
+  PanelStrings,
+  RecordBytes,
+  RecordsState,
+  SchemaInfo,
+  Side,
+} from '../../src/dashboard/panelProtocol.ts';
+import { button } from '../controls.ts';
+import { post } from '../host.ts';
+import { icon } from '../icons.ts';
+import { fill } from '../words.ts';
+
+export const kindNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
+
+/** Above a key or value in the detail; nothing for plain text. */
+export function schemaLine(
+  side: Side,
+  { bytes, text, decoding }: RecordBytes,
+  strings: PanelStrings,
+): TemplateResult | typeof nothing {
+  // Protobuf whose first field is a string begins with a line feed, and may pass for text.
+  if (decoding === undefined && text && (bytes[0] ?? 0x20) >= 0x20) return nothing;
+  const warning = decoding?.unknownFields
+    ? fill(strings.unknownFields, decoding.unknownFields)
+    : decoding?.reason;
+  return html`<div class="schema-line" id="${side}-schema-line">
+    <button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>
+    ${decoding === undefined ? html`<span class="muted">${strings.notDecoded}</span>` : nothing}
+    ${decoding?.schema ? schemaWords(side, decoding.schema, strings) : nothing}
+    ${warning ? html`<div>${icon('warning', 'warn')} ${warning}</div>` : nothing}
+  </div>`;
+}
+
+/** Above the list. */
+export function schemaBand(
+  records: RecordsState | null,
+  strings: PanelStrings,
+): TemplateResult | typeof nothing {
+  return records?.schemaTrouble
+    ? html`<div class="band passing above-list" role="status">
+        ${icon('warning', 'warn')}<span class="grow">${records.schemaTrouble}</span>
+        ${button({ label: strings.readAgain, onPress: () => post({ type: 'decodeAgain' }) })}
+      </div>`
+    : nothing;
+}
+
+/** `shop.Order · orders-value, version 3 · ID 7` */
+function schemaWords(
+  side: Side,
+  { kind, name, file, subject, version, id }: SchemaInfo,
+  strings: PanelStrings,
+): TemplateResult {
+  const places = [
+    file?.split(/[\\/]/).at(-1),
+    subject && version && fill(strings.subjectVersion, subject, version),
+    id && `ID\u00a0${id}`,
+  ].filter(Boolean);
+  const label = name ?? kindNames[kind];
+  if (places.length === 0) return html`${label}`;
+  return html`<button type="button" class="schema-name" title=${strings.openSchema} @click=${() => post({ type: 'openSchema', side })}>${label}</button>
+    <span class="muted">· ${places.join(' · ')}</span>`;
+}

@@ -1,0 +1,227 @@
+/** What to read and what of it to show: topic, start, partitions, filter, and beside them pause and export. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import { live } from 'lit-html/directives/live.js';
+import type {
+  ClusterSummary,
+  PanelStrings,
+  RecordsFilter,
+  RecordsFrom,
+  RecordsQuery,
+  RecordsState,
+} from '../../src/dashboard/panelProtocol.ts';
+import { Combobox } from '../combobox.ts';
+import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
+import { icon } from '../icons.ts';
+import { clock, fill, timestampText } from '../words.ts';
+import { PartitionPicker } from './partitionPicker.ts';
+import {
+  changeFilter,
+  chooseFilter,
+  editTime,
+  exportRecords,
+  read,
+  rememberFilter,
+  sendAllBack,
+  startAt,
+  startFrom,
+  togglePause,
+} from './recordsActions.ts';
+import { isSameDay, shortDate } from './timeText.ts';
+
+export interface ToolbarInput {
+  readonly strings: PanelStrings;
+  readonly cluster: ClusterSummary;
+  readonly query: RecordsQuery;
+  readonly filter: RecordsFilter;
+  readonly records: RecordsState | null;
+  readonly mistake: 'offset' | 'time' | null;
+  readonly editsTime: boolean;
+}
+
+const topicBox = new Combobox('records-topic');
+const partitionPicker = new PartitionPicker('records-partitions');
+
+export function toolbar(input: ToolbarInput): TemplateResult {
+  const { strings, cluster, query, records } = input;
+  const held = records?.held === true;
+  const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
+  return html`<div class="bar records-bar" role="toolbar" aria-label=${strings.recordsToolbar} data-region>
+    <span class="pick topic">${topicBox.template({
+      label: strings.topic,
+      icon: 'list-flat',
+      value: query.topic,
+      options: cluster.topics.map((topic) => topic.name),
+      placeholder: strings.chooseTopicShort,
+      noMatch: strings.noMatch,
+      more: (count) => fill(strings.moreOptions, count),
+      takesMatch: true,
+      onChoose: (topic) => read({ topic }),
+    })}</span>
+    <span class="from">${dropdown({
+      label: strings.recordsFrom,
+      value: query.from.kind,
+      options: startOptions(strings),
+      onChoose: (kind) => {
+        startFrom(kind as RecordsFrom['kind']);
+        toStartField();
+      },
+    })}${startField(input)}</span>
+    ${
+      partitions > 1
+        ? partitionPicker.template({
+            strings,
+            partitions,
+            chosen: query.partitions,
+            onChoose: (chosen) => read({ partitions: chosen }),
+          })
+        : nothing
+    }
+    <span class="uncommitted" title=${strings.uncommittedTip}>${checkbox({
+      label: strings.uncommittedToo,
+      checked: query.uncommitted,
+      onChange: (uncommitted) => read({ uncommitted }),
+    })}</span>
+    <span class="last">${filterField(input)}<span class="acts">${iconButton({
+      icon: held ? 'play' : 'debug-pause',
+      label: held ? strings.followRecords : strings.pauseRecords,
+      onPress: togglePause,
+      disabled: query.topic === '',
+    })}${iconButton({
+      icon: 'export',
+      label: strings.exportRecords,
+      onPress: exportRecords,
+      disabled: (records?.kept ?? 0) === 0,
+    })}${iconButton({
+      icon: 'reply',
+      label: strings.sendAllBack,
+      onPress: sendAllBack,
+      disabled: (records?.shown ?? 0) === 0,
+    })}</span></span>
+  </div>`;
+}
+
+function startOptions(
+  strings: PanelStrings,
+): readonly { readonly value: RecordsFrom['kind']; readonly label: string }[] {
+  return [
+    { value: 'tail', label: strings.fromTail },
+    { value: 'earliest', label: strings.fromEarliest },
+    { value: 'latest', label: strings.fromLatest },
+    { value: 'offset', label: strings.fromOffset },
+    { value: 'time', label: strings.fromTime },
+  ];
+}
+
+function toStartField(): void {
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('.start vscode-text-field')?.focus());
+}
+
+function startField({ strings, query, mistake, editsTime }: ToolbarInput): TemplateResult | typeof nothing {
+  const { from } = query;
+  const isAsked = from.kind === 'offset' || (from.kind === 'time' && (from.at < 0 || editsTime));
+  if (!isAsked) {
+    return nothing;
+  }
+  const isOffset = from.kind === 'offset';
+  const value = isOffset
+    ? shown(from.offset, String)
+    : shown(from.at, (at) => timestampText(at).replace('.000', ''));
+  return html`<span
+    class="start ${mistake === null ? '' : 'invalid'}"
+    @keydown=${(event: KeyboardEvent) => {
+      if (event.key === 'Enter') {
+        startAt((event.target as EventTarget & { readonly value: string }).value);
+      } else if (event.key === 'Escape' && editsTime) {
+        editTime(false);
+      } else if (event.key === 'Escape') {
+        startFrom('tail');
+      }
+    }}
+  >${textField({
+    label: isOffset ? strings.offsetField : strings.timeField,
+    value,
+    placeholder: isOffset ? strings.offsetHint : strings.timeHint,
+    onInput: () => undefined,
+  })}</span>`;
+}
+
+function shown(value: number, words: (value: number) => string): string {
+  return value < 0 ? '' : words(value);
+}
+
+/** The time that is read is a filter, too: it stands among them until it is removed. */
+function timeChip({ strings, query: { from }, editsTime }: ToolbarInput): TemplateResult | typeof nothing {
+  if (from.kind !== 'time' || from.at < 0 || editsTime) {
+    return nothing;
+  }
+  const edit = (): void => {
+    editTime(true);
+    toStartField();
+  };
+  return html`<span class="range"><button type="button" title=${strings.changeTime} @click=${edit}>${rangeWords(from, strings)}</button
+    ><button type="button" aria-label=${strings.removeTime} title=${strings.removeTime} @click=${() => startFrom('tail')}>${icon('close')}</button></span>`;
+}
+
+function rangeWords({ at, until }: Extract<RecordsFrom, { kind: 'time' }>, strings: PanelStrings): string {
+  const words = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? clock : shortDate;
+  return until === null ? fill(strings.since, words(at)) : `${words(at)} – ${words(until)}`;
+}
+
+function filterField(input: ToolbarInput): TemplateResult {
+  const { strings, filter, records, query } = input;
+  const invalid = records?.filterError != null;
+  const toggle = (
+    label: string,
+    title: string,
+    on: boolean,
+    press: () => void,
+    disabled = false,
+  ): TemplateResult =>
+    html`<button
+      type="button"
+      class="option"
+      aria-pressed=${on ? 'true' : 'false'}
+      title=${title}
+      ?disabled=${disabled}
+      @click=${press}
+    ><span aria-hidden="true">${label}</span><span class="vh">${title}</span></button>`;
+  const mode = (wanted: RecordsFilter['mode']): void =>
+    changeFilter({ mode: filter.mode === wanted ? 'text' : wanted });
+  const isExpression = filter.mode === 'expression';
+  return html`<span class="field filter ${invalid ? 'invalid' : ''}">
+    ${icon('filter')}${timeChip(input)}
+    <input
+      id="records-filter"
+      class="mono"
+      aria-label=${strings.filterRecords}
+      title=${strings.filterRecords}
+      aria-invalid=${invalid ? 'true' : 'false'}
+      autocomplete="off"
+      spellcheck="false"
+      maxlength="2000"
+      placeholder=${isExpression ? strings.expressionHint : strings.filterHint}
+      .value=${live(filter.text)}
+      @input=${(event: Event) => changeFilter({ text: (event.target as HTMLInputElement).value })}
+      @change=${rememberFilter}
+      @keydown=${onFilterKey}
+    />
+    ${
+      filter.text === ''
+        ? nothing
+        : html`<button type="button" class="option" aria-label=${strings.clearFilter} title=${strings.clearFilter} @click=${() => changeFilter({ text: '' })}>${icon('close')}</button>`
+    }
+    <button type="button" class="option" aria-label=${strings.savedFilters} title=${strings.savedFilters} ?disabled=${query.topic === ''} @click=${chooseFilter}>${icon('history')}</button>
+    ${toggle('Aa', strings.matchCase, filter.matchCase && !isExpression, () => changeFilter({ matchCase: !filter.matchCase }), isExpression)}
+    ${toggle('.*', strings.useRegex, filter.mode === 'regex', () => mode('regex'))}
+    ${toggle('expr', strings.useExpression, isExpression, () => mode('expression'))}
+  </span>`;
+}
+
+/** From the filter to the list it leaves. */
+function onFilterKey(event: KeyboardEvent): void {
+  if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
+    event.preventDefault();
+    rememberFilter(); // Without a list the field keeps the focus, and no change is told.
+    document.getElementById('records')?.focus();
+  }
+}

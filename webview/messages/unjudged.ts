@@ -1,0 +1,50 @@
+/** What is said of the records that the filter could not judge, and the way to them and back. */
+import { html, nothing, type TemplateResult } from 'lit-html';
+import type {
+  PanelStrings,
+  RecordsState,
+  Unjudged,
+  UnjudgedRecords,
+} from '../../src/dashboard/panelProtocol.ts';
+import { post } from '../host.ts';
+import { fill, type Numbers } from '../words.ts';
+
+export function unjudgedPart(
+  { unjudged }: RecordsState,
+  strings: PanelStrings,
+  numbers: Numbers,
+): TemplateResult | typeof nothing {
+  if (unjudged === null) {
+    return nothing;
+  }
+  const words = unjudgedWords(unjudged, strings, numbers);
+  return html`<span class="unjudged"><span class="cut" title=${words}>${words}</span>
+    <button type="button" class="mini" @click=${() => showUnjudged(!unjudged.only)}>${unjudged.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
+}
+
+/** Only these, or again what the filter lets through. */
+export function showUnjudged(only: boolean): void {
+  post({ type: 'showUnjudged', only });
+}
+
+export function unjudgedWords(
+  { count, reasons }: UnjudgedRecords,
+  strings: PanelStrings,
+  numbers: Numbers,
+): string {
+  const why = reasons.map((reason) => reasonWords(reason, strings)).join('; ');
+  return fill(strings.unjudged, numbers.count(count), why);
+}
+
+function reasonWords({ parts, reason }: Unjudged, strings: PanelStrings): string {
+  const words = {
+    null: strings.partIsNull,
+    text: strings.partIsText,
+    number: strings.partIsNumber,
+    bool: strings.partIsBool,
+    list: strings.partIsList,
+    object: strings.partIsObject,
+    time: strings.partIsTime,
+  };
+  return parts.length === 0 ? reason : parts.map(({ part, type }) => fill(words[type], part)).join(', ');
+}
