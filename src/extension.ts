@@ -26,6 +26,8 @@ import { registerTopicsInCode } from './ui/code/register.ts';
 import { registerExampleCommands } from './ui/dashboard/exampleCommands.ts';
 import { registerPanel } from './ui/dashboard/panel.ts';
 import { registerPracticeCommands } from './ui/dashboard/practiceCommands.ts';
+import type { KafkaFileDependencies } from './ui/editor/dependencies.ts';
+import { WorkspaceEnvironments } from './ui/editor/environments.ts';
 import { registerKafkaFiles } from './ui/editor/kafkaFiles.ts';
 import { registerAcls } from './ui/explorer/aclActions.ts';
 import { Explorer } from './ui/explorer/explorer.ts';
@@ -45,6 +47,7 @@ import { registerSchemaFiles } from './ui/schemaFiles/register.ts';
 import { registerSubjectCommands } from './ui/schemas/subjectCommands.ts';
 import { KeyStore } from './ui/security/keyStore.ts';
 import { readSecurity, registerSecurity } from './ui/security/register.ts';
+import { registerTesting } from './ui/testing/register.ts';
 
 let running: { readonly clusters: Clusters; readonly remembered: StoppedActivities } | undefined;
 
@@ -113,10 +116,19 @@ export function activate(context: vscode.ExtensionContext): void {
     }),
   );
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
-  registerKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics });
+  activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics });
   void sayWhatStopped(running.remembered.stopped, clusters, practice);
   registerNaming(context, sources);
   registerTopicsInCode(context, live, clusters, sources, explorer);
+}
+
+function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: KafkaFileDependencies): void {
+  const environments = new WorkspaceEnvironments(context.secrets, dependencies);
+  context.subscriptions.push(
+    environments,
+    registerKafkaFiles(context, dependencies, environments),
+    registerTesting(dependencies, environments),
+  );
 }
 
 function explainNaming(): void {

@@ -66,7 +66,7 @@ describe('tidy rules bite', () => {
   );
   bites(
     'ui may not reach the broker',
-    findForbiddenImports('src/dashboard/a.ts', "import '../../broker/broker.ts';"),
+    findForbiddenImports('src/ui/dashboard/a.ts', "import '../../broker/broker.ts';"),
   );
   bites(
     'of the server, ui takes types only',
@@ -83,6 +83,10 @@ describe('tidy rules bite', () => {
   bites(
     'only the client speaks to Kafka',
     findForbiddenImports('src/ui/a.ts', "import { Producer } from '@platformatic/kafka';"),
+  );
+  bites(
+    'a folder of ui may not import a higher one',
+    findForbiddenImports('src/ui/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
   );
   bites('naming is pure', findForbiddenImports('src/naming/a.ts', "import 'node:path';"));
   for (const text of [

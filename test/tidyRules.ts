@@ -3,70 +3,61 @@ import { posix } from 'node:path';
 
 type Rule = (path: string, text: string) => readonly string[];
 
-/** Who may import whom: each folder, and what it may reach beside itself. */
-const arrows: Readonly<Record<string, readonly string[]>> = {
-  'src/protocol': [],
-  'src/broker': ['src/protocol'],
-  'src/server': [
-    'src/protocol',
-    'src/compression',
-    'src/broker',
-    'src/naming',
-    'src/base',
-    'src/registry',
-    'src/schema',
-  ],
-  'src/run': ['src/kafkaFile', 'src/schema', 'src/client', 'src/connection', 'src/messages', 'src/base'],
-  'src/cli': [
-    'src/run',
-    'src/kafkaFile',
-    'src/schema',
-    'src/server',
-    'src/client',
-    'src/connection',
-    'src/messages',
-    'src/lint',
-    'src/naming',
-    'src/base',
-  ],
-  'src/host': [],
-  'src/package': ['src/host'],
-  'src/client': ['src/protocol', 'src/compression', 'src/messages', 'src/schema', 'src/base'],
-  'src/connection': ['src/client', 'src/base'],
-  'src/messages': ['src/kafkaFile', 'src/schema'],
-  'src/compression': ['src/protocol'],
-  'src/naming': ['src/kafkaFile'],
-  'src/lint': ['src/naming', 'src/base', 'src/host'],
-  'src/kafkaFile': ['src/schema'],
-  'src/registry': ['src/schema'],
-  'src/schema': [],
-  'src/base': [],
-  'src/ui': [
-    'src/run',
-    'src/schema',
-    'src/host',
-    'src/client',
-    'src/connection',
-    'src/messages',
-    'src/naming',
-    'src/kafkaFile',
-    'src/base',
-  ],
-  'src/extension.ts': ['src/ui', 'src/run', 'src/host', 'src/client', 'src/naming', 'src/kafkaFile'],
-  webview: [],
+/** The folders of `src` that each folder may import, besides itself and `base`. */
+const allowedImports: Readonly<Record<string, string>> = {
+  base: '',
+  protocol: '',
+  schema: '',
+  host: '',
+  broker: 'protocol',
+  compression: 'protocol',
+  registry: 'schema',
+  kafkaFile: 'schema',
+  messages: 'kafkaFile schema',
+  naming: 'messages',
+  scan: 'naming kafkaFile',
+  lint: 'scan naming host',
+  server: 'broker registry protocol compression naming schema',
+  package: 'host',
+  client: 'protocol compression messages kafkaFile schema',
+  connection: 'client',
+  run: 'connection client messages kafkaFile schema',
+  clusters: 'connection client host naming',
+  sidebar: 'clusters connection client naming schema',
+  dashboard: 'clusters run client messages kafkaFile schema',
+  learn: 'dashboard clusters client messages',
+  cli: 'server lint run connection client naming messages kafkaFile schema',
+  ui: 'learn dashboard sidebar clusters run connection client host naming messages kafkaFile schema',
+  'extension.ts': 'ui dashboard clusters run host',
 };
 
-/** Types that may cross where values may not. */
-const typeArrows: readonly (readonly [from: string, to: string])[] = [
-  ['src/ui', 'src/server/control.ts'],
-  ['src/host', 'src/server/control.ts'],
-  ['src/run', 'src/server/control.ts'],
-  ['src/package', 'src/server/control.ts'],
-  ['src/ui', 'src/lint/control.ts'],
-  ['src/host', 'src/lint/control.ts'],
-  ['webview', 'src/dashboard/panelProtocol.ts'],
-  ['webview/learn', 'src/learn/learnProtocol.ts'],
+/** The folders of `src/ui`, lowest first. Each may import the ones before it. */
+const uiLayers = [
+  'common',
+  'commands',
+  'clusters',
+  'security',
+  'activities',
+  'naming',
+  'schemas',
+  'schemaFiles',
+  'explorer',
+  'code',
+  'editor',
+  'testing',
+  'dashboard',
+  'learn',
 ];
+
+/** Files whose types, but not values, may be imported from the given folders. */
+const typeBridges: Readonly<Record<string, readonly string[]>> = {
+  'src/server/control.ts': ['host', 'package', 'run', 'clusters', 'sidebar', 'dashboard', 'learn', 'ui'].map(
+    (folder) => `src/${folder}`,
+  ),
+  'src/lint/control.ts': ['src/host', 'src/ui'],
+  'src/dashboard/panelProtocol.ts': ['webview'],
+  'src/learn/learnProtocol.ts': ['webview/learn'],
+};
 
 /** Packages, and the folders that may import them. */
 const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[] = [
@@ -76,12 +67,24 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
   [/^@vscode\/tree-sitter-wasm$/, ['src/lint']],
   [/^iconv-lite$/, ['src/base']],
   [/^@bufbuild\/protobuf/, ['src/schema']],
-  [/^(yaml|jsonc-parser|ignore)$/, ['src/naming', 'src/lint', 'src/connection']],
+  [/^(yaml|jsonc-parser|ignore)$/, ['src/naming', 'src/scan', 'src/lint', 'src/connection']],
   [/^@marcbachmann\/cel-js$/, ['src/messages']],
   [/^re2js$/, ['src/messages', 'src/broker', 'src/schema']],
   [
     /^node:buffer$/,
-    ['src/cli', 'src/messages', 'src/server', 'src/lint', 'src/client', 'src/compression', 'src/ui'],
+    [
+      'src/cli',
+      'src/messages',
+      'src/server',
+      'src/lint',
+      'src/client',
+      'src/compression',
+      'src/ui',
+      'src/base',
+      'src/clusters',
+      'src/dashboard',
+      'src/run',
+    ],
   ],
   [
     /^node:/,
@@ -95,6 +98,10 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
       'src/client',
       'src/connection',
       'src/compression',
+      'src/base',
+      'src/clusters',
+      'src/dashboard',
+      'src/learn',
       'src/ui',
       'src/extension.ts',
     ],
@@ -105,6 +112,7 @@ const pure = [
   'src/protocol',
   'src/broker',
   'src/naming',
+  'src/scan',
   'src/kafkaFile',
   'src/messages',
   'src/schema',
@@ -179,11 +187,17 @@ function importsOf(text: string): Import[] {
 }
 
 function mayReach(from: string, to: string, typeOnly: boolean): boolean {
-  const home = Object.keys(arrows).find((folder) => isIn(from, folder));
-  if (home === undefined) return false;
-  if (isIn(to, home)) return true;
-  if (typeOnly && typeArrows.some(([folder, file]) => isIn(from, folder) && to === file)) return true;
-  return (arrows[home] ?? []).some((folder) => isIn(to, folder));
+  if (isIn(to, 'src/base')) return true;
+  if (typeOnly && typeBridges[to]?.some((folder) => isIn(from, folder))) return true;
+  if (isIn(from, 'webview')) return isIn(to, 'webview');
+  const [, fromFolder = '', fromLayer = ''] = from.split('/');
+  const [root, toFolder = '', toLayer = ''] = to.split('/');
+  if (root !== 'src') return false;
+  if (fromFolder === 'ui' && toFolder === 'ui') {
+    return uiLayers.includes(toLayer) && uiLayers.indexOf(toLayer) <= uiLayers.indexOf(fromLayer);
+  }
+  const allowed = allowedImports[fromFolder];
+  return allowed !== undefined && [fromFolder, ...allowed.split(' ')].includes(toFolder);
 }
 
 function mayUse(path: string, name: string): boolean {

@@ -1,7 +1,7 @@
 /** What the buttons of lessons do: on the cluster with the explorer's own client, in the editor with its commands. */
 import type { ClusterService } from '../client/clusterService.ts';
+import type { OwnCluster } from '../clusters/embedded/ownCluster.ts';
 import type { Activities } from '../clusters/live/activities.ts';
-import type { OwnCluster } from '../dashboard/cluster/clusterSession.ts';
 import { removeGroup } from '../dashboard/example/example.ts';
 import type { PracticePool } from '../dashboard/groups/practicePool.ts';
 import type { SessionConnection } from '../dashboard/viewSession.ts';

@@ -3,6 +3,7 @@
 import { joined, type Words } from '../base/words.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import { faultWords } from '../clusters/embedded/faultChoices.ts';
+import { brokerIds } from '../clusters/live/brokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
 import { configsNode, type KnownConfigs } from './configItems.ts';
 import { brokerOwner, type ConfigOwner } from './configOwner.ts';
@@ -43,13 +44,6 @@ export function brokersNode(
     },
     children,
   };
-}
-
-/** Those that are down are known by their replicas, or by the cluster that is ours. */
-export function brokerIds({ brokers, topics }: ClusterInfo, nodes: readonly NodeStatus[]): readonly number[] {
-  const replicas = topics.flatMap(({ partitions }) => partitions.flatMap((one) => one.replicas));
-  const ids = new Set([...brokers.map(({ id }) => id), ...replicas, ...nodes.map(({ nodeId }) => nodeId)]);
-  return [...ids].toSorted((one, other) => one - other);
 }
 
 function brokerNode(id: number, cluster: ClusterInfo, nodes: readonly NodeStatus[], words: Words): TreeNode {

@@ -2,10 +2,10 @@
 
 import { asOfText, joined, list, membersText, type Words } from '../base/words.ts';
 import { totalLag } from '../client/groups/lag.ts';
+import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
 import type { KnownGroup } from '../clusters/live/clusterReading.ts';
 import { type HeldPartition, waitOf } from '../clusters/live/transactionReading.ts';
-import { shortClientId } from '../dashboard/groups/groupKindRows.ts';
 import {
   groupContext,
   kindNotes,

@@ -2,8 +2,8 @@
 
 import { joined, list, type Words } from '../base/words.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
+import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
-import { isRemovable } from '../dashboard/groups/groupKindRows.ts';
 
 /** Of a group's tooltip. */
 export function kindNotes(group: GroupDetail, words: Words): readonly string[] {

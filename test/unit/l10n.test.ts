@@ -34,7 +34,7 @@ function asked(): readonly string[] {
 /** Sentences of the pure parts: they are handed to `t` as templates. */
 function templates(): readonly string[] {
   const sentence = /('(?:[^'\\\n]|\\.)*\{0\}(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*\{0\}(?:[^"\\\n]|\\.)*")/g;
-  return ['naming', 'kafkaFile', 'messages'].flatMap((folder) =>
+  return ['naming', 'scan', 'kafkaFile', 'messages'].flatMap((folder) =>
     files(join(source, folder)).flatMap((text) =>
       [...text.matchAll(sentence)]
         .map(([literal]) => unquoted(literal))

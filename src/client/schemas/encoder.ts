@@ -37,6 +37,8 @@ export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 
   readonly id: number | undefined;
 }
 
+export type ToRegister = NonNullable<EncoderFailure['toRegister']>;
+
 export interface EncoderFailure {
   /** `registry`: it did not answer as it should, so the schema may well be right. */
   readonly cause: 'schema' | 'noRegistry' | 'registry';

@@ -2,8 +2,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
+import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { Fault, NodeRequest, NodeStatus } from '../../server/control.ts';
+import type { Fault } from '../../server/control.ts';
 import type { PanelView } from '../panelProtocol.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
 import { parseClusterRequest } from './clusterArrival.ts';
@@ -11,18 +12,6 @@ import type { ClusterRequest } from './clusterProtocol.ts';
 import { clusterView } from './clusterView.ts';
 import { RequestRates } from './requestRates.ts';
 import { transactionList } from './transactionList.ts';
-
-/** The embedded cluster, while it is the one that is worked with. */
-export interface OwnCluster {
-  readonly nodes: readonly NodeStatus[];
-  readonly events: ClusterEvents;
-  /** The client ids of all who were connected at the last `refreshNodes`. */
-  readonly clients: readonly string[];
-  changeNode(request: NodeRequest): Promise<void>;
-  traceRequests(on: boolean): Promise<void>;
-  /** Looks how the nodes are. @returns how many requests of clients each has taken, in order */
-  refreshNodes(): Promise<readonly number[] | undefined>;
-}
 
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'reading' | 'refreshTopics'>;

@@ -1,8 +1,8 @@
 /** The cluster's brokers as cards that compare as columns: the same rows for each, whether it runs or not. Pure. */
 import type { PartitionMove, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
+import { brokerIds } from '../../clusters/live/brokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
-import { brokerIds } from '../../sidebar/brokerItems.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
 
 /** A topic with more has counts in place of chips. */

@@ -5,9 +5,10 @@
 import { usualSessionTimeout } from '../../client/consume/groupReader.ts';
 import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
 import { removedOf } from '../../client/groups/lag.ts';
+import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ConsumerRow, GroupEvent, GroupSnapshot, PartitionRow } from '../panelProtocol.ts';
-import { isRemovable, kindOfMember, shortClientId, subtopologyRows } from './groupKindRows.ts';
+import { kindOfMember, subtopologyRows } from './groupKindRows.ts';
 import { behind, type LagHistory, lagIn, progressIn, type Sample, totalIn } from './lagHistory.ts';
 import { type PartitionRates, partitionRates, pointsAfter, sumRates, trendOf } from './rates.ts';
 import { readingOf } from './reading.ts';

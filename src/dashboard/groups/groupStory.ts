@@ -3,10 +3,10 @@
  * and who came and went, and what was done to brokers meanwhile. Pure.
  */
 
+import { shortClientId } from '../../client/groups/members.ts';
 import type { AboutGroup } from '../../clusters/embedded/clusterEvents.ts';
 import type { GroupEvent as Told } from '../../server/control.ts';
 import type { GroupEvent } from '../panelProtocol.ts';
-import { shortClientId } from './groupKindRows.ts';
 
 export interface GroupStory {
   /** Oldest first. */

@@ -2,8 +2,8 @@
 import type { ClusterService } from '../../client/clusterService.ts';
 import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { OwnCluster } from '../cluster/clusterSession.ts';
 import { exampleGroup } from '../example/orders.ts';
 import type { Watch } from '../panelProtocol.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';

@@ -1,7 +1,12 @@
 /** The schemas of the form: which one a key or value has, what it says of the text, and the presses beside it. */
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
-import type { EncoderRequest, LoadedEncoder, TopicEncoder } from '../../client/schemas/encoder.ts';
+import type {
+  EncoderRequest,
+  LoadedEncoder,
+  TopicEncoder,
+  ToRegister,
+} from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { isTemplate } from '../../kafkaFile/producerText.ts';
@@ -11,7 +16,6 @@ import { schemaFormatOf, tryEncoding } from '../../kafkaFile/schemaUses.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { formatOfKind, readOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
-import type { ToRegister } from '../../ui/schemas/encoders.ts';
 import type { PanelFrame } from '../viewSession.ts';
 import type { SchemaAction, SchemaFacts, SchemaField } from './publishProtocol.ts';
 

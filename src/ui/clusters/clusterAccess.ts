@@ -6,7 +6,7 @@ import type { Event } from 'vscode';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../../client/consume/practiceConsumer.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { OwnCluster } from '../../dashboard/cluster/clusterSession.ts';
+import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 
 export interface ClusterConnection {
   /** One object per connection: a restarted cluster is a new one, the old one is closed. */

@@ -6,12 +6,11 @@
 import * as vscode from 'vscode';
 import { asReference, type BlockReference, languageId } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
-import { registerTesting } from '../testing/register.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
-import { WorkspaceEnvironments } from './environments.ts';
+import type { WorkspaceEnvironments } from './environments.ts';
 import { Failures } from './failures.ts';
 import { registerLanguage } from './language/providers.ts';
 import { LensOwner } from './lensOwner.ts';
@@ -25,24 +24,23 @@ import { variableCommands } from './variableCommands.ts';
 
 const mostRecordsAtOnce = 100_000;
 
-/** Registers everything about `.kafka` files; what still runs stops with the extension, or with the disposable. */
+/** Registers the editor features of `.kafka` files. Disposing the result stops the blocks that still run. */
 export function registerKafkaFiles(
   context: vscode.ExtensionContext,
   dependencies: KafkaFileDependencies,
+  environments: WorkspaceEnvironments,
 ): vscode.Disposable {
   const { clusters, topics, conventions, templates } = dependencies;
   const failures = new Failures(clusters, topics, conventions);
   const owner = new LensOwner(context.globalState);
-  const environments = new WorkspaceEnvironments(context.secrets, dependencies);
   const files = { environments, rowFiles: new RowFiles() };
   const outputs = new ConsumerOutputs();
   const producers = new Producers(dependencies, environments, failures, outputs);
   const consumers = new Consumers(dependencies, environments, failures, outputs);
   const lenses = new LensProvider(clusters, producers, consumers, owner, files);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, owner);
-  const registration = vscode.Disposable.from(
+  return vscode.Disposable.from(
     owner,
-    environments,
     files.rowFiles,
     registerVariableChecks(files, owner),
     ...variableCommands(environments),
@@ -51,7 +49,6 @@ export function registerKafkaFiles(
     outputs,
     lenses,
     diagnostics,
-    registerTesting(dependencies, environments),
     new SchemaChecks(dependencies, owner),
     registerLanguage(dependencies, environments, owner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
@@ -72,8 +69,6 @@ export function registerKafkaFiles(
     }),
     vscode.commands.registerCommand('eddy.produceSelection', () => produceSelection(dependencies, failures)),
   );
-  context.subscriptions.push(registration);
-  return registration;
 }
 
 /** The commands of lenses; their first argument is the block. */

@@ -5,7 +5,7 @@
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
-import type { EncoderFailure, TopicEncoder } from '../../client/schemas/encoder.ts';
+import type { EncoderFailure, TopicEncoder, ToRegister } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
 import { exampleText } from '../../kafkaFile/schemaExample.ts';
@@ -25,7 +25,6 @@ import {
   register,
   registerCommand,
   registerTitle,
-  type ToRegister,
   workspaceEncoder,
 } from '../schemas/encoders.ts';
 import { openSchema } from '../schemas/openSchema.ts';

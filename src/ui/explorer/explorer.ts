@@ -21,18 +21,12 @@ import { configsId, type KnownConfigs } from '../../sidebar/configItems.ts';
 import { brokerOwner, topicOwner } from '../../sidebar/configOwner.ts';
 import { groupsTree } from '../../sidebar/groupsTree.ts';
 import { schemasId } from '../../sidebar/schemaItems.ts';
-import type { NamingMark } from '../../sidebar/topicItems.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
 import { zoneOptions } from '../common/timeZone.ts';
+import type { TopicNaming } from '../naming/topicNaming.ts';
 import { type Handle, TreePane } from './treePane.ts';
-
-export interface ExplorerNaming {
-  mark(topic: string, all: readonly string[]): NamingMark | undefined;
-  /** Fires when marks may have changed, e.g. after a change of settings. */
-  readonly onDidChange: vscode.Event<unknown>;
-}
 
 const nothingKnown = { of: undefined, known: undefined };
 const viewId = 'eddy.explorer';
@@ -49,7 +43,7 @@ export class Explorer implements vscode.Disposable {
   readonly #clusters: Clusters;
   readonly #live: LiveCluster;
   readonly #remotes: RemoteClusters;
-  readonly #naming: ExplorerNaming;
+  readonly #naming: TopicNaming;
   readonly #activities: Activities;
   readonly #memory: vscode.Memento;
   readonly #words: Words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
@@ -68,7 +62,7 @@ export class Explorer implements vscode.Disposable {
     live: LiveCluster,
     clusters: Clusters,
     remotes: RemoteClusters,
-    naming: ExplorerNaming,
+    naming: TopicNaming,
     activities: Activities,
     memory: vscode.Memento,
   ) {

@@ -3,6 +3,7 @@ import * as vscode from 'vscode';
 import { type Words, wordsFor } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
+import { isRemovable } from '../../client/groups/members.ts';
 import {
   planReset,
   type ResetPartition,
@@ -10,7 +11,6 @@ import {
   type ResetTarget,
 } from '../../client/groups/offsetReset.ts';
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
-import { isRemovable } from '../../dashboard/groups/groupKindRows.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { mayWrite } from '../clusters/mayWrite.ts';
 import { type Answer, askChoice, askText } from '../common/steps.ts';

@@ -12,11 +12,10 @@ import { isDeparture } from '../../naming/policy.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
 import { NamingMarks } from '../../sidebar/namingMarks.ts';
 import type { NamingMark } from '../../sidebar/topicItems.ts';
-import type { ExplorerNaming } from '../explorer/explorer.ts';
 import type { Conventions } from './conventions.ts';
 import { findingText } from './settings.ts';
 
-export class TopicNaming implements ExplorerNaming, PanelNameRules, vscode.Disposable {
+export class TopicNaming implements PanelNameRules, vscode.Disposable {
   readonly #conventions: Conventions;
   readonly #marks: NamingMarks;
   readonly #changed = new vscode.EventEmitter<void>();

@@ -4,11 +4,11 @@ import { homedir } from 'node:os';
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import {
-  type EncoderFailure,
   type EncoderRequest,
   type LoadedEncoder,
   loadEncoder,
   type TopicEncoder,
+  type ToRegister,
 } from '../../client/schemas/encoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { ProducingContext } from '../../run/producing.ts';
@@ -19,8 +19,6 @@ import { openSchema } from './openSchema.ts';
 
 /** `register`, after which `.kafka` files are checked anew. */
 export const registerCommand = 'eddy.kafkaFile.registerSchema';
-
-export type ToRegister = NonNullable<EncoderFailure['toRegister']>;
 
 /** @param document paths are relative to it; without one, or while it is not saved, to the first folder of the workspace */
 export async function workspaceEncoder(

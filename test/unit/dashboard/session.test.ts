@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { KafkaError, localError } from '../../../src/client/errors.ts';
 import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
+import type { OwnCluster } from '../../../src/clusters/embedded/ownCluster.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
-import type { OwnCluster } from '../../../src/dashboard/cluster/clusterSession.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import type { Draft, GroupSnapshot, PanelNews, PanelRequest } from '../../../src/dashboard/panelProtocol.ts';
 import { PanelSession } from '../../../src/dashboard/session.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
+import { shortClientId } from '../../../../src/client/groups/members.ts';
 import type { GroupMember } from '../../../../src/client/model.ts';
-import { shortClientId } from '../../../../src/dashboard/groups/groupKindRows.ts';
 import {
   memberNames,
   membershipEvents,

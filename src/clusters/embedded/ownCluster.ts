@@ -1,0 +1,14 @@
+/** The running embedded cluster, as its views control it. */
+import type { NodeRequest, NodeStatus } from '../../server/control.ts';
+import type { ClusterEvents } from './clusterEvents.ts';
+
+export interface OwnCluster {
+  readonly nodes: readonly NodeStatus[];
+  readonly events: ClusterEvents;
+  /** The IDs of the clients that were connected at the last `refreshNodes`. */
+  readonly clients: readonly string[];
+  changeNode(request: NodeRequest): Promise<void>;
+  traceRequests(on: boolean): Promise<void>;
+  /** Reads the status of the nodes again. @returns the number of client requests that each node has received */
+  refreshNodes(): Promise<readonly number[] | undefined>;
+}
