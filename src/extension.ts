@@ -19,6 +19,7 @@ import { registerActivities } from './ui/activities/activityCommands.ts';
 import { sayWhatStopped } from './ui/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './ui/clusters/clusterCommands.ts';
 import { Clusters } from './ui/clusters/clusters.ts';
+import { LocalCluster } from './ui/clusters/localCluster.ts';
 import { RemoteClusters } from './ui/clusters/remoteClusters.ts';
 import { registerRemoteCommands } from './ui/clusters/remoteCommands.ts';
 import { startOnOpen } from './ui/clusters/startOnOpen.ts';
@@ -56,8 +57,8 @@ export function activate(context: vscode.ExtensionContext): void {
   const memory = context.workspaceState;
   const remotes = new RemoteClusters(context, vscode.env.remoteName);
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
-  const choices = { remotes, memory, security: () => readSecurity(keys) };
-  const clusters = new Clusters(bundle(context, 'worker'), dataPlaces(context), log, choices);
+  const local = localCluster(context, keys, log);
+  const clusters = new Clusters(local, remotes, memory, log);
   const live = new LiveCluster(clusters);
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
@@ -72,19 +73,18 @@ export function activate(context: vscode.ExtensionContext): void {
   const practice = new PracticePool(activities, live);
   const example = new Example({ clusters, practice, activities, templates, memory, every, topicsChanged });
   const shown = new ShownInPanel();
-  const enforceNaming = () => void clusters.enforceNaming(conventions.policy);
   running = { clusters, remembered: new StoppedActivities(activities, memory) };
-  enforceNaming();
   context.subscriptions.push(
     log,
+    local,
     clusters,
     live,
     topics,
     conventions,
     names,
     naming,
-    conventions.onDidChange(enforceNaming),
-    answerForCluster(clusters, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
+    enforceNaming(local, conventions),
+    answerForCluster(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     new TopicAudits(clusters, conventions),
     explorer,
     returns,
@@ -101,7 +101,7 @@ export function activate(context: vscode.ExtensionContext): void {
     registerExampleCommands(example, clusters),
     registerPracticeCommands(practice),
     registerLearning(context, { clusters, live, practice, activities, shown, rules: naming, topicsChanged }),
-    startOnOpen(explorer, () => clusters.start()),
+    startOnOpen(explorer, () => local.start()),
     registerPanel(context, {
       live,
       clusters,
@@ -131,12 +131,24 @@ function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: Kafk
   );
 }
 
+function enforceNaming(local: LocalCluster, conventions: Conventions): vscode.Disposable {
+  const enforce = () => void local.enforceNaming(conventions.policy);
+  enforce();
+  return conventions.onDidChange(enforce);
+}
+
 function explainNaming(): void {
   void vscode.commands.executeCommand('workbench.action.openSettings', namingSection);
 }
 
-function dataPlaces({ storageUri, globalStorageUri }: vscode.ExtensionContext): ReturnType<typeof placesIn> {
-  return placesIn((storageUri ?? globalStorageUri).fsPath);
+function localCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vscode.LogOutputChannel) {
+  return new LocalCluster({
+    workerFile: bundle(context, 'worker'),
+    places: placesIn((context.storageUri ?? context.globalStorageUri).fsPath),
+    workspaceState: context.workspaceState,
+    log,
+    readSecurity: () => readSecurity(keys),
+  });
 }
 
 /** What runs in a thread of its own. */

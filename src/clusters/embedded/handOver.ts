@@ -19,7 +19,7 @@ const ownerPatience = 10_000;
 /** The part of a window's clusters that this is about. */
 export interface Owner {
   /** The directory of the cluster that runs here; undefined while none does. */
-  readonly place: string | undefined;
+  readonly directory: string | undefined;
   readonly status: ClusterStatus;
   onDidChangeStatus(listener: () => void): { dispose(): void };
   /** Stops the cluster, so that another window can go on with it. */
@@ -58,7 +58,7 @@ export function answerForCluster(owner: Owner, look: () => PromiseLike<unknown>)
   let timer: NodeJS.Timeout | undefined;
   let isOver = false;
   const waitForNext = (): void => {
-    if (isOver || timer !== undefined || owner.place === undefined) return;
+    if (isOver || timer !== undefined || owner.directory === undefined) return;
     timer = setTimeout(async () => {
       await answerOnce(owner, look).catch(() => {});
       timer = undefined;
@@ -77,9 +77,9 @@ export function answerForCluster(owner: Owner, look: () => PromiseLike<unknown>)
 }
 
 async function answerOnce(owner: Owner, look: () => PromiseLike<unknown>): Promise<void> {
-  const { status, place } = owner;
-  if (status.kind !== 'running' || place === undefined) return;
-  const path = join(place, request);
+  const { status, directory } = owner;
+  if (status.kind !== 'running' || directory === undefined) return;
+  const path = join(directory, request);
   if ((await readFile(path, 'utf8')) !== '') return;
   const isSeen = await Promise.race([look().then(() => true), pause(windowPatience, false)]);
   if (isSeen) await writeFile(path, status.bootstrapServers.join(','));

@@ -60,11 +60,11 @@ async function injectFault(clusters: Clusters, nodeId: number | undefined): Prom
 }
 
 async function change(clusters: Clusters, request: NodeRequest): Promise<void> {
-  if (clusters.status.kind !== 'running') {
+  if (clusters.local.status.kind !== 'running') {
     return;
   }
   try {
-    await clusters.changeNode(request);
+    await clusters.local.changeNode(request);
     await vscode.commands.executeCommand('eddy.refresh');
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);

@@ -15,9 +15,9 @@ const viewId = 'eddy.explorer';
 
 export function registerClusterCommands(clusters: Clusters, log: vscode.LogOutputChannel): vscode.Disposable {
   const commands: Readonly<Record<string, (argument?: unknown) => unknown>> = {
-    'eddy.cluster.start': () => inView(() => clusters.start()),
+    'eddy.cluster.start': () => inView(() => clusters.local.start()),
     'eddy.cluster.stop': () => stop(clusters),
-    'eddy.cluster.detach': () => clusters.stop(),
+    'eddy.cluster.detach': () => clusters.local.stop(),
     'eddy.cluster.restart': () => restart(clusters),
     'eddy.cluster.menu': () => showMenu(clusters),
     'eddy.cluster.copyBootstrapServers': () => copyBootstrapServers(clusters),
@@ -54,7 +54,7 @@ function statusBar(clusters: Clusters): vscode.Disposable {
   const showCurrent = (): void =>
     show(
       clusters.remote === undefined
-        ? statusBarView(clusters.status, vscode.l10n)
+        ? statusBarView(clusters.local.status, vscode.l10n)
         : remoteBarView(clusters.remote, vscode.l10n),
     );
   showCurrent();
@@ -69,22 +69,22 @@ async function inView(run: () => Promise<void>): Promise<void> {
 
 async function stop(clusters: Clusters): Promise<void> {
   if (await mayLose(clusters, vscode.l10n.t('Stop'))) {
-    await inView(() => clusters.stop());
+    await inView(() => clusters.local.stop());
   }
 }
 
 async function restart(clusters: Clusters): Promise<void> {
-  if (clusters.status.kind !== 'attached' && (await mayLose(clusters, vscode.l10n.t('Restart')))) {
+  if (clusters.local.status.kind !== 'attached' && (await mayLose(clusters, vscode.l10n.t('Restart')))) {
     await inView(async () => {
-      await clusters.stop();
-      await clusters.start();
+      await clusters.local.stop();
+      await clusters.local.start();
     });
   }
 }
 
 /** A cluster in memory loses what is in it. One that is kept, or empty, is not worth a question. */
 async function mayLose(clusters: Clusters, action: string): Promise<boolean> {
-  if (clusters.status.kind !== 'running' || clusters.isKept) {
+  if (clusters.local.status.kind !== 'running' || clusters.local.isPersistent) {
     return true;
   }
   const cluster = await clusters.current?.service.metadata().catch(() => undefined);
@@ -105,7 +105,7 @@ async function showMenu(clusters: Clusters): Promise<void> {
     await vscode.commands.executeCommand('eddy.cluster.use');
     return;
   }
-  const { kind } = clusters.status;
+  const { kind } = clusters.local.status;
   if (kind === 'stopped' || kind === 'starting' || kind === 'gone') {
     await vscode.commands.executeCommand('eddy.cluster.start');
     return;

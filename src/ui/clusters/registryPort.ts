@@ -8,7 +8,7 @@ export function watchRegistryPort(clusters: Clusters): vscode.Disposable {
   let isAsking = false;
   return vscode.workspace.onDidChangeConfiguration(async (change) => {
     if (!change.affectsConfiguration(`${clusterSection}.schemaRegistry.port`)) return;
-    if (isAsking || clusters.status.kind !== 'running') return;
+    if (isAsking || clusters.local.status.kind !== 'running') return;
     isAsking = true;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
@@ -16,6 +16,6 @@ export function watchRegistryPort(clusters: Clusters): vscode.Disposable {
     );
     const answer = await vscode.window.showInformationMessage(message, restart);
     isAsking = false;
-    if (answer === restart) await clusters.restartWithData();
+    if (answer === restart) await clusters.local.restartWithData();
   });
 }

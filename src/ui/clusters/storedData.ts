@@ -6,7 +6,7 @@ import { dataPlaces } from '../../clusters/embedded/dataPlaces.ts';
 import type { Clusters } from './clusters.ts';
 
 export async function deleteStoredData(clusters: Clusters): Promise<void> {
-  const { places, status } = clusters;
+  const { places, status } = clusters.local;
   if (status.kind === 'running' || status.kind === 'starting') {
     const running = vscode.l10n.t('Stop the cluster before you delete its stored data.');
     void vscode.window.showWarningMessage(running);
@@ -33,7 +33,7 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   for (const directory of [places.kept, dirname(places.memoryFile)])
     for (const place of dataPlaces(directory)) await rm(place, { recursive: true, force: true });
   // What was stored may be why the last start failed, and nobody waits for it any more.
-  if (status.kind === 'failed' || status.kind === 'stopped') await clusters.stop();
+  if (status.kind === 'failed' || status.kind === 'stopped') await clusters.local.stop();
 }
 
 async function exists(uri: vscode.Uri): Promise<boolean> {

@@ -26,7 +26,7 @@ export function registerExampleCommands(example: Example, clusters: Clusters): v
 
 /** Opens the view in which lag moves. */
 async function start(example: Example, clusters: Clusters): Promise<void> {
-  await clusters.start();
+  await clusters.local.start();
   if (clusters.own === undefined) {
     // Why a cluster did not start has been said.
     if (clusters.current === undefined) return;

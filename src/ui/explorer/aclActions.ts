@@ -28,7 +28,7 @@ export function registerAcls(clusters: Clusters, changed: () => Promise<unknown>
   return vscode.Disposable.from(
     on('eddy.acl.create', async ({ admin }) => {
       if ((await admin.describeAcls()) === undefined) return await sayDisabled(isOwn());
-      const [user = ''] = isOwn() ? clusters.security.settings.users : [];
+      const [user = ''] = isOwn() ? clusters.local.security.settings.users : [];
       const acl = await askAcl(user);
       if (acl !== undefined) await admin.createAcls(acl, acl.operations);
     }),

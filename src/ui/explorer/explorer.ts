@@ -239,7 +239,7 @@ export class Explorer implements vscode.Disposable {
 
   #draw(): void {
     const state: ExplorerState = {
-      status: this.#clusters.status,
+      status: this.#clusters.local.status,
       remotes: this.#remotes.list,
       here: this.#remotes.here,
       remote: this.#clusters.remote,
@@ -250,7 +250,7 @@ export class Explorer implements vscode.Disposable {
       activities: this.#activities.running,
       acls: this.#acls.known,
       registry: this.registry.known,
-      security: this.#clusters.security.settings,
+      security: this.#clusters.local.security.settings,
       configs: (owner) => this.#configs.get(configsId(owner)),
       mark: (topic, all) => this.#naming.mark(topic, all),
     };

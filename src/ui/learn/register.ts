@@ -35,7 +35,7 @@ export function registerLearning(context: vscode.ExtensionContext, parts: Learni
     workspace: context.workspaceState,
     connection: () => (clusters.own === undefined ? undefined : clusters.current),
     own: () => clusters.own,
-    startCluster: () => clusters.start(),
+    startCluster: () => clusters.local.start(),
     shown,
     show: async (target) => await vscode.commands.executeCommand('eddy.panel.open', target),
     runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),

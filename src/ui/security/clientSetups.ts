@@ -62,7 +62,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     await this.#clusters.select('embedded');
     const connection = await this.#clusters.ensure();
     if (connection === undefined) return;
-    const { security } = this.#clusters;
+    const { security } = this.#clusters.local;
     if (hasUsers(security.settings) && security.settings.users.length === 0) return await askForUsers();
     const chosen = await ask(security, user);
     if (chosen === undefined) return;

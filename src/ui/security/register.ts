@@ -48,10 +48,10 @@ function questionOfRestart(
 ): () => Promise<void> {
   let isAsking = false;
   return async () => {
-    if (isAsking || clusters.status.kind !== 'running') return;
+    if (isAsking || clusters.local.status.kind !== 'running') return;
     // Why it cannot be read is said by the start.
     const next = await readSecurity(keys).catch(() => undefined);
-    if (isAsking || isDeepStrictEqual(next?.listener, clusters.security.listener)) return;
+    if (isAsking || isDeepStrictEqual(next?.listener, clusters.local.security.listener)) return;
     isAsking = true;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
@@ -60,10 +60,10 @@ function questionOfRestart(
     const answer = await vscode.window.showInformationMessage(message, restart);
     isAsking = false;
     if (answer !== restart) return;
-    await clusters.restartWithData();
-    if (clusters.status.kind !== 'running') return;
+    await clusters.local.restartWithData();
+    if (clusters.local.status.kind !== 'running') return;
     const show = vscode.l10n.t('Show Client Configuration');
-    const done = vscode.l10n.t('Clients now connect with {0}.', clusters.security.settings.protocol);
+    const done = vscode.l10n.t('Clients now connect with {0}.', clusters.local.security.settings.protocol);
     if ((await vscode.window.showInformationMessage(done, show)) === show) await showSetup();
   };
 }

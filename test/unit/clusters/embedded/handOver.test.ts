@@ -21,11 +21,11 @@ describe('a cluster that two windows want', () => {
 
   afterEach(() => host.kill());
 
-  function owner(): Owner & { stopped: number; place: string | undefined; tell(): void } {
+  function owner(): Owner & { stopped: number; directory: string | undefined; tell(): void } {
     const listeners: (() => void)[] = [];
     return {
       stopped: 0,
-      place: directory(),
+      directory: directory(),
       onDidChangeStatus: (listener) => {
         listeners.push(listener);
         return { dispose: () => {} };
@@ -66,9 +66,9 @@ describe('a cluster that two windows want', () => {
 
   it('is answered for as soon as it runs', async () => {
     const first = owner();
-    first.place = undefined;
+    first.directory = undefined;
     const answering = answerForCluster(first, () => Promise.resolve());
-    first.place = directory();
+    first.directory = directory();
     first.tell();
     assert.deepEqual(await askForCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
     answering.dispose();

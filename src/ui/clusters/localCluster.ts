@@ -1,0 +1,334 @@
+/**
+ * The lifecycle of this window's local cluster. It starts and stops the embedded cluster, or attaches to a cluster
+ * that another window or process runs, and prompts the user when a start fails.
+ */
+import { dirname } from 'node:path';
+import * as vscode from 'vscode';
+import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
+import { type AttachedCluster, Attachment } from '../../clusters/embedded/attachment.ts';
+import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
+import type { Places } from '../../clusters/embedded/dataPlaces.ts';
+import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
+import { askForCluster } from '../../clusters/embedded/handOver.ts';
+import { areMajority } from '../../clusters/embedded/majority.ts';
+import { MemoryCluster, removeForgotten } from '../../clusters/embedded/memoryCluster.ts';
+import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
+import { findRegistry } from '../../clusters/embedded/probe.ts';
+import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/securityOf.ts';
+import { onOtherPorts } from '../../clusters/embedded/serverOptions.ts';
+import { openWorker } from '../../host/controlChannel.ts';
+import type { NamingPolicy } from '../../naming/policy.ts';
+import type { NodeRequest, ServerOptions } from '../../server/control.ts';
+import type { ClusterConnection } from './clusterAccess.ts';
+import { offerRestart, sayNotStarted, sayRestored } from './clusterFailures.ts';
+import { connectionTo } from './connectionTo.ts';
+import { resolvePortConflict } from './portConflict.ts';
+import { readServerOptions } from './settings.ts';
+import { StoredLosses } from './storedLosses.ts';
+
+export interface LocalClusterDependencies {
+  /** The bundle that runs the brokers. */
+  readonly workerFile: string;
+  readonly places: Places;
+  readonly workspaceState: vscode.Memento;
+  readonly log: vscode.LogOutputChannel;
+  /** Builds the security from the current settings. @throws {Error} if the keys cannot be created or read */
+  readSecurity(): Promise<EmbeddedSecurity>;
+}
+
+export class LocalCluster implements vscode.Disposable {
+  readonly places: Places;
+  readonly #log: vscode.LogOutputChannel;
+  readonly #readSecurity: () => Promise<EmbeddedSecurity>;
+  readonly #embedded: EmbeddedCluster;
+  readonly #losses: StoredLosses;
+  readonly #inMemory: MemoryCluster;
+  readonly #connectionChanged = new vscode.EventEmitter<void>();
+  readonly #statusChanged = new vscode.EventEmitter<void>();
+  /** The options of the last start. */
+  #options: ServerOptions | undefined;
+  #naming: NamingPolicy | undefined;
+  #security = noSecurity;
+  #attachment: Attachment | undefined;
+  #connection: { readonly key: string; readonly value: ClusterConnection } | undefined;
+  #starting: Promise<void> | undefined;
+  #lastKind: ClusterStatus['kind'] | undefined;
+
+  readonly onDidChangeConnection = this.#connectionChanged.event;
+  readonly onDidChangeStatus = this.#statusChanged.event;
+
+  constructor({ workerFile, places, workspaceState, log, readSecurity }: LocalClusterDependencies) {
+    this.places = places;
+    this.#log = log;
+    this.#readSecurity = readSecurity;
+    this.#inMemory = new MemoryCluster(places.memoryFile, workspaceState);
+    this.#losses = new StoredLosses(log, () => this.#restoreStrays());
+    this.#embedded = new EmbeddedCluster(
+      () => openWorker(workerFile),
+      () => this.#update(),
+      (line, loss) => this.#losses.logged(line, loss),
+    );
+    this.#update();
+    void this.#resume();
+  }
+
+  /** Undefined unless a cluster runs here or is attached. */
+  get connection(): ClusterConnection | undefined {
+    return this.#connection?.value;
+  }
+
+  get status(): ClusterStatus {
+    const state = this.#embedded.state;
+    if (this.#attachment !== undefined) {
+      const { cluster, isThere } = this.#attachment;
+      return isThere ? { kind: 'attached', ...cluster } : { kind: 'gone', owner: cluster.owner };
+    }
+    return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
+  }
+
+  /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
+  get own(): OwnCluster | undefined {
+    const { state, events, clients } = this.#embedded;
+    if (state.kind !== 'running') return undefined;
+    return {
+      nodes: state.nodes,
+      events,
+      clients,
+      changeNode: (request) => this.changeNode(request),
+      traceRequests: (on) => this.#embedded.traceRequests(on),
+      refreshNodes: () => this.#embedded.refreshNodes(),
+    };
+  }
+
+  /** Kafka's `auto.create.topics.enable`. Undefined unless the cluster runs in this window. */
+  get autoCreatesTopics(): boolean | undefined {
+    return this.status.kind === 'running' ? this.#options?.autoCreateTopics : undefined;
+  }
+
+  /** Whether the data of the embedded cluster survives a stop. */
+  get isPersistent(): boolean {
+    return this.#options?.storage !== undefined;
+  }
+
+  /** The data directory of the embedded cluster, while it runs. */
+  get directory(): string | undefined {
+    if (this.#embedded.state.kind !== 'running') return undefined;
+    return this.isPersistent ? this.places.kept : dirname(this.places.memoryFile);
+  }
+
+  /** The security of the last start. An attached cluster is reached with the same credentials. */
+  get security(): EmbeddedSecurity {
+    return this.#security;
+  }
+
+  /**
+   * Starts the embedded cluster, and prompts the user if a port is in use. Never rejects.
+   * @param previous the options of the run to continue; by default they come from the settings
+   */
+  start(previous?: ServerOptions): Promise<void> {
+    if (this.#attachment?.isThere === true || this.#embedded.state.kind === 'running') {
+      return Promise.resolve();
+    }
+    this.#detach();
+    const naming = this.#naming === undefined ? {} : { naming: this.#naming };
+    const configured = readServerOptions(this.places.kept);
+    const { schemaRegistryPort } = configured;
+    const options = { ...(previous ?? configured), ...naming, schemaRegistryPort };
+    this.#starting ??= this.#startOrAttach(options).finally(() => {
+      this.#starting = undefined;
+    });
+    return this.#starting;
+  }
+
+  /** Stops the embedded cluster, or detaches from the attached one. */
+  async stop(): Promise<void> {
+    if (this.#attachment === undefined) await this.#inMemory.ended();
+    this.#detach();
+    await this.#embedded.stop();
+    this.#update();
+  }
+
+  /** Restarts with the current settings for security and the schema registry. The data and ports stay. */
+  async restartWithData(): Promise<void> {
+    const { state } = this.#embedded;
+    if (state.kind !== 'running' || this.#options === undefined) return;
+    const options = { ...this.#options, ports: state.nodes.map(({ port }) => port) };
+    await this.#embedded.stop(true);
+    await this.start(options);
+  }
+
+  /** Saves and stops the embedded cluster, so that another window can continue it. */
+  handOver(): Promise<void> {
+    return this.#embedded.stop(true);
+  }
+
+  /** Kills, stops or starts a broker, or begins or ends a fault. */
+  async changeNode(request: NodeRequest): Promise<void> {
+    this.#log.info(JSON.stringify(request));
+    await this.#embedded.changeNode(request);
+  }
+
+  /** Sets the naming convention that the cluster enforces, now and after each start. Never rejects. */
+  async enforceNaming(policy: NamingPolicy | undefined): Promise<void> {
+    this.#naming = policy;
+    try {
+      await this.#embedded.enforceNaming(policy);
+    } catch (error) {
+      this.#log.error(`the naming convention did not reach the cluster: ${error}`);
+    }
+  }
+
+  /** Saves and stops the cluster on deactivation. Resolves when the worker has ended. */
+  async close(): Promise<void> {
+    this.#detach();
+    await this.#embedded.stop(true);
+    await this.connection?.service.close();
+  }
+
+  dispose(): void {
+    this.#connectionChanged.dispose();
+    this.#statusChanged.dispose();
+  }
+
+  /** Continues the in-memory cluster that was saved when the window closed a moment ago. Never rejects. */
+  async #resume(): Promise<void> {
+    const saved = await this.#inMemory.left();
+    if (saved.kind === 'fresh') return await this.start(saved.options);
+    if (saved.kind === 'none') return;
+    const reason = vscode.l10n.t('VS Code ended before the cluster was saved');
+    await offerRestart({ reason, isKept: false }, this.#log, () => this.start());
+  }
+
+  /** A workspace has one data directory. If another window runs a cluster on it, this window attaches. */
+  async #startOrAttach(requested: ServerOptions): Promise<void> {
+    const { memoryFile } = this.places;
+    const report = ({ message }: Error): void => void sayNotStarted(message, this.#log);
+    const security = await this.#readSecurity().catch(report);
+    if (security === undefined) return;
+    this.#security = security;
+    const secured = { ...requested, security: security.listener };
+    const options = requested.storage === undefined ? { ...secured, memoryFile } : secured;
+    const inView = { location: { viewId: 'eddy.explorer' } };
+    const bootstrapServers = await vscode.window.withProgress(inView, async () => {
+      await removeForgotten(memoryFile);
+      return await askForCluster(options.storage?.directory ?? dirname(memoryFile));
+    });
+    if (bootstrapServers.length === 0) return await this.#startWith(options);
+    const owner = vscode.l10n.t('another window or process running Eddy');
+    const schemaRegistry = await findRegistry(bootstrapServers, security.own);
+    this.#attach({ bootstrapServers, owner, schemaRegistry });
+  }
+
+  /** @param fallbacks tried in order if a port is in use, before the user is prompted */
+  async #startWith(options: ServerOptions, fallbacks: readonly ServerOptions[] = []): Promise<void> {
+    const started = performance.now();
+    this.#options = options;
+    const outcome = await this.#embedded.start(options);
+    switch (outcome.kind) {
+      case 'running': {
+        const elapsedMs = Math.round(performance.now() - started);
+        this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
+        void this.#losses.tell();
+        return await this.#rememberRun(options, outcome.isRestored === true);
+      }
+      case 'failed':
+        this.#log.error(`cluster did not start: ${outcome.reason}`);
+        if (this.#embedded.state.kind === 'failed') void sayNotStarted(outcome.reason, this.#log);
+        return;
+      case 'portInUse': {
+        this.#log.warn(`port ${outcome.port} is in use`);
+        const [next, ...rest] = fallbacks;
+        return next === undefined
+          ? await this.#resolvePortConflict(outcome.port, options)
+          : await this.#startWith(next, rest);
+      }
+    }
+  }
+
+  /** Stores the options of an in-memory cluster, so that it resumes after Reload Window. */
+  async #rememberRun(options: ServerOptions, isRestored: boolean): Promise<void> {
+    const { state } = this.#embedded;
+    if (options.storage !== undefined || state.kind !== 'running') return await this.#inMemory.ended();
+    await this.#inMemory.runs({ ...options, ports: state.nodes.map(({ port }) => port) });
+    if (isRestored) sayRestored(this.#log);
+  }
+
+  async #restoreStrays(): Promise<void> {
+    const options = this.#options;
+    if (options?.storage === undefined) return;
+    await this.stop();
+    await this.#startWith({ ...options, storage: { ...options.storage, restoresStrays: true } });
+  }
+
+  async #resolvePortConflict(port: number, options: ServerOptions): Promise<void> {
+    const resolution = await resolvePortConflict(port, this.#security.own);
+    switch (resolution.kind) {
+      case 'attach':
+        return this.#attach(resolution);
+      case 'otherPorts': {
+        const [first, ...rest] = onOtherPorts(options);
+        return first === undefined ? undefined : await this.#startWith(first, rest);
+      }
+      case 'nothing':
+        return;
+    }
+  }
+
+  #attach({ bootstrapServers, owner, schemaRegistry }: AttachedCluster): void {
+    this.#detach();
+    const attachment = new Attachment({ bootstrapServers, owner, schemaRegistry }, () => {
+      this.#log.info(`the cluster of ${owner} is ${attachment.isThere ? 'back' : 'gone'}`);
+      this.#update();
+    });
+    this.#attachment = attachment;
+    this.#log.info(`attached to the cluster of ${owner}`);
+    this.#update();
+  }
+
+  #detach(): void {
+    this.#attachment?.close();
+    this.#attachment = undefined;
+  }
+
+  /** Opens or closes the connection to match the status, and notifies the listeners. */
+  #update(): void {
+    const status = this.status;
+    const profile = localProfile(status, this.#security.own);
+    const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
+    if (key !== (this.#connection?.key ?? '')) {
+      void this.connection?.service.close();
+      const hasMajority = status.kind === 'running' ? () => this.#hasMajority : undefined;
+      this.#connection = profile && { key, value: connectionTo(profile, hasMajority) };
+      this.#connectionChanged.fire();
+    }
+    if (status.kind !== this.#lastKind) {
+      void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
+      if (status.kind === 'failed' && this.#lastKind === 'running') {
+        void this.#inMemory.ended();
+        void offerRestart({ reason: status.reason, isKept: this.isPersistent }, this.#log, () =>
+          this.start(),
+        );
+      }
+      this.#lastKind = status.kind;
+    }
+    this.#statusChanged.fire();
+  }
+
+  get #hasMajority(): boolean {
+    const { state } = this.#embedded;
+    return state.kind !== 'running' || areMajority(state.nodes);
+  }
+}
+
+function localProfile(status: ClusterStatus, security: ClusterSecurity): ClusterProfile | undefined {
+  if (status.kind !== 'running' && status.kind !== 'attached') return undefined;
+  const isOwn = status.kind === 'running';
+  const url = status.schemaRegistry?.url;
+  return {
+    id: isOwn ? 'embedded' : 'attached',
+    name: isOwn ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster'),
+    bootstrapServers: status.bootstrapServers,
+    security,
+    ...(url !== undefined && { schemaRegistry: { url } }),
+  };
+}
