@@ -6,6 +6,7 @@ import { countOf, type Result, resultLines } from '../../run/outcome.ts';
 import type { RunContext } from '../../run/runContext.ts';
 import { notRun, runFile } from '../../run/runFile.ts';
 import { shownVariables } from '../../run/shownVariables.ts';
+import { filesToRun, planFile } from '../../run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { workspaceChoices } from '../common/schemaChoices.ts';
@@ -51,15 +52,12 @@ export class TestRuns {
       run.token.onCancellationRequested(() => stop.abort()),
       clusters.onDidChange((current) => current !== connection && stop.abort()),
     );
-    const asked = request.include ?? [...controller.items].map(([, item]) => item);
-    const files = new Set(
-      asked.filter((item) => !request.exclude?.includes(item)).map((item) => item.parent ?? item),
-    );
-    for (const item of files) {
+    const allFiles = [...controller.items].map(([, item]) => item);
+    for (const item of filesToRun(request, allFiles)) {
       this.#queue = this.#queue
         .then(() => this.#runFile(item, { request, run, connection, brokers, stop }))
         .catch((error: unknown) =>
-          report(run, item, notRun(item.label, error instanceof Error ? error.message : String(error))),
+          report(run, item, [], notRun(item.label, error instanceof Error ? error.message : String(error))),
         );
     }
     await this.#queue;
@@ -96,10 +94,8 @@ export class TestRuns {
       : undefined;
     if (isDebugged && stepper === undefined) return run.skipped(item);
     stop.signal.addEventListener('abort', () => stepper?.end());
-    const lastLine = lastLineOf(item, request);
-    // VS Code counts every item that has a state, so a file gets its own only when it has no expectation.
-    const tests = item.children.size === 0 ? [item] : [...item.children].map(([, child]) => child);
-    for (const test of tests.filter(({ range }) => (range?.start.line ?? 0) <= lastLine)) run.enqueued(test);
+    const { lastLine, tests } = planFile(item, request);
+    for (const test of tests) run.enqueued(test);
     run.appendOutput(`${item.label} (${context.service.profile.name})\r\n`);
     const results = await runFile(file, context, {
       lastLine,
@@ -109,10 +105,10 @@ export class TestRuns {
           action.kind === 'step' ? undefined : shownVariables(file, action.placed, context.variables),
         );
         const child = item.children.get(action.title);
-        if (child !== undefined) run.started(child);
+        if (child !== undefined && tests.includes(child)) run.started(child);
       },
       after: async (result) => {
-        report(run, item, result);
+        report(run, item, tests, result);
         await stepper?.after(result);
       },
     }).finally(() => stepper?.end());
@@ -142,23 +138,24 @@ export class TestRuns {
   }
 }
 
-/** An expectation depends on all that stands above it, so the file runs down to the last one that was asked for. */
-function lastLineOf(file: vscode.TestItem, { include }: vscode.TestRunRequest): number {
-  if (include === undefined || include.includes(file)) return Number.POSITIVE_INFINITY;
-  const lines = include.flatMap(({ parent, range }) => (parent === file && range ? [range.start.line] : []));
-  return lines.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...lines);
-}
-
-function report(run: vscode.TestRun, file: vscode.TestItem, result: Result): void {
+/** @param tests the items that may get a state; an error elsewhere stops the run, so it is shown on the file */
+function report(
+  run: vscode.TestRun,
+  file: vscode.TestItem,
+  tests: readonly vscode.TestItem[],
+  result: Result,
+): void {
   const { state, title, text, line, ms } = result;
   const child = file.children.get(title);
+  const test = child !== undefined && tests.includes(child) ? child : undefined;
+  if (test !== child && state !== 'errored') return;
   run.appendOutput(`${resultLines(result).join('\r\n')}\r\n`);
   if (state === 'failed' || state === 'errored') {
     const message = new vscode.TestMessage(text);
     if (file.uri !== undefined)
       message.location = new vscode.Location(file.uri, new vscode.Position(line, 0));
-    run[state](child ?? file, message, ms);
-  } else if (child !== undefined) {
-    run[state](child, ms);
+    run[state](test ?? file, message, ms);
+  } else if (test !== undefined) {
+    run[state](test, ms);
   }
 }
