@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from './base/every.ts';
 import { placesIn } from './clusters/embedded/dataPlaces.ts';
-import { answerForCluster } from './clusters/embedded/handOver.ts';
+import { serveClusterRequests } from './clusters/embedded/handOver.ts';
 import { Activities } from './clusters/live/activities.ts';
 import { LiveCluster } from './clusters/live/liveCluster.ts';
 import { StoppedActivities } from './clusters/live/stoppedActivities.ts';
@@ -84,7 +84,7 @@ export function activate(context: vscode.ExtensionContext): void {
     names,
     naming,
     enforceNaming(local, conventions),
-    answerForCluster(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
+    serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     new TopicAudits(clusters, conventions),
     explorer,
     returns,

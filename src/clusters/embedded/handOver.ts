@@ -1,48 +1,46 @@
 /**
- * A workspace has one cluster, and one window has it. After a lost connection VS Code opens the window of a remote machine anew
- * while the extension host of before still runs, for hours: that one is asked for the cluster, and lets go of it unless its window
- * answers. It knows no VS Code.
+ * Decides which window runs a workspace's cluster. After a lost connection, VS Code opens a new remote window
+ * while the old extension host keeps running for hours. The new host requests the cluster, and the old host hands
+ * it over unless its own window still responds.
  */
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterStatus } from './clusterStatus.ts';
 
-/** Whoever wants the cluster leaves it empty; whoever keeps the cluster writes its servers into it. */
-const request = '.wanted';
+/** The requester creates this file empty. An owner that keeps the cluster writes its bootstrap servers into it. */
+const requestFile = '.wanted';
 
-/** Milliseconds. */
-const pollInterval = 500;
-const windowPatience = 3_000;
-const ownerPatience = 10_000;
+const pollIntervalMs = 500;
+const windowTimeoutMs = 3_000;
+const ownerTimeoutMs = 10_000;
 
-/** The part of a window's clusters that this is about. */
 export interface Owner {
-  /** The directory of the cluster that runs here; undefined while none does. */
+  /** The data directory of the cluster that runs in this window, if one does. */
   readonly directory: string | undefined;
   readonly status: ClusterStatus;
   onDidChangeStatus(listener: () => void): { dispose(): void };
-  /** Stops the cluster, so that another window can go on with it. */
+  /** Stops the cluster, so that another window can continue it. */
   handOver(): Promise<void>;
 }
 
 /**
- * Asks whoever has the directory to let go of it, before a cluster is started there.
- * @returns the servers of the cluster when another window works with it; none when one may be started
+ * Requests the directory from the process that has locked it, before a cluster is started there.
+ * @returns the bootstrap servers if another window keeps the cluster, or none if this one may start it
  */
-export async function askForCluster(directory: string): Promise<readonly string[]> {
-  const path = join(directory, request);
+export async function requestCluster(directory: string): Promise<readonly string[]> {
+  const path = join(directory, requestFile);
   if (!(await isHeld(directory))) return [];
   try {
     await writeFile(path, '');
-    for (const deadline = Date.now() + ownerPatience; Date.now() < deadline; ) {
-      await pause(pollInterval / 2);
-      const answer = await readFile(path, 'utf8');
-      if (answer !== '') return answer.split(',');
+    for (const deadline = Date.now() + ownerTimeoutMs; Date.now() < deadline; ) {
+      await sleep(pollIntervalMs / 2);
+      const response = await readFile(path, 'utf8');
+      if (response !== '') return response.split(',');
       if (!(await isHeld(directory))) break;
     }
   } catch {
-    // Why the directory cannot be used is said by the start.
+    // The start reports why the directory cannot be used.
   } finally {
     await rm(path, { force: true }).catch(() => {});
   }
@@ -50,43 +48,39 @@ export async function askForCluster(directory: string): Promise<readonly string[
 }
 
 /**
- * Answers those who ask for this window's cluster, while there is one. The file is looked at and not watched: on a network's disk
- * nobody tells of what another process writes.
- * @param look resolves when the window answers
+ * Responds to requests for this window's cluster. It polls only while a cluster runs here. A file watcher would
+ * not do, because network file systems do not report writes of other machines.
+ * @param pingWindow resolves when the window responds
  */
-export function answerForCluster(owner: Owner, look: () => PromiseLike<unknown>): { dispose(): void } {
-  let timer: NodeJS.Timeout | undefined;
-  let isOver = false;
-  const waitForNext = (): void => {
-    if (isOver || timer !== undefined || owner.directory === undefined) return;
-    timer = setTimeout(async () => {
-      await answerOnce(owner, look).catch(() => {});
-      timer = undefined;
-      waitForNext();
-    }, pollInterval);
+export function serveClusterRequests(
+  owner: Owner,
+  pingWindow: () => PromiseLike<unknown>,
+): { dispose(): void } {
+  const disposed = new AbortController();
+  const { signal } = disposed;
+  let isPolling = false;
+  const poll = async (): Promise<void> => {
+    if (isPolling) return;
+    isPolling = true;
+    while (owner.directory !== undefined && !signal.aborted) {
+      await sleep(pollIntervalMs, undefined, { signal })
+        .then(() => respond(owner, pingWindow, signal))
+        // Usually there is no request file.
+        .catch(() => {});
+    }
+    isPolling = false;
   };
-  const listening = owner.onDidChangeStatus(waitForNext);
-  waitForNext();
+  const subscription = owner.onDidChangeStatus(poll);
+  void poll();
   return {
     dispose: () => {
-      isOver = true;
-      listening.dispose();
-      clearTimeout(timer);
+      subscription.dispose();
+      disposed.abort();
     },
   };
 }
 
-async function answerOnce(owner: Owner, look: () => PromiseLike<unknown>): Promise<void> {
-  const { status, directory } = owner;
-  if (status.kind !== 'running' || directory === undefined) return;
-  const path = join(directory, request);
-  if ((await readFile(path, 'utf8')) !== '') return;
-  const isSeen = await Promise.race([look().then(() => true), pause(windowPatience, false)]);
-  if (isSeen) await writeFile(path, status.bootstrapServers.join(','));
-  else await owner.handOver();
-}
-
-/** Whether a process lives that has the directory: its number stands first in the `.lock` of the server's `directoryLock.ts`. */
+/** Whether another live process has locked the directory. `directoryLock.ts` starts `.lock` with the process ID. */
 export async function isHeld(directory: string): Promise<boolean> {
   const holder = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);
   try {
@@ -94,4 +88,21 @@ export async function isHeld(directory: string): Promise<boolean> {
   } catch {
     return false;
   }
+}
+
+async function respond(
+  owner: Owner,
+  pingWindow: () => PromiseLike<unknown>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { status, directory } = owner;
+  if (status.kind !== 'running' || directory === undefined) return;
+  const path = join(directory, requestFile);
+  if ((await readFile(path, 'utf8')) !== '') return;
+  const hasWindow = await Promise.race([
+    pingWindow().then(() => true),
+    sleep(windowTimeoutMs, false, { signal }),
+  ]);
+  if (hasWindow) await writeFile(path, status.bootstrapServers.join(','));
+  else await owner.handOver();
 }

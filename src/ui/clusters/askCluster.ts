@@ -9,7 +9,7 @@ import { tlsSteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
 /** @returns undefined when the user changes their mind */
-export function askForCluster(
+export function requestCluster(
   draft: ClusterDraft,
   isNew: boolean,
   words: Localizer,

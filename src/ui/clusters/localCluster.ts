@@ -9,7 +9,7 @@ import { type AttachedCluster, Attachment } from '../../clusters/embedded/attach
 import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
 import type { Places } from '../../clusters/embedded/dataPlaces.ts';
 import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
-import { askForCluster } from '../../clusters/embedded/handOver.ts';
+import { requestCluster } from '../../clusters/embedded/handOver.ts';
 import { areMajority } from '../../clusters/embedded/majority.ts';
 import { MemoryCluster, removeForgotten } from '../../clusters/embedded/memoryCluster.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
@@ -211,7 +211,7 @@ export class LocalCluster implements vscode.Disposable {
     const inView = { location: { viewId: 'eddy.explorer' } };
     const bootstrapServers = await vscode.window.withProgress(inView, async () => {
       await removeForgotten(memoryFile);
-      return await askForCluster(options.storage?.directory ?? dirname(memoryFile));
+      return await requestCluster(options.storage?.directory ?? dirname(memoryFile));
     });
     if (bootstrapServers.length === 0) return await this.#startWith(options);
     const owner = vscode.l10n.t('another window or process running Eddy');

@@ -7,7 +7,7 @@ import { testCluster } from '../../connection/examination.ts';
 import { registryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
-import { askForCluster, askForRegistry, askNameAndRights } from './askCluster.ts';
+import { askForRegistry, askNameAndRights, requestCluster } from './askCluster.ts';
 import type { Clusters } from './clusters.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
@@ -27,7 +27,7 @@ export function registerRemoteCommands(
     'eddy.cluster.import': (uri) =>
       importOne(clusters, remotes, examine, uri instanceof vscode.Uri ? uri : undefined, log),
     'eddy.cluster.edit': (row) =>
-      withCluster(remotes, row, (saved) => edit(clusters, remotes, saved, examine, askForCluster)),
+      withCluster(remotes, row, (saved) => edit(clusters, remotes, saved, examine, requestCluster)),
     'eddy.cluster.editRegistry': (row) =>
       withCluster(remotes, idOf(row) ?? clusters.remote?.id, (saved) =>
         edit(clusters, remotes, saved, examine, askForRegistry),
@@ -111,7 +111,7 @@ async function edit(
   remotes: RemoteClusters,
   saved: SavedCluster,
   examine: Examine,
-  ask: typeof askForCluster,
+  ask: typeof requestCluster,
 ): Promise<void> {
   const start = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
   const draft = await askUntilItWorks(start, false, examine, ask);
@@ -128,7 +128,7 @@ async function askUntilItWorks(
   start: ClusterDraft,
   isNew: boolean,
   examine: Examine,
-  askFirst: typeof askForCluster = askForCluster,
+  askFirst: typeof requestCluster = requestCluster,
 ): Promise<ClusterDraft | undefined> {
   let ask = askFirst;
   for (let known = start; ; ) {
@@ -151,7 +151,7 @@ async function askUntilItWorks(
     if (choice === keep) return draft;
     if (choice !== change) return undefined;
     known = draft;
-    ask = failed === 'registry' ? askForRegistry : askForCluster;
+    ask = failed === 'registry' ? askForRegistry : requestCluster;
   }
 }
 

@@ -4,8 +4,12 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import { answerForCluster, askForCluster, type Owner } from '../../../../src/clusters/embedded/handOver.ts';
+import {
+  type Owner,
+  requestCluster,
+  serveClusterRequests,
+} from '../../../../src/clusters/embedded/handOver.ts';
+import { useFakeClock } from '../../fakeClock.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
 const never = new Promise<void>(() => {});
@@ -48,8 +52,8 @@ describe('a cluster that two windows want', () => {
 
   it('stays with the window that answers, and the other one hears where it is', async () => {
     const first = owner();
-    const answering = answerForCluster(first, () => Promise.resolve());
-    assert.deepEqual(await askForCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
+    const answering = serveClusterRequests(first, () => Promise.resolve());
+    assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
     answering.dispose();
     assert.equal(first.stopped, 0);
     assert.deepEqual(await readdir(directory()), ['.lock']);
@@ -57,8 +61,8 @@ describe('a cluster that two windows want', () => {
 
   it('is let go of by a host whose window is gone', async () => {
     const first = owner();
-    const answering = answerForCluster(first, () => never);
-    assert.deepEqual(await askForCluster(directory()), []);
+    const answering = serveClusterRequests(first, () => never);
+    assert.deepEqual(await requestCluster(directory()), []);
     answering.dispose();
     assert.equal(first.stopped, 1);
     assert.deepEqual(await readdir(directory()), []);
@@ -67,33 +71,47 @@ describe('a cluster that two windows want', () => {
   it('is answered for as soon as it runs', async () => {
     const first = owner();
     first.directory = undefined;
-    const answering = answerForCluster(first, () => Promise.resolve());
+    const answering = serveClusterRequests(first, () => Promise.resolve());
     first.directory = directory();
     first.tell();
-    assert.deepEqual(await askForCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
+    assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
     answering.dispose();
   });
 
-  it('is answered for no more by a window that closes while it answers', async () => {
-    const first = owner();
-    const asked: string[] = [];
-    const answering = answerForCluster(first, async () => {
-      asked.push('once');
-      answering.dispose();
+  describe('after dispose', () => {
+    const clock = useFakeClock();
+
+    /** Leaves a request, and disposes the responder while it checks its window. */
+    async function disposeWhileChecking(windowResponse: Promise<void>) {
+      const first = owner();
+      let checks = 0;
+      await writeFile(join(directory(), '.wanted'), '');
+      const responder = serveClusterRequests(first, () => {
+        checks += 1;
+        responder.dispose();
+        return windowResponse;
+      });
+      await clock.advanceUntil(() => checks > 0);
+      await writeFile(join(directory(), '.wanted'), '');
+      await clock.advance(5_000);
+      return { checks, stopped: first.stopped };
+    }
+
+    it('is not polled for again', async () => {
+      assert.deepEqual(await disposeWhileChecking(Promise.resolve()), { checks: 1, stopped: 0 });
     });
-    await askForCluster(directory());
-    await writeFile(join(directory(), '.wanted'), '');
-    await pause(1_200);
-    assert.deepEqual(asked, ['once']);
-    await rm(join(directory(), '.wanted'));
+
+    it('is not stopped when the check of its window times out', async () => {
+      assert.deepEqual(await disposeWhileChecking(never), { checks: 1, stopped: 0 });
+    });
   });
 
   it('is nobody’s when its process has died, at once', async () => {
     host.kill();
     await once(host, 'exit');
     const began = performance.now();
-    assert.deepEqual(await askForCluster(directory()), []);
-    assert.deepEqual(await askForCluster(join(directory(), 'none')), []);
+    assert.deepEqual(await requestCluster(directory()), []);
+    assert.deepEqual(await requestCluster(join(directory(), 'none')), []);
     assert.ok(performance.now() - began < 200);
   });
 });
