@@ -26,3 +26,8 @@ export function secretQuestion(
 export function withSecret(changes: SecretChanges, field: SecretField, text: string): SecretChanges {
   return { ...changes, [field]: text === '' ? null : text };
 }
+
+/** Trims tokens and AWS keys, which never contain spaces. In a password, every character counts. */
+export function normalizeSecret(field: SecretField, text: string): string {
+  return /password|passphrase|clientSecret/.test(field) ? text : text.trim();
+}

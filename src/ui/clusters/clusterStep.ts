@@ -2,7 +2,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
-import { secretQuestion, withSecret } from '../../connection/secretQuestion.ts';
+import { normalizeSecret, secretQuestion, withSecret } from '../../connection/secretQuestion.ts';
 import { type Answer, askChoice, askText, type Step, type StepPlace } from '../common/steps.ts';
 
 export type ClusterStep = Step<ClusterDraft>;
@@ -66,11 +66,13 @@ export function secretStep(
     }
     const { value, mayBeEmpty } = question.kind === 'text' ? question : { value: '', mayBeEmpty: false };
     const needed = words.t('Required to log in.');
-    const problem = (text: string) => (text === '' && !mayBeEmpty ? needed : undefined);
+    const problem = (text: string) =>
+      normalizeSecret(field, text) === '' && !mayBeEmpty ? needed : undefined;
     const answer = await askText({ prompt: asked.prompt, password: true, value, problem }, place);
     if (answer.kind === 'back' && question.kind === 'choice') return await ask(draft, place);
     if (answer.kind !== 'next') return answer;
-    return { kind: 'next', value: { secrets: withSecret(draft.secrets, field, answer.value) } };
+    const secrets = withSecret(draft.secrets, field, normalizeSecret(field, answer.value));
+    return { kind: 'next', value: { secrets } };
   };
   return { isNeeded, ask };
 }

@@ -55,6 +55,7 @@ export interface InputQuestion {
   readonly prompt: string;
   readonly value: string;
   readonly placeholder?: string;
+  /** Hides the text, and keeps its leading and trailing spaces. */
   readonly password?: boolean;
   /** The first part of a text that still has to be typed over: it is selected, and there is no going on before. */
   gap?(text: string): { readonly start: number; readonly end: number } | undefined;
@@ -71,7 +72,6 @@ export function askText(question: InputQuestion, place: StepPlace): Promise<Answ
   input.value = question.value;
   input.placeholder = question.placeholder;
   input.password = question.password ?? false;
-  const problem = (): string | undefined => question.problem?.(input.value.trim());
   const selectGap = (): boolean => {
     const gap = question.gap?.(input.value);
     if (gap !== undefined) input.valueSelection = [gap.start, gap.end];
@@ -84,9 +84,10 @@ export function askText(question: InputQuestion, place: StepPlace): Promise<Answ
     });
     input.onDidAccept(async () => {
       if (selectGap()) return;
-      const value = input.value.trim();
-      input.validationMessage = problem();
-      if (problem() !== undefined) return;
+      const value = input.password ? input.value : input.value.trim();
+      const problem = question.problem?.(value);
+      input.validationMessage = problem;
+      if (problem !== undefined) return;
       if (question.refusal !== undefined) {
         [input.busy, input.enabled] = [true, false];
         const refusal = await question.refusal(value);

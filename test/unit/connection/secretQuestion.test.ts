@@ -1,7 +1,7 @@
 /** What is asked about a secret, and what becomes of the answer. */
 import assert from 'node:assert/strict';
 import { mergedSecrets } from '../../../src/connection/savedCluster.ts';
-import { secretQuestion, withSecret } from '../../../src/connection/secretQuestion.ts';
+import { normalizeSecret, secretQuestion, withSecret } from '../../../src/connection/secretQuestion.ts';
 
 describe('the question for a secret', () => {
   it('wants a password where none is stored, also of a cluster that had no login so far', () => {
@@ -48,5 +48,17 @@ describe('secrets that are stored', () => {
       password: 'a',
     });
     assert.deepEqual(mergedSecrets({ passphrase: 'q' }, withSecret({}, 'passphrase', '')), {});
+  });
+});
+
+describe('normalizeSecret', () => {
+  it('keeps the spaces around a password', () => {
+    for (const field of ['password', 'registry.password', 'passphrase', 'clientSecret'] as const)
+      assert.equal(normalizeSecret(field, ' a b '), ' a b ', field);
+  });
+
+  it('trims a pasted token or key', () => {
+    for (const field of ['token', 'accessKeyId', 'secretAccessKey', 'sessionToken'] as const)
+      assert.equal(normalizeSecret(field, ' ab '), 'ab', field);
   });
 });

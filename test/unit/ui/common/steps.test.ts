@@ -1,0 +1,24 @@
+/** Text prompts of a multi-step input. */
+import assert from 'node:assert/strict';
+import { resetUser, user } from '../fakeVscode.ts';
+
+const { askText } = await import('../../../../src/ui/common/steps.ts');
+const place = { title: 'Connect', step: 1, total: 1 };
+
+describe('askText', () => {
+  afterEach(resetUser);
+
+  it('trims ordinary text', async () => {
+    user.types = ' orders ';
+    assert.deepEqual(await askText({ prompt: 'Name', value: '' }, place), { kind: 'next', value: 'orders' });
+  });
+
+  it('validates and returns a password exactly as it was entered', async () => {
+    user.types = ' secret ';
+    const validated = new Set<string>();
+    const problem = (text: string) => void validated.add(text);
+    const answer = await askText({ prompt: 'Password', value: '', password: true, problem }, place);
+    assert.deepEqual(answer, { kind: 'next', value: ' secret ' });
+    assert.deepEqual([...validated], [' secret ']);
+  });
+});

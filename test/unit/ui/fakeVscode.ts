@@ -1,0 +1,151 @@
+/**
+ * A small fake of the `vscode` module. It records commands, messages and prompts, and everything else is a stub
+ * that does nothing. Importing this file installs it; load the code under test afterwards, with `await import()`.
+ */
+import assert from 'node:assert/strict';
+import { registerHooks } from 'node:module';
+
+registerHooks({
+  resolve: (specifier, context, next) => next(specifier === 'vscode' ? import.meta.url : specifier, context),
+});
+
+export interface PickItem {
+  readonly label: string;
+  readonly picked?: boolean;
+}
+
+/** What the extension has shown since the last `resetUser`, and how the user responds. */
+export const user = {
+  /** For example `error: No such topic.` */
+  messages: [] as string[],
+  quickPicks: [] as (readonly PickItem[])[],
+  /** The label to select in a quick pick, or the button to select in a message. Without one, the user cancels. */
+  selects: undefined as string | undefined,
+  /** The text to enter in an input box. Without one, the user cancels. */
+  types: undefined as string | undefined,
+};
+
+export function resetUser(): void {
+  Object.assign(user, { messages: [], quickPicks: [], selects: undefined, types: undefined });
+}
+
+export const registeredCommands = new Map<string, (...args: unknown[]) => unknown>();
+
+/** Can be called, constructed and iterated, and has every property. */
+export const stub: never = new Proxy(function stubbed() {}, {
+  get(_, key) {
+    if (key === 'then') return undefined;
+    if (key === Symbol.toPrimitive) return () => '';
+    return key === Symbol.iterator ? () => [].values() : stub;
+  },
+  set: () => true,
+  apply: () => stub,
+  construct: () => stub,
+}) as never;
+
+export function withStubs<Members extends object>(members: Members): Members {
+  return new Proxy(members, { get: (target, key) => (key in target ? Reflect.get(target, key) : stub) });
+}
+
+export const commands = {
+  registerCommand(id: string, run: (...args: unknown[]) => unknown): Disposable {
+    assert.ok(!registeredCommands.has(id), `${id} is registered twice`);
+    registeredCommands.set(id, run);
+    return new Disposable(() => registeredCommands.delete(id));
+  },
+  executeCommand: async (id: string, ...args: unknown[]) => await registeredCommands.get(id)?.(...args),
+};
+
+export const window = withStubs({
+  activeTextEditor: undefined,
+  visibleTextEditors: [],
+  tabGroups: withStubs({ all: [] }),
+  createTreeView: () => withStubs({ visible: false }),
+  withProgress: (_options: unknown, run: () => unknown) => run(),
+  showErrorMessage: showMessage('error'),
+  showWarningMessage: showMessage('warning'),
+  showInformationMessage: showMessage('information'),
+  showInputBox: async () => user.types,
+  async showQuickPick(items: readonly (string | PickItem)[], options?: { readonly canPickMany?: boolean }) {
+    const labeled = items.map((item) => (typeof item === 'string' ? { label: item } : item));
+    user.quickPicks.push(labeled);
+    const selected = items[labeled.findIndex(({ label }) => label === user.selects)];
+    return options?.canPickMany ? selected && [selected] : selected;
+  },
+  createInputBox() {
+    const [accepted, hidden] = [new EventEmitter<void>(), new EventEmitter<void>()];
+    const input = withStubs({
+      value: '',
+      onDidAccept: accepted.event,
+      onDidHide: hidden.event,
+      show(): void {
+        input.value = user.types ?? input.value;
+        (user.types === undefined ? hidden : accepted).fire();
+      },
+    });
+    return input;
+  },
+});
+
+export const workspace = withStubs({
+  workspaceFolders: undefined,
+  textDocuments: [],
+  findFiles: async () => [],
+  getConfiguration: () => withStubs({ get: (_key: string, fallback: unknown) => fallback }),
+});
+
+export const l10n = {
+  t: (text: string, ...values: unknown[]) => text.replace(/\{(\d+)\}/g, (_, index) => String(values[index])),
+};
+
+export const env = withStubs({ language: 'en', remoteName: undefined });
+export const extensions = withStubs({ getExtension: () => undefined });
+
+export class Disposable {
+  readonly dispose: () => unknown;
+
+  constructor(dispose: () => unknown) {
+    this.dispose = dispose;
+  }
+
+  static from(...disposables: readonly Disposable[]): Disposable {
+    return new Disposable(() => disposables.map((disposable) => disposable.dispose()));
+  }
+}
+
+export class EventEmitter<Value> {
+  readonly #listeners = new Set<(value: Value) => unknown>();
+
+  readonly event = (listener: (value: Value) => unknown): Disposable => {
+    this.#listeners.add(listener);
+    return new Disposable(() => this.#listeners.delete(listener));
+  };
+
+  fire(value: Value): void {
+    for (const listener of [...this.#listeners]) listener(value);
+  }
+
+  dispose(): void {
+    this.#listeners.clear();
+  }
+}
+
+export {
+  stub as CodeActionKind,
+  stub as debug,
+  stub as languages,
+  stub as ProgressLocation,
+  stub as QuickInputButtons,
+  stub as StatusBarAlignment,
+  stub as TestRunProfileKind,
+  stub as tests,
+  stub as TreeItemCollapsibleState,
+  stub as Uri,
+};
+
+function showMessage(severity: string) {
+  return async (message: string, ...buttons: unknown[]) => {
+    user.messages.push(`${severity}: ${message}`);
+    return buttons.find((button) => button === user.selects);
+  };
+}
