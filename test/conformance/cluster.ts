@@ -11,7 +11,7 @@ import { createInterface } from 'node:readline';
 import kafkajs from 'kafkajs';
 import { parseFault } from '../../src/server/faultArguments.ts';
 import { brokerViews } from './brokerViews.ts';
-import { eventually } from './support.ts';
+import { type CleanUp, eventually } from './support.ts';
 
 const root = join(import.meta.dirname, '../..');
 const startTimeoutMs = 300_000;
@@ -39,6 +39,7 @@ function apacheKafka(release: string): readonly string[] {
 
 let addresses: readonly string[] | undefined;
 let child: ChildProcess | undefined;
+let capture: { readonly pattern: RegExp; readonly lines: string[] } | undefined;
 
 before(async function startCluster() {
   this.timeout(startTimeoutMs);
@@ -86,6 +87,15 @@ export function quorumVoters(): readonly number[] {
 export function residentBytes(): number {
   const status = readFileSync(`/proc/${child?.pid}/status`, 'utf8');
   return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) * 1024;
+}
+
+/** Collects the matching lines of the cluster's log until the test ends, instead of printing them. */
+export function captureLog(clean: CleanUp, pattern: RegExp): readonly string[] {
+  capture = { pattern, lines: [] };
+  clean.defer(async () => {
+    capture = undefined;
+  });
+  return capture.lines;
 }
 
 /** Whether this run may stop and start brokers. */
@@ -226,7 +236,8 @@ async function start(): Promise<readonly string[]> {
   });
   child = started;
   createInterface(started.stderr).on('line', (line) => {
-    if (!happening.test(line)) process.stderr.write(`${line}\n`);
+    if (capture?.pattern.test(line)) capture.lines.push(line);
+    else if (!happening.test(line)) process.stderr.write(`${line}\n`);
   });
   process.once('exit', () => started.kill());
   process.once('SIGTERM', () => process.exit(143));

@@ -63,7 +63,8 @@ export async function collect(
   stream.on('data', (message) => {
     received.push(message);
   });
-  stream.on('error', () => undefined);
+  // Print the error: a test that then waits for records in vain would not show its cause.
+  stream.on('error', (error) => process.stderr.write(`The stream of ${topic} failed: ${error.message}\n`));
   return { received, stream };
 }
 

@@ -7,8 +7,8 @@ import { randomBytes } from 'node:crypto';
 import { encodeRequestFrame } from '../../../src/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { bootstrapServers, isOurs, residentBytes } from '../cluster.ts';
-import { type CleanUp, cleanUp } from '../support.ts';
+import { bootstrapServers, captureLog, isOurs, residentBytes } from '../cluster.ts';
+import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { connectRaw, type RawConnection, software } from './connection.ts';
 import { fetchAll } from './fetching.ts';
 import { batchOf, connectLeader, createRawTopic, produce, valuesIn } from './topics.ts';
@@ -20,6 +20,15 @@ const maxRequestBytes = 104_857_600;
 describe('bad input', function () {
   this.timeout(60_000);
   const clean = cleanUp();
+  let log: readonly string[];
+
+  beforeEach(() => {
+    log = captureLog(clean, /^eddy: broker \d+ closed the connection/);
+  });
+
+  async function expectLogLine(): Promise<void> {
+    if (isOurs()) await eventually('the reason in the log', () => log[0]);
+  }
 
   const closed: readonly (readonly [string, () => Buffer])[] = [
     ['an HTTP request', () => Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')],
@@ -48,6 +57,7 @@ describe('bad input', function () {
       connection.write(bytes());
       await connection.closed;
       assert.equal(connection.waiting, 0, 'without an answer');
+      await expectLogLine();
       await serves(clean);
     });
   }
@@ -58,6 +68,7 @@ describe('bad input', function () {
     connection.write(framed(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff])));
     assert.equal((await good()).errorCode, 0);
     await connection.closed;
+    await expectLogLine();
   });
 
   it('a thousand frames of random bytes', async () => {
