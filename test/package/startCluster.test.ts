@@ -4,9 +4,9 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Cluster, startCluster as StartCluster } from '../../src/package/index.d.cts';
+import { eventually } from '../conformance/support.ts';
 import { temporaryDirectory } from '../unit/server/temporaryDirectory.ts';
 
 const entry = join(import.meta.dirname, '..', '..', 'dist', 'package', 'index.cjs');
@@ -76,9 +76,11 @@ describe('startCluster', function () {
     await using cluster = await open({ brokers: 3 });
     const admin = clientOf(cluster).admin();
     await admin.connect();
-    const untilServing = async (count: number): Promise<void> => {
-      while ((await admin.describeCluster()).brokers.length !== count) await sleep(200);
-    };
+    const untilServing = (count: number) =>
+      eventually(
+        `${count} brokers`,
+        async () => (await admin.describeCluster()).brokers.length === count || undefined,
+      );
     await cluster.slow(2, 20);
     await cluster.isolate(3);
     await untilServing(2);

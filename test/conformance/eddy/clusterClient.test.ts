@@ -1,6 +1,5 @@
 /** What the explorer and the panel ask, as the product's own client asks it. */
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { isOurs, quorumVoters } from '../cluster.ts';
@@ -252,7 +251,6 @@ describe("the product's client", function () {
       from: 'earliest',
       partitions: [{ topic, partition: 1, offset: 2 }],
     });
-    await sleep(300);
     await put(0, 'other partition');
     await put(1, 'd');
     await latest.count(2);
@@ -311,8 +309,10 @@ describe("the product's client", function () {
     assert.equal(left.state, 'Empty');
     await put('second');
     const second = await read(clean, client, { groupId, topics: [topic], from: 'earliest' });
-    await second.count(3);
-    await sleep(300);
+    await eventually(
+      'no lag',
+      async () => (await client.describeGroup(groupId)).partitions.every(({ lag }) => lag === 0) || undefined,
+    );
     assert.deepEqual(
       second.records.map((record) => text(record.value)),
       ['second', 'second', 'second'],

@@ -109,6 +109,7 @@ describe('practice consumers', function () {
     const [consumer] = team(1, unique('paced'), topic, { messagesPerSecond: 0 });
     assert.ok(consumer);
     await eventually('consuming', () => consumer.state.phase === 'consuming' || undefined);
+    // No event signals that nothing is processed.
     await sleep(500);
     assert.equal(consumer.state.processed, 0);
     const paced = Date.now();
@@ -132,7 +133,6 @@ describe('practice consumers', function () {
     await victim.kill();
     const killed = Date.now();
     assert.equal(victim.state.phase, 'killed');
-    await sleep(1_000);
     assert.equal(
       (await client.describeGroup(groupId)).members.length,
       3,

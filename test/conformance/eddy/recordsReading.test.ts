@@ -1,6 +1,5 @@
 /** What the Messages view finds in real logs: with one busy partition of many, compacted, and written by clocks that differ. */
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
 import type { RecordsFrom } from '../../../src/dashboard/messages/recordsProtocol.ts';
@@ -56,13 +55,17 @@ describe('The Messages view', function () {
     const configs = { 'cleanup.policy': 'compact', 'segment.ms': '500', 'min.cleanable.dirty.ratio': '0.01' };
     await client.createTopic({ name: topic, partitions: 1, replicationFactor: 3, configs });
     clean.defer(() => client.deleteTopics([topic]));
-    const send = (keys: readonly string[]) =>
-      client.produce(keys.map((key) => ({ topic, partition: 0, key: bytes(key), value: bytes(key) })));
+    // Segments roll by record timestamps, so each call starts a new segment.
+    let timestamp = Date.now() - 60_000;
+    const send = (keys: readonly string[]) => {
+      timestamp += 600;
+      return client.produce(
+        keys.map((key) => ({ topic, partition: 0, key: bytes(key), value: bytes(key), timestamp })),
+      );
+    };
     await send(Array.from({ length: 100 }, (_, index) => `rare-${index}`));
-    await sleep(600);
     for (let round = 0; round < 4; round++) {
       await send(Array.from({ length: 5_000 }, (_, index) => `hot-${index % 2}`));
-      await sleep(600);
     }
     await send(['hot-0', 'hot-1']);
     const kept = await eventually(

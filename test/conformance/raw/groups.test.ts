@@ -72,12 +72,13 @@ describe('classic group: rebalances', function () {
       const { groups } = await member.connection.request(describeGroupsApi, 5, request);
       return groups[0]?.groupState;
     };
-    await sleep(3000);
+    // Use up part of the session, so that the heartbeat has something to extend.
+    await sleep(2000);
     assert.equal(await state(), 'Stable');
+    const heartbeatAt = performance.now();
     assert.equal(await member.heartbeat(), 0);
-    await sleep(4000);
-    assert.equal(await state(), 'Stable', 'the heartbeat gave it another six seconds');
-    await eventually('empty', async () => ((await state()) === 'Empty' ? true : undefined), 10_000);
+    await eventually('empty', async () => ((await state()) === 'Empty' ? true : undefined), 14_000);
+    assert.ok(performance.now() - heartbeatAt > 5900, 'the heartbeat gave it another six seconds');
     assert.equal(await member.heartbeat(), 25);
   });
 
