@@ -1,8 +1,8 @@
 /**
- * `npm test`: builds, packages, and runs every test but interop, fast ones first. Ends with "N passed, N failed",
- * and with exit code 1 when anything failed or a suite could not run.
+ * `npm test`: builds, checks, and runs every test except interop and soak. `node test/run.ts SUITE…` runs only the named suites,
+ * with the same settings. Ends with "N passed, N failed", and with exit code 1 if anything failed or a suite could not run.
  */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -10,149 +10,205 @@ import { join } from 'node:path';
 import { installCodeServer } from '../scripts/codeServer.ts';
 import { packagedVsix } from '../scripts/package.ts';
 
-interface Suite {
-  readonly name: string;
-  /** Each part is a mocha of its own. They run at the same time, which is worth it where tests mostly wait. */
-  readonly parts: readonly (readonly string[])[];
-  readonly timeoutMs: number;
-  /** How often a failed test may be tried again: only where other people's programs set the pace. */
-  readonly retries: number;
-}
-
-const suites: readonly Suite[] = [
-  { name: 'tidy', parts: [['test/tidy.test.ts']], timeoutMs: 60_000, retries: 0 },
-  {
-    name: 'unit',
-    parts: [['test/unit/[a-m]*/**/*.test.ts'], ['test/unit/[n-z]*/**/*.test.ts', 'test/unit/*.test.ts']],
-    timeoutMs: 60_000,
-    retries: 0,
-  },
-  { name: 'simulation', parts: [['test/simulation/**/*.test.ts']], timeoutMs: 120_000, retries: 0 },
-  {
-    name: 'conformance',
-    parts: [
-      ['test/conformance/eddy/[a-n]*.test.ts'],
-      ['test/conformance/eddy/[o-z]*.test.ts'],
-      ['test/conformance/*.test.ts', 'test/conformance/{kafkajs,platformatic,raw}/**/*.test.ts'],
-      ['test/package/*.test.ts'],
-    ],
-    timeoutMs: 120_000,
-    retries: 2,
-  },
-];
-
-/** Its files are run one by one: see `runEndToEnd`. */
-const endToEnd: Suite = { name: 'e2e', parts: [], timeoutMs: 300_000, retries: 0 };
-
-const wanted = process.argv.slice(2);
-const root = join(import.meta.dirname, '..');
-const results = mkdtempSync(join(tmpdir(), 'eddy-test-'));
-let passed = 0;
-/** Said again at the end, since the parts print much. */
-const failed: string[] = [];
-const triedAgain: string[] = [];
-
-if (wanted.length === 0 || wanted.includes('e2e')) {
-  step('package', ['npm', 'run', '--silent', 'package']);
-  process.env.EDDY_VSIX = packagedVsix;
-  // Once, before several runs need it at the same time.
-  installCodeServer((line) => process.stdout.write(`${line}\n`));
-}
-if (wanted.length === 0) {
-  step('types', ['npm', 'run', '--silent', 'check:types']);
-  step('lint', ['npm', 'run', '--silent', 'check:lint']);
-  step('dead code', ['npm', 'run', '--silent', 'check:dead']);
-}
-// The simulation only computes, and the conformance tests mostly wait.
-for (const together of [['tidy'], ['unit'], ['simulation', 'conformance']]) {
-  const names = together.filter((name) => wanted.length === 0 || wanted.includes(name));
-  await Promise.all(suites.filter(({ name }) => names.includes(name)).map(runSuite));
-}
-if (wanted.length === 0 || wanted.includes('e2e')) await runEndToEnd();
-rmSync(results, { recursive: true, force: true });
-
-for (const test of triedAgain) process.stdout.write(`\ntried again: ${test}\n`);
-for (const test of failed) process.stdout.write(`\nfailed: ${test}\n`);
-process.stdout.write(`\n${passed} passed, ${failed.length} failed\n`);
-process.exit(failed.length === 0 && passed > 0 ? 0 : 1);
-
-/** Something that is not a mocha suite: it passes or it fails. */
-function step(name: string, [command = '', ...args]: readonly string[]): void {
-  process.stdout.write(`\n== ${name}\n`);
-  const { status } = spawnSync(command, args, { cwd: root, stdio: 'inherit' });
-  if (status === 0) passed += 1;
-  else failed.push(name);
-}
-
-async function runSuite(suite: Suite): Promise<void> {
-  process.stdout.write(`\n== ${suite.name}\n`);
-  await Promise.all(suite.parts.map((files, part) => runMocha(suite, files, part).then(count)));
-}
-
-/**
- * Two workbenches at a time, the longest files first. The steps of a file build on each other, so a step cannot be tried again:
- * the file ends at its first failure, and is run once more in a new workbench.
- */
-async function runEndToEnd(): Promise<void> {
-  process.stdout.write('\n== e2e\n');
-  const sizeOf = (file: string): number => statSync(join(root, file)).size;
-  const files = globSync('test/e2e/*.test.ts', { cwd: root }).sort((a, b) => sizeOf(b) - sizeOf(a));
-  let part = 0;
-  const run = (file: string): Promise<Result> => runMocha(endToEnd, [file, '--bail'], ++part);
-  const work = async (): Promise<void> => {
-    for (let file = files.shift(); file !== undefined; file = files.shift()) {
-      const first = await run(file);
-      count(first.failed.length === 0 ? first : { ...(await run(file)), triedAgain: first.failed });
-    }
-  };
-  await Promise.all([work(), work()]);
-}
-
-function count(result: Result): void {
-  passed += result.passed;
-  failed.push(...result.failed);
-  triedAgain.push(...result.triedAgain);
-}
-
-/**
- * Counts what mocha counts; a run that ends without a result has failed, whatever its exit code says. What the first
- * part says is shown at once, and what others say when they have ended.
- */
-async function runMocha(
-  { name, timeoutMs, retries }: Suite,
-  files: readonly string[],
-  part: number,
-): Promise<Result> {
-  const report = join(results, `${name}-${part}.json`);
-  const mocha = join(root, 'node_modules', 'mocha', 'bin', 'mocha.js');
-  const settings = ['--exit', '--timeout', String(timeoutMs), '--retries', String(retries)];
-  const reporter = ['--reporter', join(root, 'test', 'reporter.cjs')];
-  const output = part === 0 ? 'inherit' : 'pipe';
-  const child = spawn(process.execPath, [mocha, ...settings, ...reporter, ...files], {
-    cwd: root,
-    stdio: ['ignore', output, output],
-    env: { ...process.env, EDDY_TEST_REPORT: report },
-  });
-  const said: string[] = [];
-  child.stdout?.setEncoding('utf8').on('data', (text: string) => said.push(text));
-  child.stderr?.setEncoding('utf8').on('data', (text: string) => said.push(text));
-  const [status] = await once(child, 'close');
-  process.stdout.write(said.join(''));
-  const result = readResult(report);
-  const isUnexplained = result.failed.length === 0 && (result.passed === 0 || status !== 0);
-  return isUnexplained ? { ...result, failed: [`${name}: ${files[0]}`] } : result;
-}
-
 interface Result {
   readonly passed: number;
   readonly failed: readonly string[];
-  readonly triedAgain: readonly string[];
 }
 
-function readResult(report: string): Result {
+/** One process. */
+interface Job {
+  readonly suite: string;
+  readonly run: () => Promise<Result>;
+}
+
+const root = join(import.meta.dirname, '..');
+const endToEndTimeoutMs = 300_000;
+/** Conformance tests start the command line hundreds of times. The bundle starts several times faster than the sources. */
+const builtCluster = { EDDY_CLUSTER: process.env.EDDY_CLUSTER ?? 'dist' };
+
+/** Jobs that keep a core busy. They run two at a time, the longest first. */
+const computingJobs: readonly Job[] = [
+  mochaJob('simulation', ['test/simulation/**/*.test.ts']),
+  mochaJob('unit', ['test/unit/**/*.test.ts', '--ignore', 'test/unit/{broker,client,host}/**']),
+  mochaJob('unit', ['test/unit/broker/**/*.test.ts']),
+  mochaJob('soak', ['test/simulation/{cluster,transactions,*Group}.test.ts'], { EDDY_SOAK: '1' }),
+  scriptJob('types', 'check:types'),
+  scriptJob('dead-code', 'check:dead'),
+  scriptJob('lint', 'check:lint'),
+  mochaJob('tidy', ['test/tidy.test.ts']),
+];
+
+/** Jobs that mostly wait for timeouts of the protocol. They all run at the same time, after the build. */
+const waitingJobs: readonly Job[] = [
+  mochaJob('unit', ['test/unit/{client,host}/**/*.test.ts']),
+  mochaJob('conformance', ['test/conformance/*.test.ts'], builtCluster),
+  mochaJob(
+    'conformance',
+    ['test/conformance/*/**/*.test.ts', '--ignore', '**/conformance/eddy/**'],
+    builtCluster,
+  ),
+  mochaJob('conformance', ['test/conformance/eddy/[a-f]*.test.ts'], builtCluster),
+  mochaJob(
+    'conformance',
+    ['test/conformance/eddy/**/*.test.ts', '--ignore', '**/eddy/[a-f]*.test.ts'],
+    builtCluster,
+  ),
+  mochaJob('package', ['test/package/**/*.test.ts']),
+  mochaJob('soak', ['test/conformance/eddy/crashes.test.ts'], { ...builtCluster, EDDY_SOAK: '1' }),
+];
+
+const suites = [...new Set([...computingJobs, ...waitingJobs].map(({ suite }) => suite)), 'e2e'];
+const selected = process.argv.length > 2 ? process.argv.slice(2) : suites.filter((suite) => suite !== 'soak');
+const unknown = selected.filter((suite) => !suites.includes(suite));
+if (unknown.length > 0) {
+  process.stderr.write(`Unknown suite: ${unknown.join(', ')}. The suites are ${suites.join(', ')}.\n`);
+  process.exit(2);
+}
+
+// The cache saves type stripping and compilation in every process and thread, but it makes coverage imprecise.
+if (!process.env.NODE_V8_COVERAGE) process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
+
+const reportDirectory = mkdtempSync(join(tmpdir(), 'eddy-test-'));
+let reportCount = 0;
+const outcomes: (Result & { readonly suite: string; readonly startMs: number; readonly endMs: number })[] =
+  [];
+const retried: string[] = [];
+
+const isSelected = ({ suite }: Job): boolean => selected.includes(suite);
+await Promise.all([
+  runJobs(computingJobs.filter(isSelected), 2),
+  build().then(() => runJobs(waitingJobs.filter(isSelected), waitingJobs.length)),
+]);
+if (selected.includes('e2e')) await runEndToEnd();
+rmSync(reportDirectory, { recursive: true, force: true });
+process.exitCode = printSummary() ? 0 : 1;
+
+/** Builds what the selected suites need. */
+async function build(): Promise<void> {
+  if (selected.includes('e2e')) {
+    await runJobs([scriptJob('build', 'package')], 1);
+  } else if (['conformance', 'package', 'soak'].some((suite) => selected.includes(suite))) {
+    await runJobs([scriptJob('build', 'build', '--', '--production')], 1);
+  }
+}
+
+/** Runs two workbenches at a time, the longest files first. */
+async function runEndToEnd(): Promise<void> {
+  process.env.EDDY_VSIX = packagedVsix;
+  // Install it before several processes need it at the same time.
+  installCodeServer((line) => process.stdout.write(`${line}\n`));
+  const sizeOf = (file: string): number => statSync(join(root, file)).size;
+  const files = globSync('test/e2e/*.test.ts', { cwd: root }).sort((a, b) => sizeOf(b) - sizeOf(a));
+  await runJobs(files.map(endToEndJob), 2);
+}
+
+/**
+ * The tests of a file depend on each other, so a single test cannot be retried. The file stops at its first failure, and runs once
+ * more in a new workbench. No other suite has a retry.
+ */
+function endToEndJob(file: string): Job {
+  const { suite, run } = mochaJob('e2e', [file, '--bail', '--timeout', String(endToEndTimeoutMs)]);
+  return {
+    suite,
+    async run() {
+      const first = await run();
+      retried.push(...first.failed);
+      return first.failed.length === 0 ? first : await run();
+    },
+  };
+}
+
+async function runJobs(jobs: readonly Job[], concurrency: number): Promise<void> {
+  const queue = jobs.values();
+  const work = async (): Promise<void> => {
+    for (const { suite, run } of queue) {
+      const startMs = performance.now();
+      const result = await run();
+      outcomes.push({ ...result, suite, startMs, endMs: performance.now() });
+    }
+  };
+  await Promise.all(Array.from({ length: concurrency }, work));
+}
+
+/** An npm script, which counts as one test. */
+function scriptJob(suite: string, ...args: readonly string[]): Job {
+  return {
+    suite,
+    async run() {
+      const succeeded = await runProcess(suite, 'npm', ['run', '--silent', ...args], {});
+      return succeeded ? { passed: 1, failed: [] } : { passed: 0, failed: [suite] };
+    },
+  };
+}
+
+/** A mocha process with the settings in package.json. It has failed if it ends without a report, whatever its exit code is. */
+function mochaJob(suite: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Job {
+  const title = `${suite}: ${args[0]}`;
+  const mocha = ['node_modules/mocha/bin/mocha.js', '--reporter', join(root, 'test/reporter.cjs')];
+  return {
+    suite,
+    async run() {
+      const report = join(reportDirectory, `${++reportCount}.json`);
+      const succeeded = await runProcess(title, process.execPath, [...mocha, ...args], {
+        ...env,
+        EDDY_TEST_REPORT: report,
+      });
+      const result = readReport(report);
+      const isUnexplained = result.failed.length === 0 && (result.passed === 0 || !succeeded);
+      return isUnexplained ? { ...result, failed: [title] } : result;
+    },
+  };
+}
+
+/** Prints the output when the process has ended, so that parallel jobs do not mix their lines. Returns whether it succeeded. */
+async function runProcess(
+  title: string,
+  command: string,
+  args: readonly string[],
+  env: NodeJS.ProcessEnv,
+): Promise<boolean> {
+  const startMs = performance.now();
+  const child = spawn(command, args, {
+    cwd: root,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, ...env },
+  });
+  const output: string[] = [];
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding('utf8').on('data', (text: string) => output.push(text));
+  const [status] = await once(child, 'close');
+  process.stdout.write(`\n== ${title} (${formatSeconds(performance.now() - startMs)})\n${output.join('')}`);
+  return status === 0;
+}
+
+function readReport(report: string): Result {
   try {
     return JSON.parse(readFileSync(report, 'utf8')) as Result;
   } catch {
-    return { passed: 0, failed: [], triedAgain: [] };
+    return { passed: 0, failed: [] };
   }
+}
+
+/** Returns whether the run has passed. */
+function printSummary(): boolean {
+  const lines = ['', '== time from the first start to the last end of each suite (suites overlap)'];
+  for (const suite of new Set(outcomes.map((outcome) => outcome.suite))) {
+    const jobs = outcomes.filter((outcome) => outcome.suite === suite);
+    const durationMs =
+      Math.max(...jobs.map(({ endMs }) => endMs)) - Math.min(...jobs.map(({ startMs }) => startMs));
+    lines.push(`${suite.padEnd(12)}${formatSeconds(durationMs).padStart(6)}`);
+  }
+  lines.push(`${'total'.padEnd(12)}${formatSeconds(performance.now()).padStart(6)}`);
+  const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
+  const failed = outcomes.flatMap((outcome) => outcome.failed);
+  lines.push(
+    ...retried.map((test) => `\ntried again: ${test}`),
+    ...failed.map((test) => `\nfailed: ${test}`),
+  );
+  process.stdout.write(`${lines.join('\n')}\n\n${passed} passed, ${failed.length} failed\n`);
+  return failed.length === 0 && passed > 0;
+}
+
+function formatSeconds(durationMs: number): string {
+  return `${Math.round(durationMs / 1000)} s`;
 }

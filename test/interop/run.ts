@@ -77,7 +77,7 @@ async function protocol(): Promise<Outcome> {
 }
 
 /**
- * As in `npm test`, a test may be tried again twice: other people's clients, and three JVMs on a small machine, set the
+ * A test may be retried twice: other people's clients, and three JVMs on a small machine, set the
  * pace. A run that ends without its summary, or with an exit code that its summary does not explain, has failed.
  */
 async function tests(cluster: string, ...files: readonly string[]): Promise<Outcome> {

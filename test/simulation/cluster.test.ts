@@ -1,28 +1,32 @@
 /**
  * Whole clusters under loss, delay, partitions, crashes and restarts, each history a function of its seed. The checkers
- * fail a history that loses an acknowledged record; here one seed of each climate runs beside as many others, some
- * in which power is cut, and some once more in little memory.
+ * fail a history that loses an acknowledged record; this file runs one seed of each climate, some seeds with
+ * power cuts, and some with little memory. A soak run adds as many extra seeds.
  */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
 import { climateCount, climateOf } from './climates.ts';
 import type { SimulationResult } from './clusterSimulator.ts';
-import { type History, type HistoryOutcome, runHistories } from './histories.ts';
+import {
+  firstExtraSeed,
+  type History,
+  type HistoryOutcome,
+  runHistories,
+  runsExtraSeeds,
+} from './histories.ts';
 
 const durationMs = 6_000;
 /** So little that records must go all the time; what nobody may drop, such as metadata, still fits. */
 const memoryLimitBytes = 260_000;
-/** The same in every run, as in property tests; `EDDY_SEED=N` tries others. */
-const start = Number(process.env.EDDY_SEED ?? 1_000);
 const known = seedsFrom(1).map(historyOf);
-const others = seedsFrom(start).map(historyOf);
+const others = runsExtraSeeds ? seedsFrom(firstExtraSeed).map(historyOf) : [];
 /** In which nodes lose what their disks have not synced. */
 const cut = [12, 14, 16].map(historyOf);
-const otherCut = firstWithPowerCuts(start, 3).map(historyOf);
+const otherCut = runsExtraSeeds ? firstWithPowerCuts(firstExtraSeed, 3).map(historyOf) : [];
 const capped = [41, 46, 58].map((seed) => ({ ...historyOf(seed), memoryLimitBytes }));
 const otherCapped = others.slice(0, 3).map((history) => ({ ...history, memoryLimitBytes }));
 
-describe(`simulation of the cluster, other seeds from ${start}`, function () {
+describe('simulation of the cluster', function () {
   this.timeout(300_000);
   const outcomes = new Map<History, HistoryOutcome>();
 

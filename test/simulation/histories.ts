@@ -7,6 +7,13 @@ import { Worker } from 'node:worker_threads';
 import type { SimulationOptions, SimulationResult } from './clusterSimulator.ts';
 import type { Mutation } from './mutations/installMutation.ts';
 
+/**
+ * The first of the extra seeds, which run in addition to the seeds that a test lists. They run only in `npm run test:soak`, which
+ * always uses the same ones, and with `EDDY_SEED=N`.
+ */
+export const firstExtraSeed = Number(process.env.EDDY_SEED ?? 1_000);
+export const runsExtraSeeds = process.env.EDDY_SOAK === '1' || process.env.EDDY_SEED !== undefined;
+
 export interface History extends SimulationOptions {
   /** Whether the whole trace is wanted, or its last line only. */
   readonly trace: boolean;

@@ -1,7 +1,7 @@
 /** Tests of histories in which one more kind of client takes part: each seed keeps every promise. */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';
-import { type HistoryOutcome, runHistories } from './histories.ts';
+import { firstExtraSeed, type HistoryOutcome, runHistories, runsExtraSeeds } from './histories.ts';
 
 const durationMs = 6_000;
 const flags = {
@@ -13,15 +13,15 @@ const flags = {
 
 /**
  * Adds a test for each seed to the suite around it.
- * @param known seeds that run beside as many fresh ones
+ * @param known the seeds that always run; a soak run adds as many extra seeds
  * @returns once they ran, the traces of the known ones
  */
 export function itKeepsEveryPromise(
   known: readonly number[],
   clients: keyof typeof flags,
 ): () => readonly (readonly string[])[] {
-  const start = Number(process.env.EDDY_SEED ?? 1_000);
-  const seeds = [...known, ...known.map((_, index) => start + index)];
+  const extra = runsExtraSeeds ? known.map((_, index) => firstExtraSeed + index) : [];
+  const seeds = [...known, ...extra];
   const outcomes = new Map<number, HistoryOutcome>();
 
   before(async () => {

@@ -13,7 +13,8 @@ import { describeTopic, type RawTopic, valuesIn } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { KeptCluster } from './keptCluster.ts';
 
-const kills = 20;
+/** `npm run test:soak` sets the variable. */
+const kills = process.env.EDDY_SOAK === '1' ? 20 : 4;
 const groupId = 'crash.group';
 
 describe('a cluster on disk whose process is killed', function () {
@@ -53,6 +54,7 @@ describe('a cluster on disk whose process is killed', function () {
         () => sent.left + sent.right > before || undefined,
         60_000,
       );
+      // Crash at a random point of the load.
       await sleep(Math.random() * 500);
       await cluster.end('SIGKILL');
       await cluster.start();

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { CleanUp } from '../support.ts';
+import { cli } from './terminal.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const firstPort = 21_000;
@@ -65,7 +66,7 @@ export class KeptCluster {
   }
 
   async #spawn(port: number): Promise<void> {
-    const command = ['src/cli/cli.ts', 'broker', '--port', String(port), '--data-dir', this.directory];
+    const command = [cli, 'broker', '--port', String(port), '--data-dir', this.directory];
     const child = spawn(process.execPath, [...command, ...this.#arguments], {
       cwd: root,
       stdio: ['pipe', 'pipe', 'pipe'],
