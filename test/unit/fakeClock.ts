@@ -6,11 +6,11 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 export interface FakeClock {
   /** Advances the time by one millisecond per turn of the event loop, so that promises settle between timers. */
   advance(durationMs: number): Promise<void>;
-  /** Advances the time until the condition holds. Fails after a minute of fake time. */
+  /** Advances the time until the condition holds. The limit is real time, because the condition may need real I/O. */
   advanceUntil(condition: () => boolean): Promise<void>;
 }
 
-const maxWaitMs = 60_000;
+const maxWaitSeconds = 30;
 
 /** Installs the clock for each test of the enclosing `describe`. Call it before hooks that start timers. */
 export function useFakeClock(): FakeClock {
@@ -49,9 +49,9 @@ async function advance(durationMs: number): Promise<void> {
 }
 
 async function advanceUntil(condition: () => boolean): Promise<void> {
-  for (let elapsedMs = 0; !condition(); elapsedMs++) {
-    if (elapsedMs === maxWaitMs)
-      throw new Error(`Still false after ${maxWaitMs} ms of fake time: ${condition}`);
+  const deadline = process.uptime() + maxWaitSeconds;
+  while (!condition()) {
+    if (process.uptime() > deadline) throw new Error(`Still false after ${maxWaitSeconds} s: ${condition}`);
     await advance(1);
   }
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
-import { isOurs, quorumVoters } from '../cluster.ts';
+import { captureLog, isOurs, quorumVoters } from '../cluster.ts';
 import { connectProducer } from '../kafkajs/clients.ts';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
 import { bytes, newTopic, openClient, read, text } from './clients.ts';
@@ -232,6 +232,7 @@ describe("the product's client", function () {
       ['one', 'two'],
     );
     // Nobody says that it was refused; the broker closes the connection, and the next send finds another.
+    captureLog(clean, /closed the connection .*: the request failed/);
     await client.produce(large, { acks: '0' });
     assert.equal((await client.produce([{ topic, value: bytes('three') }]))[0]?.offset, 2);
   });

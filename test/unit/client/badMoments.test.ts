@@ -70,8 +70,10 @@ describe('a client', () => {
   it('has deleted a topic, although another client has it created again at once', async () => {
     const [before, after] = ['AAAAAAAAAAAAAAAAAAAABw', 'AAAAAAAAAAAAAAAAAAAACA'];
     let topicId = before;
+    let pollsAfterDeletion = 0;
     await connect(
       answers(metadataApi, 12, () => {
+        if (topicId === after) pollsAfterDeletion++;
         const metadata = broker.metadata('t');
         return { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, topicId })) };
       }),
@@ -80,9 +82,8 @@ describe('a client', () => {
         return { responses: [{ name: 't', topicId: zeroUuid, errorCode: 0, errorMessage: null }] };
       }),
     );
-    const began = performance.now();
     await client.deleteTopics(['t']);
-    assert.ok(performance.now() - began < 2_000, `${performance.now() - began} ms`);
+    assert.equal(pollsAfterDeletion, 1);
   });
 
   it('goes on when the clock is set back', async () => {
@@ -426,8 +427,7 @@ describe('a member of a group whose coordinator falls silent', () => {
     broker.close();
   });
 
-  it('joins again once its session must be over', async function () {
-    this.timeout(8_000);
+  it('joins again once its session must be over', async () => {
     await join(heartbeatApi, 300);
     await until('JoinGroup', 2);
   });
@@ -437,8 +437,7 @@ describe('a member of a group whose coordinator falls silent', () => {
     await until('FindCoordinator', 2);
   });
 
-  it('does not put off its end by commits that have piled up', async function () {
-    this.timeout(15_000);
+  it('does not put off its end by commits that have piled up', async () => {
     await join(offsetCommitApi, 1_200);
     await until('OffsetCommit', 3);
     await reader.close();

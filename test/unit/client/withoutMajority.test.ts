@@ -1,6 +1,7 @@
 /** Publishing to the embedded cluster while two of its three brokers are dead, and giving up a send that waits. */
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { EventEmitter, once } from 'node:events';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { SendError } from '../../../src/client/produce/sendError.ts';
 import { areMajority } from '../../../src/clusters/embedded/majority.ts';
@@ -93,16 +94,18 @@ describe('a send that is cancelled', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
   let isSilent = true;
+  const requests = new EventEmitter();
 
   beforeEach(async () => {
     isSilent = true;
     broker = await FakeBroker.start(
       answers(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: 7, producerEpoch: 0 })),
-      answers(produceApi, 7, () =>
-        isSilent
+      answers(produceApi, 7, () => {
+        requests.emit('produce');
+        return isSilent
           ? undefined
-          : { responses: [{ name: 't', topicId: '', partitionResponses: [acknowledged] }] },
-      ),
+          : { responses: [{ name: 't', topicId: '', partitionResponses: [acknowledged] }] };
+      }),
     );
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
   });
@@ -117,13 +120,11 @@ describe('a send that is cancelled', () => {
     const records = [{ topic: 't', value }];
     const one = reasonOf(client.produce(records, { signal: first.signal }));
     const two = reasonOf(client.produce(records, { signal: second.signal }));
-    await sleep(200);
-    const began = performance.now();
+    await once(requests, 'produce');
     second.abort();
-    assert.equal((await two).name, 'CANCELLED');
+    assert.equal((await Promise.race([two, nextTurn()]))?.name, 'CANCELLED');
     first.abort();
-    assert.equal((await one).name, 'CANCELLED');
-    assert.ok(performance.now() - began < 500, `${performance.now() - began} ms`);
+    assert.equal((await Promise.race([one, nextTurn()]))?.name, 'CANCELLED');
     isSilent = false;
     assert.equal((await client.produce(records))[0]?.offset, 5);
   });

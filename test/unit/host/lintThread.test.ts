@@ -2,6 +2,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { LintThread } from '../../../src/host/lintThread.ts';
+import type { ScanProgress } from '../../../src/lint/control.ts';
+import { useFakeClock } from '../fakeClock.ts';
 import { TestFolder } from '../lint/files.ts';
 
 const hangingWorker = `const { parentPort } = require('node:worker_threads');
@@ -13,8 +15,12 @@ parentPort.on('message', ({ id, folder, paths, excluded }) => {
   parentPort.postMessage({ kind: 'scanned', id, result: { skipped: excluded } });
 });`;
 
-describe('the thread of the linter', function () {
-  this.timeout(30_000);
+describe('the thread of the linter', () => {
+  const clock = useFakeClock();
+  /** Time passes only while the worker hangs, so a slow start cannot trigger the watchdog. */
+  const progress = ({ path }: ScanProgress): void => {
+    if (path?.startsWith('hang')) void clock.advance(1_500);
+  };
   const folder = new TestFolder();
   let thread: LintThread;
   beforeEach(() => {
@@ -28,7 +34,7 @@ describe('the thread of the linter', function () {
   });
 
   it('repeats a scan without the file on which it hangs, and skips that file until it is saved', async () => {
-    const { skipped } = await thread.scan(folder.root, { paths: ['a.ts', 'hang.ts', 'b.ts'] });
+    const { skipped } = await thread.scan(folder.root, { paths: ['a.ts', 'hang.ts', 'b.ts'], progress });
     assert.deepEqual(skipped, ['hang.ts']);
     assert.equal((await thread.namesIn(folder.root, 'hang.ts', '')).passedBy, 'incomplete');
     folder.write({ 'hang.ts': 'saved' });
@@ -37,6 +43,9 @@ describe('the thread of the linter', function () {
 
   it('gives up with the reason after three restarts', async () => {
     const paths = ['hang1.ts', 'hang2.ts', 'hang3.ts', 'hang4.ts'];
-    await assert.rejects(thread.scan(folder.root, { paths }), /the linter made no progress for 1\.5 s/);
+    await assert.rejects(
+      thread.scan(folder.root, { paths, progress }),
+      /the linter made no progress for 1\.5 s/,
+    );
   });
 });

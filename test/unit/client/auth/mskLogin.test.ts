@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
+import { mock } from 'node:test';
 import { regionOf, signedLogin } from '../../../../src/client/auth/mskLogin.ts';
 import { Wire } from '../../../../src/client/connection/wire.ts';
 import { diagnose } from '../../../../src/client/doctor.ts';
@@ -127,12 +127,12 @@ describe('a broker of Amazon MSK', () => {
     const write = (id: string): Promise<void> =>
       writeFile(credentials, `[dev]\naws_access_key_id=${id}\naws_secret_access_key=s\n`);
     await write('first');
-    verdict = { errorCode: 0, lifetime: 100 };
+    verdict = { errorCode: 0, lifetime: 60_000 };
     const wire = connect({ profile: 'dev', region: 'eu-west-1' });
     await ask(wire);
     await write('second');
-    await sleep(120);
-    await ask(wire);
+    mock.timers.enable({ apis: ['Date'], now: Date.now() + 60_000 });
+    await ask(wire).finally(() => mock.timers.reset());
     await wire.close();
     assert.deepEqual(
       logins.map((login) => login['x-amz-credential']?.split('/')[0]),

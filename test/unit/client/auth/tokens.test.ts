@@ -117,7 +117,7 @@ describe('a reading whose token endpoint', () => {
     await read();
     assert.equal(asked, 3);
     assert.ok(Date.now() - begun >= 1_900);
-  }).timeout(5_000);
+  });
 
   it('refuses the client ends', async () => {
     statuses = [401];

@@ -20,8 +20,12 @@ describe('a majority, as a cluster tells of it', () => {
     broker.close();
   });
 
-  /** What was found after two seconds of looking. */
-  async function found(clusterId: string, tells: { leader?: boolean; anything?: boolean }): Promise<boolean> {
+  /** Polls until the majority is reported missing, at most `maxPolls` times. Returns whether there is a majority. */
+  async function found(
+    clusterId: string,
+    tells: { leader?: boolean; anything?: boolean },
+    maxPolls = 10,
+  ): Promise<boolean> {
     let isSilent = false;
     const partition = { ...quorum, partitionIndex: 0, currentVoters: [], observers: [] };
     const leader = { errorCode: 0, errorMessage: null, topics: [{ topicName: '', partitions: [partition] }] };
@@ -35,15 +39,12 @@ describe('a majority, as a cluster tells of it', () => {
     await describeCluster(wire, []);
     isSilent = tells.anything === false;
     const watch = new MajorityWatch(wire, quorumWire);
-    for (let looks = 0; looks < 20; looks++) {
-      watch.look();
-      await sleep(100);
-    }
+    for (let polls = 0; polls < maxPolls && watch.look(); polls++) await sleep(100);
     return watch.look();
   }
 
   it('is missing when brokers answer, and do not say who leads', async () => {
-    assert.equal(await found(eddy, {}), false);
+    assert.equal(await found(eddy, {}, 300), false);
   });
 
   it('is there when one of them says who leads', async () => {

@@ -106,12 +106,15 @@ describe('a cluster that two windows want', () => {
     });
   });
 
-  it('is nobody’s when its process has died, at once', async () => {
-    host.kill();
-    await once(host, 'exit');
-    const began = performance.now();
-    assert.deepEqual(await requestCluster(directory()), []);
-    assert.deepEqual(await requestCluster(join(directory(), 'none')), []);
-    assert.ok(performance.now() - began < 200);
+  describe('whose process has died', () => {
+    // The clock never advances, so a request that waited would not end.
+    useFakeClock();
+
+    it('has no owner, without waiting', async () => {
+      host.kill();
+      await once(host, 'exit');
+      assert.deepEqual(await requestCluster(directory()), []);
+      assert.deepEqual(await requestCluster(join(directory(), 'none')), []);
+    });
   });
 });
