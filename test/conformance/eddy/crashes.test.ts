@@ -74,7 +74,9 @@ describe('a cluster on disk whose process is killed', function () {
     const cluster = await KeptCluster.start(clean, '--topic', 'kept:1', '--flush', 'always');
     const producer = await stubbornProducer(clean, 'kept', () => cluster.servers);
     for (let value = 0; value < 20; value++) await producer.send(`${value}`);
-    await eventually('a commit', async () => (await commitOffset(clean, cluster, 7, 'kept')) || undefined);
+    // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so the disk sets the pace.
+    const commit = async () => (await commitOffset(clean, cluster, 7, 'kept')) || undefined;
+    await eventually('a commit', commit, 120_000);
     await cluster.end('SIGTERM');
     await cluster.start();
     assert.equal((await valuesOf(clean, cluster, 'kept')).length, 20);
