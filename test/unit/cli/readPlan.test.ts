@@ -1,0 +1,78 @@
+/** The offset ranges that `eddy read` selects. */
+import assert from 'node:assert/strict';
+import type { ReadArguments } from '../../../src/cli/readArguments.ts';
+import { rangesOf } from '../../../src/cli/readPlan.ts';
+import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { FakeCluster } from '../dashboard/fakeCluster.ts';
+import { record } from '../dashboard/messages/story.ts';
+
+describe('the ranges of the read command', () => {
+  let cluster: FakeCluster;
+
+  beforeEach(async () => {
+    cluster = new FakeCluster();
+    cluster.topics.set('orders', [0, 0]);
+    // Partition 0 has the gaps of a compacted log.
+    await cluster.add([
+      record(0, { timestamp: 10 }),
+      record(5, { timestamp: 30 }),
+      record(9, { timestamp: 50 }),
+      record(0, { partition: 1, timestamp: 20 }),
+      record(1, { partition: 1, timestamp: 40 }),
+    ]);
+  });
+
+  function plan(change: Partial<ReadArguments>): ReturnType<typeof rangesOf> {
+    const query = { topic: 'orders', from: { kind: 'earliest' }, to: { kind: 'latest' }, ...change };
+    const offsetsForTime: ClusterService['offsetsForTime'] = async (partitions, time) =>
+      partitions.map(({ topic, partition }) => ({
+        topic,
+        partition,
+        offset: cluster.stored.find((stored) => stored.partition === partition && stored.timestamp >= time)
+          ?.offset,
+      }));
+    const service: Partial<ClusterService> = { ...cluster.connection.service, offsetsForTime };
+    return rangesOf(service as ClusterService, query as ReadArguments);
+  }
+
+  const cases: readonly (readonly [string, Partial<ReadArguments>, string])[] = [
+    ['cover every partition by default', {}, '0: 0-10, 1: 0-2'],
+    ['are empty from the latest offset', { from: { kind: 'latest' } }, '0: 10-10, 1: 2-2'],
+    ['do not start beyond the end', { from: { kind: 'offset', offset: 5 } }, '0: 5-10, 1: 2-2'],
+    ['do not stop beyond the end', { to: { kind: 'offset', offset: 5 } }, '0: 0-5, 1: 0-2'],
+    [
+      'skip a partition without a message after the time',
+      { from: { kind: 'time', time: 45 } },
+      '0: 9-10, 1: 2-2',
+    ],
+    [
+      'count the newest messages, not their offsets',
+      { from: { kind: 'newest', count: 3 } },
+      '0: 5-10, 1: 1-2',
+    ],
+    ['cover only the selected partitions', { partitions: new Set([1]) }, '1: 0-2'],
+  ];
+  for (const [title, change, expected] of cases) {
+    it(title, async () => {
+      const { ranges } = await plan(change);
+      assert.equal(
+        ranges.map(({ partition, offset, until }) => `${partition}: ${offset}-${until}`).join(', '),
+        expected,
+      );
+    });
+  }
+
+  it('list a partition without a leader separately', async () => {
+    cluster.leaderless.add(1);
+    const { ranges, leaderless } = await plan({});
+    assert.deepEqual([ranges.map(({ partition }) => partition), leaderless], [[0], [1]]);
+  });
+
+  it('reject an unknown topic or partition', async () => {
+    await assert.rejects(plan({ topic: 'missing' }), /there is no topic missing/);
+    await assert.rejects(
+      plan({ partitions: new Set([1, 7]) }),
+      /orders has 2 partitions, and no partition 7/,
+    );
+  });
+});

@@ -1,0 +1,56 @@
+/** The validation and the defaults of the options of `startCluster`. */
+import assert from 'node:assert/strict';
+import type { ClusterOptions } from '../../../src/package/index.d.cts';
+import { serverOptions } from '../../../src/package/serverOptions.ts';
+
+describe('the options of startCluster', () => {
+  it('default to three brokers on free ports, without storage or security', () => {
+    assert.deepEqual(serverOptions({}), {
+      ports: [0, 0, 0],
+      autoCreateTopics: true,
+      defaultPartitions: 3,
+      defaultReplicationFactor: 3,
+      memoryLimitMebibytes: 1024,
+      topics: [],
+    });
+  });
+
+  it('limit the default replication factor to the number of brokers', () => {
+    assert.equal(serverOptions({ brokers: 2 }).defaultReplicationFactor, 2);
+  });
+
+  it('give a topic the default partitions, and convert its configs to strings', () => {
+    const { topics } = serverOptions({
+      defaultPartitions: 5,
+      topics: { orders: { configs: { 'retention.ms': 1 } } },
+    });
+    assert.deepEqual(topics, [{ name: 'orders', partitions: 5, configs: { 'retention.ms': '1' } }]);
+  });
+
+  it('accept super users with and without the principal type', () => {
+    const { security } = serverOptions({ authorizer: { superUsers: ['admin', 'User:root'] } });
+    assert.deepEqual(security?.authorizer, {
+      superUsers: ['User:admin', 'User:root'],
+      allowsWithoutAcl: false,
+    });
+  });
+
+  it('need no users if OAUTHBEARER is the only mechanism', () => {
+    assert.deepEqual(serverOptions({ sasl: { mechanisms: ['OAUTHBEARER'] } }).security?.sasl?.tokens, {});
+  });
+
+  const invalid: readonly (readonly [ClusterOptions, RegExp])[] = [
+    [{ brokers: 10 }, /brokers must be a whole number from 1 to 9/],
+    [{ defaultPartitions: 1.5 }, /defaultPartitions must be a whole number of 1 or more/],
+    [{ memoryLimit: 15 }, /memoryLimit .* 16 or more/],
+    [{ brokers: 2, defaultReplicationFactor: 3 }, /defaultReplicationFactor .* from 1 to 2/],
+    [{ flush: 'always' }, /flush needs dataDirectory/],
+    [{ sasl: { mechanisms: [] } }, /sasl.mechanisms is empty/],
+    [{ sasl: { mechanisms: ['OAUTHBEARER', 'PLAIN'] } }, /sasl.users is empty/],
+  ];
+  for (const [options, message] of invalid) {
+    it(`reject ${JSON.stringify(options)}`, () => {
+      assert.throws(() => serverOptions(options), { name: 'RangeError', message });
+    });
+  }
+});

@@ -1,0 +1,36 @@
+/** The JUnit report of `eddy run`. */
+import assert from 'node:assert/strict';
+import { junitXml } from '../../../src/run/junit.ts';
+import type { Result } from '../../../src/run/outcome.ts';
+
+function result(state: Result['state'], text = ''): Result {
+  return { kind: 'expectation', state, text, title: state, line: 0, ms: 250, messages: [] };
+}
+
+describe('the JUnit report', () => {
+  it('counts the results of each file and of all files', () => {
+    const xml = junitXml([
+      { path: 'a.kafka', results: [result('passed'), result('failed')] },
+      { path: 'b.kafka', results: [result('errored'), result('skipped')] },
+    ]);
+    assert.match(xml, /<testsuites name="eddy" tests="4" failures="1" errors="1" time="1.000">/);
+    assert.match(
+      xml,
+      /<testsuite name="a.kafka" tests="2" failures="1" errors="0" time="0.500" skipped="0">/,
+    );
+    assert.match(
+      xml,
+      /<testsuite name="b.kafka" tests="2" failures="0" errors="1" time="0.500" skipped="1">/,
+    );
+  });
+
+  it('numbers lines from 1, and uses the first line of a failure as its message', () => {
+    const xml = junitXml([{ path: 'a.kafka', results: [result('failed', 'first\nsecond')] }]);
+    assert.match(xml, / line="1" time="0.250">\s*<failure message="first">first\nsecond<\/failure>/);
+  });
+
+  it('escapes markup, and replaces characters that XML cannot contain', () => {
+    const xml = junitXml([{ path: 'a.kafka', results: [result('errored', '<a b="&">\u0000\ud800한😀')] }]);
+    assert.ok(xml.includes('<error message="&lt;a b=&quot;&amp;&quot;&gt;\ufffd\ufffd한😀">'), xml);
+  });
+});
