@@ -69,6 +69,8 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
   [/^@bufbuild\/protobuf/, ['src/schema']],
   [/^(yaml|jsonc-parser|ignore)$/, ['src/naming', 'src/scan', 'src/lint', 'src/connection']],
   [/^@marcbachmann\/cel-js$/, ['src/messages']],
+  [/^zod\/mini$/, ['src/dashboard', 'src/learn']],
+  [/^zod/, []],
   [/^re2js$/, ['src/messages', 'src/broker', 'src/schema']],
   [
     /^node:buffer$/,

@@ -1,29 +1,36 @@
 /**
- * What goes between the panel's host and its webview, as types: the frame's here, each view's in its own folder.
- * The webview may import from here and from nowhere else in `src`, so there is no code here: the validators are in
- * `arrival.ts` and beside each view's protocol.
+ * The types of all messages between the dashboard's host and its webview. The webview imports only this file from
+ * `src/dashboard`, and only as types, so the request schemas stay out of its bundle.
  */
-import type { ClusterNews, ClusterRequest } from './cluster/clusterProtocol.ts';
+import type { ClusterNews } from './cluster/clusterProtocol.ts';
+import type { ClusterRequest } from './cluster/clusterRequests.ts';
 import type { ComparisonNews, ComparisonRequest } from './comparison/comparisonProtocol.ts';
 import type { ExampleNews, ExampleRequest } from './example/exampleProtocol.ts';
-import type { GroupsNews, GroupsRequest } from './groups/groupsProtocol.ts';
+import type { FrameRequest, PanelView } from './frameRequests.ts';
+import type { GroupsNews } from './groups/groupsProtocol.ts';
+import type { GroupsRequest } from './groups/groupsRequests.ts';
 import type { FiltersNews, FiltersRequest } from './messages/filtersProtocol.ts';
-import type { RecordsNews, RecordsRequest } from './messages/recordsProtocol.ts';
-import type { PublishNews, PublishRequest } from './publish/publishProtocol.ts';
+import type { RecordsNews } from './messages/recordsProtocol.ts';
+import type { RecordsRequest } from './messages/recordsRequests.ts';
+import type { PublishNews } from './publish/publishProtocol.ts';
+import type { PublishRequest } from './publish/publishRequests.ts';
 import type { PanelStrings } from './strings.ts';
 
 export type * from './cluster/clusterProtocol.ts';
+export type * from './cluster/clusterRequests.ts';
 export type * from './comparison/comparisonProtocol.ts';
 export type * from './example/exampleProtocol.ts';
+export type { PanelView } from './frameRequests.ts';
 export type * from './groups/groupsProtocol.ts';
+export type * from './groups/groupsRequests.ts';
 export type * from './messages/filtersProtocol.ts';
 export type * from './messages/recordsProtocol.ts';
+export type * from './messages/recordsRequests.ts';
 export type * from './publish/publishProtocol.ts';
+export type * from './publish/publishRequests.ts';
 export type { PanelStrings } from './strings.ts';
 
-export type PanelView = 'messages' | 'publish' | 'groups' | 'cluster';
-
-/** From the webview. Every field is checked on arrival. */
+/** From the webview. The host validates every field. */
 export type PanelRequest =
   | FrameRequest
   | RecordsRequest
@@ -44,17 +51,6 @@ export type PanelNews =
   | ClusterNews
   | ComparisonNews
   | ExampleNews;
-
-export type FrameRequest =
-  /** A new page: it knows nothing, and everything is told again. */
-  | { readonly type: 'ready'; readonly view: PanelView }
-  | { readonly type: 'openView'; readonly view: PanelView }
-  /** What the next page begins with, if the panel is closed; only pages know what is in it. */
-  | { readonly type: 'keepPage'; readonly page: Readonly<Record<string, unknown>> }
-  /** Works with another cluster from now on: `embedded`, or the id of an added one. */
-  | { readonly type: 'selectCluster'; readonly id: string }
-  | { readonly type: 'startCluster' }
-  | { readonly type: 'retry' };
 
 export type FrameNews =
   | { readonly type: 'init'; readonly strings: PanelStrings; readonly language: string }

@@ -7,22 +7,15 @@ import { toKafkaError } from '../client/errors.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { Listening, LiveCluster } from '../clusters/live/liveCluster.ts';
 import { withPatience } from '../clusters/live/patience.ts';
-import { parseFrameRequest } from './arrival.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
 import { summaryOf } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';
 import { ExampleSession, type ExampleSessionDependencies } from './example/exampleSession.ts';
+import { type FrameRequest, frameRequest } from './frameRequests.ts';
 import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
 import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
 import { type RecordsDependencies, RecordsSession } from './messages/recordsSession.ts';
-import type {
-  ClusterChoices,
-  FrameRequest,
-  PanelNews,
-  PanelStrings,
-  PanelView,
-  Trouble,
-} from './panelProtocol.ts';
+import type { ClusterChoices, PanelNews, PanelStrings, PanelView, Trouble } from './panelProtocol.ts';
 import { type PublishDependencies, PublishSession } from './publish/publishSession.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from './viewSession.ts';
 
@@ -100,7 +93,7 @@ export class PanelSession implements PanelFrame {
   /** Takes one message of the webview; what is not a message of ours is dropped. */
   async receive(arrived: unknown): Promise<void> {
     try {
-      const request = parseFrameRequest(arrived);
+      const request = frameRequest.safeParse(arrived).data;
       if (request !== undefined) {
         return await this.#handle(request);
       }

@@ -1,7 +1,9 @@
 /**
- * What the Learn view shows, and what it asks for. All words come from the host, so that the page knows nothing of lessons. Types only:
- * the webview imports them.
+ * The messages between the Learn view and the host. All texts come from the host, so the page does not depend on the lessons.
+ * The webview imports only the types.
  */
+import * as z from 'zod/mini';
+import { type Infer, request } from '../dashboard/requestSchema.ts';
 
 export type LearnPage = LessonList | OpenLesson;
 
@@ -11,13 +13,15 @@ export interface LearnNews {
   readonly page: LearnPage;
 }
 
-/** From the page. Every field is checked on arrival. */
-export type LearnRequest =
-  | { readonly type: 'ready' }
-  | { readonly type: 'open'; readonly lesson: string }
-  /** Presses the button of the open step, of what went another way, of the question below, or of what is in the way. */
-  | { readonly type: 'press'; readonly button: 'step' | 'undo' | 'why' | 'notice' }
-  | { readonly type: 'remove' };
+/** From the page. */
+export type LearnRequest = Infer<typeof learnRequest>;
+export const learnRequest = z.discriminatedUnion('type', [
+  request('ready', {}),
+  request('open', { lesson: z.string() }),
+  // The button of the current step, of its hint, of the question below it, or of the notice above it.
+  request('press', { button: z.enum(['step', 'undo', 'why', 'notice']) }),
+  request('remove', {}),
+]);
 
 export interface Button {
   readonly label: string;

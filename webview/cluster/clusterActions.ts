@@ -1,5 +1,5 @@
 /** What a person can do in the Cluster view: each function changes the state and tells the host. It renders nothing. */
-import type { NodeRequest } from '../../src/dashboard/panelProtocol.ts';
+import type { BrokerAction } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { watchGroup } from '../groups/groupsActions.ts';
@@ -21,7 +21,7 @@ export const clusterModel: ViewModel = {
   },
 };
 
-export function drill(request: NodeRequest): void {
+export function drill(request: BrokerAction): void {
   state.menuOf.value = null;
   post({ type: 'drill', request });
 }

@@ -1,20 +1,7 @@
-/** What the Cluster view and its host say to each other. Types only: the validators are in `clusterArrival.ts`. */
-import type { ClusterEvent, NodeRequest, RequestTrace } from '../../server/control.ts';
+/** The messages that the host sends to the Cluster view. The view's requests are in `clusterRequests.ts`. */
+import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
-export type { ClusterEvent, NodeRequest, RequestTrace } from '../../server/control.ts';
-
-/** From the webview. */
-export type ClusterRequest =
-  /** Kill, stop, start, isolate, slow, heal; nothing happens on a cluster that is not the embedded one. */
-  | { readonly type: 'drill'; readonly request: NodeRequest }
-  /** Asks the user for a fault on requests to this broker, and injects it. */
-  | { readonly type: 'chooseFault'; readonly broker: number }
-  /** Asks the user, and aborts it. */
-  | { readonly type: 'abortTransaction'; readonly transactionalId: string }
-  /** Opens what is kept of events, or of requests, as a JSON document. */
-  | { readonly type: 'exportEvents'; readonly what: 'timeline' | 'requests' }
-  /** Whether every request of clients is to be told. */
-  | { readonly type: 'traceRequests'; readonly on: boolean };
+export type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
 /** To the webview. */
 export type ClusterNews =

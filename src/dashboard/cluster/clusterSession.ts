@@ -7,8 +7,8 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { Fault } from '../../server/control.ts';
 import type { PanelView } from '../panelProtocol.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
-import { parseClusterRequest } from './clusterArrival.ts';
-import type { ClusterRequest } from './clusterProtocol.ts';
+import type { ClusterRequest } from './clusterRequests.ts';
+import { clusterRequest } from './clusterRequests.ts';
 import { clusterView } from './clusterView.ts';
 import { RequestRates } from './requestRates.ts';
 import { transactionList } from './transactionList.ts';
@@ -46,7 +46,7 @@ export class ClusterSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parseClusterRequest(arrived);
+    const request = clusterRequest.safeParse(arrived).data;
     return request && this.#handle(request);
   }
 

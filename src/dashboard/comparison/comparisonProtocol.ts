@@ -1,17 +1,18 @@
-/** What the comparison with ZooKeeper and its host say to each other. Types only. */
+/** The messages between the comparison with ZooKeeper and the host. */
+import * as z from 'zod/mini';
+import { type Infer, integer, request } from '../requestSchema.ts';
 
-/** From the webview: what is to be compared from now on; null = the comparison is not in view. */
-export interface ComparisonRequest {
-  readonly type: 'compare';
-  readonly wish: ComparisonWish | null;
-}
+export type ComparisonWish = Infer<typeof wish>;
+const wish = z.object({
+  /** The injection time of a fault in milliseconds since the epoch, the latest fault, or an outage of ZooKeeper itself. */
+  fault: z.union([integer(0), z.enum(['latest', 'zookeeper'])]),
+  /** The size of the large cluster whose metadata a new controller reads. */
+  partitions: integer(1, 1_000_000),
+});
 
-export interface ComparisonWish {
-  /** When it was injected, in milliseconds since the epoch; or the latest, or the failure of ZooKeeper itself. */
-  readonly fault: number | 'latest' | 'zookeeper';
-  /** Of the large cluster whose metadata a new controller reads. */
-  readonly partitions: number;
-}
+/** From the webview. Selects what to compare. `wish` is null while the comparison is hidden. */
+export type ComparisonRequest = Infer<typeof comparisonRequest>;
+export const comparisonRequest = request('compare', { wish: z.nullable(wish) });
 
 /** To the webview. */
 export interface ComparisonNews {

@@ -1,11 +1,10 @@
 /** The host's side of the comparison with ZooKeeper: plays the fault that the user chooses, while that is in view. */
-import { isInteger, isObject } from '../arrival.ts';
 import type { ClusterDependencies } from '../cluster/clusterSession.ts';
 import type { PanelView } from '../panelProtocol.ts';
 import type { ShownInPanel } from '../shownInPanel.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
 import { compare } from './comparison.ts';
-import type { ComparisonRequest, ComparisonWish } from './comparisonProtocol.ts';
+import { type ComparisonWish, comparisonRequest } from './comparisonProtocol.ts';
 
 export interface ComparisonDependencies extends Pick<ClusterDependencies, 'own'> {
   readonly shown: ShownInPanel;
@@ -28,7 +27,7 @@ export class ComparisonSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parseComparisonRequest(arrived);
+    const request = comparisonRequest.safeParse(arrived).data;
     return request && this.#choose(request.wish);
   }
 
@@ -85,17 +84,4 @@ export class ComparisonSession implements ViewSession {
     const value = Number(values.get(broker.id)?.find(({ name }) => name === sessionTimeout)?.value);
     return value > 0 ? value : undefined;
   }
-}
-
-function parseComparisonRequest(value: unknown): ComparisonRequest | undefined {
-  if (!isObject(value) || value.type !== 'compare') return undefined;
-  if (value.wish === null) return { type: 'compare', wish: null };
-  if (!isObject(value.wish)) return undefined;
-  const { fault, partitions } = value.wish;
-  if (!isInteger(partitions, 1, 1_000_000)) return undefined;
-  return isFault(fault) ? { type: 'compare', wish: { fault, partitions } } : undefined;
-}
-
-function isFault(value: unknown): value is ComparisonWish['fault'] {
-  return value === 'latest' || value === 'zookeeper' || isInteger(value, 0, Number.MAX_SAFE_INTEGER);
 }

@@ -1,12 +1,12 @@
-/** What the strip of the example and its host say to each other. Types only. */
+/** The messages between the example's status strip and the host. */
+import * as z from 'zod/mini';
+import { type Infer, request } from '../requestSchema.ts';
 
 /** From the webview. */
-export interface ExampleRequest {
-  readonly type: 'example';
-  readonly action: ExampleAction;
-}
+export type ExampleRequest = Infer<typeof exampleRequest>;
+export const exampleRequest = request('example', { action: z.enum(['start', 'stop', 'remove', 'connect']) });
 
-export type ExampleAction = 'start' | 'stop' | 'remove' | 'connect';
+export type ExampleAction = ExampleRequest['action'];
 
 /** To the webview. */
 export interface ExampleNews {

@@ -1,9 +1,8 @@
 /** The host's side of the strip that says what the example does. */
 import type { Listening } from '../../clusters/live/liveCluster.ts';
-import { isObject } from '../arrival.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
 import type { Example } from './example.ts';
-import type { ExampleAction, ExampleRequest } from './exampleProtocol.ts';
+import { type ExampleAction, exampleRequest } from './exampleProtocol.ts';
 
 export interface ExampleSessionDependencies {
   readonly example: Pick<Example, 'view' | 'onDidChange' | 'stop'>;
@@ -23,7 +22,7 @@ export class ExampleSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parseExampleRequest(arrived);
+    const request = exampleRequest.safeParse(arrived).data;
     return request && this.#to.exampleAction(request.action).then(() => undefined);
   }
 
@@ -43,16 +42,4 @@ export class ExampleSession implements ViewSession {
   #post(): void {
     this.#frame.postChanges({ type: 'example', example: this.#to.example.view });
   }
-}
-
-function parseExampleRequest(value: unknown): ExampleRequest | undefined {
-  return isObject(value) && value.type === 'example' && isAction(value.action)
-    ? { type: 'example', action: value.action }
-    : undefined;
-}
-
-const actions: readonly unknown[] = ['start', 'stop', 'remove', 'connect'] satisfies ExampleAction[];
-
-function isAction(value: unknown): value is ExampleAction {
-  return actions.includes(value);
 }

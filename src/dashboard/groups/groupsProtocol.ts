@@ -1,23 +1,8 @@
-/** What the Groups view and its host say to each other. Types only: the validators are in `groupsArrival.ts`. */
+/** The messages that the host sends to the Groups view. The view's requests are in `groupsRequests.ts`. */
 import type { GroupKind } from '../../client/groups/groupKinds.ts';
-import type { GroupProtocol } from '../../client/groups/membership.ts';
 import type { StreamsTasks, Subtopology } from '../../client/model.ts';
 import type { NodeRequest, RebalanceReason } from '../../server/control.ts';
-
-/** From the webview. */
-export type GroupsRequest =
-  | { readonly type: 'watch'; readonly watch: Watch }
-  | {
-      readonly type: 'practice';
-      readonly watch: Watch;
-      readonly count: number;
-      readonly protocol: PracticeProtocol;
-    }
-  /** The speed of one practice consumer, of all of them without `name`. */
-  | { readonly type: 'practiceRate'; readonly name: string | null; readonly messagesPerSecond: number }
-  | { readonly type: 'killPractice'; readonly name: string }
-  /** Begins the steps of a command on the watched group. */
-  | { readonly type: 'groupAction'; readonly action: GroupAction; readonly group: string };
+import type { PracticeProtocol } from './groupsRequests.ts';
 
 /** To the webview. */
 export type GroupsNews =
@@ -27,9 +12,6 @@ export type GroupsNews =
   /** `group` null: it reads no topic that can be shown; left out: nothing is known of it yet. */
   | { readonly type: 'group'; readonly group?: GroupSnapshot | null; readonly failure?: GroupFailure };
 
-/** Kafka's `group.protocol`. */
-export type PracticeProtocol = GroupProtocol;
-
 /** Of the cluster, for groups of the new protocol; `off` can be switched on, `absent` are brokers that do not know it. */
 export type ProtocolSupport = 'served' | 'off' | 'absent';
 
@@ -38,14 +20,6 @@ export interface GroupFailure {
   /** Kafka's error name. */
   readonly name: string;
   readonly message: string;
-}
-
-export type GroupAction = 'resetOffsets' | 'removeMember' | 'delete';
-
-/** Which group on which topic is sampled; an empty topic lets the host choose one the group reads. */
-export interface Watch {
-  readonly group: string;
-  readonly topic: string;
 }
 
 export interface Practice {

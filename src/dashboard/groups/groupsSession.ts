@@ -7,8 +7,9 @@ import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts'
 import { exampleGroup } from '../example/orders.ts';
 import type { Watch } from '../panelProtocol.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';
-import { parseGroupsRequest } from './groupsArrival.ts';
-import type { GroupAction, GroupsRequest, ProtocolSupport } from './groupsProtocol.ts';
+import type { ProtocolSupport } from './groupsProtocol.ts';
+import type { GroupAction, GroupsRequest } from './groupsRequests.ts';
+import { groupsRequest } from './groupsRequests.ts';
 import { GroupWatcher, missingSources } from './groupWatcher.ts';
 import type { PracticePool } from './practicePool.ts';
 import { withWait } from './waitingGroup.ts';
@@ -54,7 +55,7 @@ export class GroupsSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parseGroupsRequest(arrived);
+    const request = groupsRequest.safeParse(arrived).data;
     return request && this.#handle(request);
   }
 

@@ -14,7 +14,7 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { Practice, PracticeProtocol, PracticeRow, Watch } from '../panelProtocol.ts';
 import type { PracticeFacts } from './groupSnapshot.ts';
-import { practiceLimits } from './groupsArrival.ts';
+import { maxPracticeConsumers } from './groupsRequests.ts';
 
 export interface PracticeStarter {
   readonly profile: ClusterProfile;
@@ -112,7 +112,7 @@ export class PracticePool {
       this.#watch = watch;
       this.#protocol = protocol;
     }
-    const wanted = Math.max(0, Math.min(count, practiceLimits.consumers));
+    const wanted = Math.max(0, Math.min(count, maxPracticeConsumers));
     const surplus = this.#running.splice(wanted);
     while (this.#running.length < wanted) {
       this.#running.push(this.#start(starter));

@@ -2,7 +2,8 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { PanelFrame } from '../viewSession.ts';
-import type { RecordPlace, RecordsState } from './recordsProtocol.ts';
+import type { RecordsState } from './recordsProtocol.ts';
+import type { RecordPlace } from './recordsRequests.ts';
 import { hasWholeTopic } from './recordsSummary.ts';
 import { type SendBackDialogs, sendBack } from './sendBack.ts';
 

@@ -1,12 +1,17 @@
-/** What the filter box and its host say to each other about filters that are kept. Types only. */
+/** The messages between the filter box and the host about saved and recent filters. */
+import * as z from 'zod/mini';
 import type { RecordsFilter } from '../../messages/filter.ts';
+import { type Infer, request, resourceName } from '../requestSchema.ts';
+import { recordsFilter } from './recordsRequests.ts';
 
 /** From the webview. */
-export type FiltersRequest =
-  /** It was used: it is offered again. */
-  | { readonly type: 'rememberFilter'; readonly topic: string; readonly filter: RecordsFilter }
-  /** Offers the topic's filters, and to save the one that is in the box. */
-  | { readonly type: 'chooseFilter'; readonly topic: string; readonly filter: RecordsFilter };
+export type FiltersRequest = Infer<typeof filtersRequest>;
+export const filtersRequest = z.discriminatedUnion('type', [
+  // Adds the filter to the recently used ones.
+  request('rememberFilter', { topic: resourceName, filter: recordsFilter }),
+  // Prompts for one of the topic's filters, and offers to save the current one.
+  request('chooseFilter', { topic: resourceName, filter: recordsFilter }),
+]);
 
 /** To the webview. */
 export interface FiltersNews {

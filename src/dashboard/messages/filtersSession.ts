@@ -1,9 +1,7 @@
 /** The host's side of saved and recent filters: remembers them for each topic, and has one chosen. */
 import { compileFilter } from '../../messages/filter.ts';
-import { isObject, isText, nameLength } from '../arrival.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
-import type { FiltersRequest } from './filtersProtocol.ts';
-import { parseRecordsFilter } from './recordsArrival.ts';
+import { type FiltersRequest, filtersRequest } from './filtersProtocol.ts';
 import type { RecordsFilter } from './recordsProtocol.ts';
 import { type Memory, SavedFilters } from './savedFilters.ts';
 
@@ -23,7 +21,7 @@ export class FiltersSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parseFiltersRequest(arrived);
+    const request = filtersRequest.safeParse(arrived).data;
     return request && this.#handle(request);
   }
 
@@ -37,13 +35,4 @@ export class FiltersSession implements ViewSession {
       this.#frame.post({ type: 'filterChosen', filter: chosen });
     }
   }
-}
-
-function parseFiltersRequest(value: unknown): FiltersRequest | undefined {
-  if (!isObject(value) || (value.type !== 'rememberFilter' && value.type !== 'chooseFilter')) {
-    return undefined;
-  }
-  const { type, topic } = value;
-  const filter = parseRecordsFilter(value.filter);
-  return filter && isText(topic, nameLength) ? { type, topic, filter } : undefined;
 }

@@ -1,6 +1,6 @@
 /** The topic that a query is about, as the cluster has it. */
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
-import type { RecordsQuery } from './recordsProtocol.ts';
+import type { RecordsQuery } from './recordsRequests.ts';
 
 /** Another one when the topic was created anew or has other partitions; empty while there is none. */
 export function identityOf(cluster: ClusterInfo | undefined, query: RecordsQuery): string {

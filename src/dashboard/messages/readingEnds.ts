@@ -1,7 +1,7 @@
 /** Where the partitions of a reading begin and end, as their leaders say it. */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
-import type { RecordsQuery } from './recordsProtocol.ts';
+import type { RecordsQuery } from './recordsRequests.ts';
 
 export type ReadingService = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;

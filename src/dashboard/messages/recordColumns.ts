@@ -2,9 +2,7 @@
 import { compilePart } from '../../messages/expression.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { pathOf, pathsIn } from '../../messages/partPath.ts';
-import { isText } from '../arrival.ts';
-import { recordsLimits } from './recordsArrival.ts';
-import type { ColumnsRequest } from './recordsProtocol.ts';
+import { type ColumnsRequest, columnPath } from './recordsRequests.ts';
 import type { Memory } from './savedFilters.ts';
 
 export interface ColumnsDependencies {
@@ -38,9 +36,7 @@ export class RecordColumns {
     if (topic !== this.#topic) {
       this.#topic = topic;
       const stored = this.#to.memory.get(this.#key);
-      this.#take(
-        Array.isArray(stored) ? stored.filter((path) => isText(path, recordsLimits.pathLength)) : [],
-      );
+      this.#take(Array.isArray(stored) ? stored.filter((path) => columnPath.safeParse(path).success) : []);
     }
   }
 

@@ -8,7 +8,8 @@ import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { PanelFrame } from '../viewSession.ts';
 import { type ExportOffer, exportChosen, type OpenExport } from './exportChosen.ts';
 import type { InspectedSides, RecordsDecoding } from './recordsDecoding.ts';
-import type { RecordPart, RecordsResult } from './recordsProtocol.ts';
+import type { RecordsResult } from './recordsProtocol.ts';
+import type { RecordPart } from './recordsRequests.ts';
 
 export interface UsesDependencies {
   copyText(text: string): Promise<void>;

@@ -1,53 +1,17 @@
-/** What the Messages view and its host say to each other. Types only: the validators are in `recordsArrival.ts`. */
+/** The messages that the host sends to the Messages view. The view's requests are in `recordsRequests.ts`. */
 import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
-import type { FilterError, RecordsFilter } from '../../messages/filter.ts';
+import type { FilterError } from '../../messages/filter.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';
 import type { Side } from '../../schema/wire.ts';
-import type { Draft } from '../publish/publishProtocol.ts';
+import type { Draft } from '../publish/publishRequests.ts';
+import type { RecordPart, RecordPlace, RecordsQuery } from './recordsRequests.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
 export type { FilterError, RecordsFilter } from '../../messages/filter.ts';
 export type { Unjudged } from '../../messages/unjudged.ts';
 export type { Side } from '../../schema/wire.ts';
-
-/** From the webview. */
-export type RecordsRequest =
-  /** Reads anew, unless this is what is being read already. */
-  | { readonly type: 'readRecords'; readonly query: RecordsQuery }
-  | { readonly type: 'filterRecords'; readonly filter: RecordsFilter }
-  /** Only the records that the filter could not judge, or again those that it lets through. */
-  | { readonly type: 'showUnjudged'; readonly only: boolean }
-  | { readonly type: 'orderRecords'; readonly order: RecordsOrder }
-  /** The rows that are in view, and some around them: they are told again whenever they change. */
-  | { readonly type: 'recordsWindow'; readonly first: number; readonly count: number }
-  /** Holds the list still: what comes is counted and kept aside. */
-  | { readonly type: 'holdRecords'; readonly held: boolean }
-  /** Shows a record in full, and holds the list; null = none. `all` = more than its first 256 KB. */
-  | { readonly type: 'selectRecord'; readonly place: RecordPlace | null; readonly all: boolean }
-  /** Ends the reading, e.g. one that takes too long. */
-  | { readonly type: 'cancelRecords' }
-  /** null = as the host finds best; else the stretch of time to count in. */
-  | { readonly type: 'recordsRange'; readonly range: TimeRange | null }
-  | { readonly type: 'copyRecord'; readonly place: RecordPlace; readonly part: RecordPart }
-  | { readonly type: 'resendRecord'; readonly place: RecordPlace }
-  | { readonly type: 'exportRecords' }
-  /** To the topic that its headers name; null = all that are shown. */
-  | { readonly type: 'sendBack'; readonly place: RecordPlace | null }
-  /** Of the selected record: has another schema chosen for its topic, or opens the one it has. */
-  | { readonly type: 'decodeAs' | 'openSchema'; readonly side: Side }
-  /** Asks for the schemas anew. */
-  | { readonly type: 'decodeAgain' }
-  | ColumnsRequest;
-
-/** Of the topic that is read: the host remembers them. */
-export type ColumnsRequest =
-  /** A field that is in view: `['value', 'customer', 'name']`. */
-  | { readonly type: 'addColumn'; readonly names: readonly (string | number)[] }
-  /** Has one chosen or typed. */
-  | { readonly type: 'chooseColumn' }
-  | { readonly type: 'removeColumn'; readonly path: string };
 
 /** To the webview. */
 export type RecordsNews =
@@ -64,36 +28,6 @@ export type RecordsNews =
   | { readonly type: 'draft'; readonly draft: Draft }
   /** What became of a copy, an export or the like; null = nothing to say. */
   | { readonly type: 'recordsResult'; readonly result: RecordsResult | null };
-
-export interface RecordPlace {
-  readonly partition: number;
-  readonly offset: number;
-}
-
-/** What the list is sorted by; the latest, or the highest, is at the top. */
-export type RecordsOrder = 'time' | 'offset';
-
-export type RecordPart = 'key' | 'value' | 'kafka';
-
-export type RecordsFrom =
-  /** The newest there are, and what comes. */
-  | { readonly kind: 'tail' }
-  | { readonly kind: 'earliest' }
-  /** Only what comes. */
-  | { readonly kind: 'latest' }
-  | { readonly kind: 'offset'; readonly offset: number }
-  /** `until` null = to the end, and what comes. */
-  | { readonly kind: 'time'; readonly at: number; readonly until: number | null };
-
-export interface RecordsQuery {
-  /** Empty = nothing is read. */
-  readonly topic: string;
-  readonly from: RecordsFrom;
-  /** null = all. */
-  readonly partitions: readonly number[] | null;
-  /** Those of aborted and of open transactions, too. */
-  readonly uncommitted: boolean;
-}
 
 export type RecordsPhase =
   /** Nothing is asked for. */

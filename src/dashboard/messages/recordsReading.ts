@@ -13,7 +13,8 @@ import { readNewest } from './newestReading.ts';
 import { type Ends, endsOf, offsetsAt, type ReadingService } from './readingEnds.ts';
 import { type Outcome, type Part, type Position, partsOf, type Take } from './readingParts.ts';
 import type { RecordStore } from './recordStore.ts';
-import type { RecordsPhase, RecordsProblem, RecordsQuery } from './recordsProtocol.ts';
+import type { RecordsPhase, RecordsProblem } from './recordsProtocol.ts';
+import type { RecordsQuery } from './recordsRequests.ts';
 
 export interface ReadingOptions {
   readonly service: ReadingService;

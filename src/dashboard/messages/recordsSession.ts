@@ -13,16 +13,11 @@ import { HistogramWatch } from './histogramWatch.ts';
 import { identityOf, partitionsOf } from './queriedTopic.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore } from './recordStore.ts';
-import { parseRecordsRequest } from './recordsArrival.ts';
 import { type InspectedSides, RecordsDecoding, type TopicSchemas } from './recordsDecoding.ts';
-import type {
-  RecordPlace,
-  RecordsOrder,
-  RecordsQuery,
-  RecordsRequest,
-  RecordsState,
-} from './recordsProtocol.ts';
+import type { RecordsState } from './recordsProtocol.ts';
 import { RecordsReading } from './recordsReading.ts';
+import type { RecordPlace, RecordsOrder, RecordsQuery, RecordsRequest } from './recordsRequests.ts';
+import { recordsRequest } from './recordsRequests.ts';
 import { summaryOf } from './recordsSummary.ts';
 import { RecordUses, type UsesDependencies } from './recordUses.ts';
 import { detailOf, rowOf } from './recordViews.ts';
@@ -90,7 +85,7 @@ export class RecordsSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parseRecordsRequest(arrived);
+    const request = recordsRequest.safeParse(arrived).data;
     return request && this.#handle(request);
   }
 

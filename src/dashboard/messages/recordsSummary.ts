@@ -3,8 +3,9 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { FilterInForce } from './filterInForce.ts';
 import type { RecordStore } from './recordStore.ts';
-import type { RecordsQuery, RecordsState, TimeRange } from './recordsProtocol.ts';
+import type { RecordsState, TimeRange } from './recordsProtocol.ts';
 import type { RecordsReading } from './recordsReading.ts';
+import type { RecordsQuery } from './recordsRequests.ts';
 import { uncommittedOf } from './recordViews.ts';
 
 interface Summarized {

@@ -1,7 +1,8 @@
 /** The filters of each topic as the workspace remembers them: those with a name until they are deleted, and the last few without. */
-import { isObject, isText } from '../arrival.ts';
-import { parseRecordsFilter } from './recordsArrival.ts';
+import * as z from 'zod/mini';
+import { type Infer, text } from '../requestSchema.ts';
 import type { RecordsFilter } from './recordsProtocol.ts';
+import { recordsFilter } from './recordsRequests.ts';
 
 /** What VS Code keeps for a workspace. */
 export interface Memory {
@@ -9,15 +10,16 @@ export interface Memory {
   update(key: string, value: unknown): PromiseLike<void>;
 }
 
-export interface SavedFilter {
-  /** null = used lately. */
-  readonly name: string | null;
-  readonly filter: RecordsFilter;
-}
-
 const mostNamed = 100;
 const mostRecent = 10;
 export const longestName = 100;
+
+export type SavedFilter = Infer<typeof savedFilter>;
+const savedFilter = z.object({
+  /** null for a recently used filter. */
+  name: z.nullable(text(longestName)),
+  filter: recordsFilter,
+});
 
 export class SavedFilters {
   readonly #memory: Memory;
@@ -31,7 +33,7 @@ export class SavedFilters {
   /** Those with a name by their names, then the others, the last one first. */
   get all(): readonly SavedFilter[] {
     const stored = this.#memory.get(this.#key);
-    return Array.isArray(stored) ? stored.flatMap(parse) : [];
+    return Array.isArray(stored) ? stored.flatMap((entry) => savedFilter.safeParse(entry).data ?? []) : [];
   }
 
   /** One that was used; unless it has a name already. */
@@ -69,14 +71,6 @@ export class SavedFilters {
       ...recent.slice(0, mostRecent),
     ]);
   }
-}
-
-function parse(value: unknown): readonly SavedFilter[] {
-  const { name, filter } = isObject(value) ? value : {};
-  const parsed = parseRecordsFilter(filter);
-  return parsed !== undefined && (name === null || isText(name, longestName))
-    ? [{ name, filter: parsed }]
-    : [];
 }
 
 export function isSame(one: RecordsFilter, other: RecordsFilter): boolean {

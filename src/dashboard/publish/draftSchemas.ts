@@ -17,7 +17,8 @@ import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { formatOfKind, readOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
 import type { PanelFrame } from '../viewSession.ts';
-import type { SchemaAction, SchemaFacts, SchemaField } from './publishProtocol.ts';
+import type { SchemaFacts } from './publishProtocol.ts';
+import type { SchemaAction, SchemaField } from './publishRequests.ts';
 
 export interface FormSchemas {
   readonly l10n: Localizer;

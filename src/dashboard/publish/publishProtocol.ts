@@ -1,36 +1,11 @@
-/** What the Publish view and its host say to each other. Types only: the validators are in `publishArrival.ts`. */
+/** The messages that the host sends to the Publish view. The view's requests are in `publishRequests.ts`. */
 import type { Acks } from '../../client/model.ts';
 import type { ProducerField } from '../../kafkaFile/producerFields.ts';
-import type { ProducerText } from '../../kafkaFile/producerText.ts';
 import type { SchemaProblem } from '../../schema/schema.ts';
 import type { Side } from '../../schema/wire.ts';
+import type { Draft, SchemaField } from './publishRequests.ts';
 
 export type { ProducerField } from '../../kafkaFile/producerFields.ts';
-
-/** From the webview. */
-export type PublishRequest =
-  /** Asks for `facts` about the topic and the key as they stand in the form. */
-  | { readonly type: 'inspect'; readonly topic: string; readonly key: string; readonly keyFormat: string }
-  /** Asks for `schemaFacts`. */
-  | { readonly type: 'checkSchema'; readonly field: SchemaField }
-  | { readonly type: 'schemaAction'; readonly action: SchemaAction; readonly field: SchemaField }
-  | { readonly type: 'publish'; readonly id: string; readonly draft: Draft }
-  /** A part of a value too long for the page's state, and the length of the whole; empty = there is none any more. */
-  | { readonly type: 'keepValue'; readonly part: string; readonly from: number; readonly length: number }
-  /** Ends the waiting of that publish; `sends` tells what it came to. */
-  | { readonly type: 'cancelPublish'; readonly id: string }
-  /** Publishes now and then again, as often as the form says, until it is stopped. One runs at a time. */
-  | { readonly type: 'schedule'; readonly id: string; readonly draft: Draft }
-  | { readonly type: 'stopSchedule' }
-  /** Fills the form with the first PRODUCER block of the clipboard. */
-  | { readonly type: 'pasteKafka' }
-  /** Opens the form as a .kafka document. */
-  | { readonly type: 'saveKafka'; readonly draft: Draft }
-  /** Asks for a file of messages and sends them to the topic; empty = it is asked for, too. */
-  | { readonly type: 'publishFile'; readonly topic: string }
-  | { readonly type: 'clearSends' }
-  | { readonly type: 'createTopic'; readonly topic: string }
-  | { readonly type: 'explainNaming' };
 
 /** To the webview. */
 export type PublishNews =
@@ -47,26 +22,6 @@ export type PublishNews =
   | { readonly type: 'progress'; readonly id: string; readonly sent: number; readonly total: number }
   /** The newest first. `finished` is the id of the publish that has just ended. */
   | { readonly type: 'sends'; readonly sends: readonly Send[]; readonly finished: string | null };
-
-/** A record as the form holds it: text, before templates are filled in and anything is encoded. */
-export interface Draft extends ProducerText {
-  /** How many times the record is sent by one press of Publish; each time its templates are filled in anew. */
-  readonly copies: number;
-  /** A schedule ends by itself after so many sends; null = it goes on until it is stopped. */
-  readonly stopAfter: number | null;
-}
-
-/** The key or the value of the form, as far as schemas go. */
-export interface SchemaField {
-  readonly side: Side;
-  readonly topic: string;
-  readonly format: string;
-  readonly schema: string;
-  /** null = there is nothing to check, or too much to check at each pause. */
-  readonly text: string | null;
-}
-
-export type SchemaAction = 'pick' | 'open' | 'example' | 'random' | 'register' | 'retry';
 
 /** Of the schema that a field names; for a format without one, of the topic's. */
 export interface SchemaFacts {

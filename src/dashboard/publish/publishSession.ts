@@ -11,9 +11,10 @@ import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.
 import { factsAbout, type NameRules, type TopicShape } from './draftFacts.ts';
 import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
 import type { LargeValues } from './largeValueFile.ts';
-import { parsePublishRequest } from './publishArrival.ts';
 import { publish } from './publishing.ts';
-import type { DraftFacts, PublishRequest } from './publishProtocol.ts';
+import type { DraftFacts } from './publishProtocol.ts';
+import type { PublishRequest } from './publishRequests.ts';
+import { publishRequest } from './publishRequests.ts';
 import { PublishSchedule } from './publishSchedule.ts';
 import { explained } from './shortage.ts';
 
@@ -74,7 +75,7 @@ export class PublishSession implements ViewSession {
   }
 
   receive(arrived: unknown): Promise<void> | undefined {
-    const request = parsePublishRequest(arrived);
+    const request = publishRequest.safeParse(arrived).data;
     return request && this.#handle(request);
   }
 

@@ -10,9 +10,9 @@ import { every } from '../../base/every.ts';
 import { faultWords } from '../../clusters/embedded/faultChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import { isPanelView } from '../../dashboard/arrival.ts';
 import type { Example } from '../../dashboard/example/example.ts';
 import type { ExampleAction } from '../../dashboard/example/exampleProtocol.ts';
+import { panelView } from '../../dashboard/frameRequests.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { MessagesStart, PanelNews, PanelView } from '../../dashboard/panelProtocol.ts';
 import type { NameRules } from '../../dashboard/publish/draftFacts.ts';
@@ -279,8 +279,9 @@ function readOptions(value: unknown): OpenPanelOptions {
     return {};
   }
   const { view, topic, group, partition, offset, time } = value as Readonly<Record<string, unknown>>;
+  const knownView = panelView.safeParse(view).data;
   return {
-    ...(isPanelView(view) ? { view } : {}),
+    ...(knownView && { view: knownView }),
     ...(typeof topic === 'string' ? { topic } : {}),
     ...(typeof group === 'string' ? { group } : {}),
     ...(typeof time === 'number' ? { start: { time } } : {}),

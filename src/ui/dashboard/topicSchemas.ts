@@ -9,19 +9,17 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../../client/schemas/topicChoices.ts';
-import { isObject } from '../../dashboard/arrival.ts';
 import type { TopicSchemas } from '../../dashboard/messages/recordsDecoding.ts';
 import type { Memory } from '../../dashboard/messages/savedFilters.ts';
+import { anyObject } from '../../dashboard/requestSchema.ts';
 import type { Side } from '../../schema/wire.ts';
 import { shareChoice, workspaceChoices } from '../common/schemaChoices.ts';
 import { openSchema } from '../schemas/openSchema.ts';
 import { pickDecoding } from './pickDecoding.ts';
 
 export function topicSchemas(memory: Memory, registry: () => RegistryService | undefined): TopicSchemas {
-  const ownChoice = (topic: string, side: Side): SchemaChoice | undefined => {
-    const stored = memory.get(keyOf(topic, side));
-    return isObject(stored) ? stored : undefined;
-  };
+  const ownChoice = (topic: string, side: Side): SchemaChoice | undefined =>
+    anyObject.safeParse(memory.get(keyOf(topic, side))).data;
   const inForce = (team: TopicChoices, topic: string, side: Side): SchemaChoice | undefined => {
     const own = ownChoice(topic, side);
     return own === undefined ? choiceFor(team, topic, side) : { ...own, protoPaths: team.protoPaths };

@@ -1,10 +1,9 @@
 /** The Learn view in the side bar: its page, its commands, and what VS Code remembers of the lessons. */
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
-import { isObject } from '../../dashboard/arrival.ts';
 import type { Learning } from '../../learn/learning.ts';
 import { learnPage } from '../../learn/learnPage.ts';
-import type { LearnNews, LearnRequest } from '../../learn/learnProtocol.ts';
+import { type LearnNews, learnRequest } from '../../learn/learnProtocol.ts';
 import { pageOf } from '../dashboard/html.ts';
 
 const viewId = 'eddy.learn';
@@ -84,7 +83,7 @@ class LearnView implements vscode.WebviewViewProvider {
   }
 
   async #receive(arrived: unknown): Promise<void> {
-    const request = parseRequest(arrived);
+    const request = learnRequest.safeParse(arrived).data;
     switch (request?.type) {
       case 'ready':
         this.#posted = '';
@@ -108,23 +107,5 @@ class LearnView implements vscode.WebviewViewProvider {
     };
     set('eddy.learn.isOpen', run !== undefined);
     for (const lesson of lessons) set(`eddy.learn.done.${lesson.id}`, this.#learning.isDone(lesson));
-  }
-}
-
-const buttons = ['step', 'undo', 'why', 'notice'] as const;
-
-function parseRequest(arrived: unknown): LearnRequest | undefined {
-  if (!isObject(arrived)) return undefined;
-  const button = buttons.find((one) => one === arrived.button);
-  switch (arrived.type) {
-    case 'ready':
-    case 'remove':
-      return { type: arrived.type };
-    case 'open':
-      return typeof arrived.lesson === 'string' ? { type: 'open', lesson: arrived.lesson } : undefined;
-    case 'press':
-      return button && { type: 'press', button };
-    default:
-      return undefined;
   }
 }

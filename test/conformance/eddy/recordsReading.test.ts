@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import type { RecordsFrom } from '../../../src/dashboard/messages/recordsProtocol.ts';
 import { RecordsReading } from '../../../src/dashboard/messages/recordsReading.ts';
+import type { RecordsFrom } from '../../../src/dashboard/messages/recordsRequests.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, text } from './clients.ts';

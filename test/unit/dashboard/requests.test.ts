@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { parseFrameRequest } from '../../../src/dashboard/arrival.ts';
-import { parseGroupsRequest } from '../../../src/dashboard/groups/groupsArrival.ts';
-import { parseRecordsRequest } from '../../../src/dashboard/messages/recordsArrival.ts';
+import { clusterRequest } from '../../../src/dashboard/cluster/clusterRequests.ts';
+import { comparisonRequest } from '../../../src/dashboard/comparison/comparisonProtocol.ts';
+import { exampleRequest } from '../../../src/dashboard/example/exampleProtocol.ts';
+import { frameRequest } from '../../../src/dashboard/frameRequests.ts';
+import { groupsRequest } from '../../../src/dashboard/groups/groupsRequests.ts';
+import { filtersRequest } from '../../../src/dashboard/messages/filtersProtocol.ts';
+import { recordsRequest } from '../../../src/dashboard/messages/recordsRequests.ts';
 import type { PanelRequest } from '../../../src/dashboard/panelProtocol.ts';
-import { draftLimits, parsePublishRequest } from '../../../src/dashboard/publish/publishArrival.ts';
+import { draftLimits, publishRequest } from '../../../src/dashboard/publish/publishRequests.ts';
 import { draft } from '../webview/fixtures/story.ts';
 
 const watch = { group: 'billing', topic: 'a.b' };
@@ -57,26 +61,47 @@ const good: readonly PanelRequest[] = [
   { type: 'copyRecord', place, part: 'kafka' },
   { type: 'resendRecord', place },
   { type: 'exportRecords' },
+  { type: 'addColumn', names: ['value', 'items', 0] },
+  { type: 'keepPage', page: { view: 'groups', nested: { rows: [1] } } },
+  { type: 'rememberFilter', topic: 'a.b', filter: { text: 'a', mode: 'text', matchCase: true } },
+  { type: 'drill', request: { type: 'slowNode', nodeId: 1, delayMs: 60_000 } },
+  { type: 'compare', wish: { fault: 'latest', partitions: 1 } },
+  { type: 'example', action: 'start' },
 ];
 
-/** The message as the one part of the panel that it is for takes it; two that take the same are a mistake. */
+const schemas = [
+  frameRequest,
+  publishRequest,
+  groupsRequest,
+  recordsRequest,
+  filtersRequest,
+  clusterRequest,
+  comparisonRequest,
+  exampleRequest,
+];
+
+/** Parses a request, and asserts that at most one schema accepts it. */
 function parse(value: unknown): PanelRequest | undefined {
-  const parsers = [parseFrameRequest, parsePublishRequest, parseGroupsRequest, parseRecordsRequest];
-  const taken = parsers.map((one) => one(value)).filter((message) => message !== undefined);
-  assert.ok(taken.length < 2, `${taken.length} take ${JSON.stringify(value)}`);
-  return taken[0];
+  const accepted = schemas.flatMap((schema): PanelRequest | [] => schema.safeParse(value).data ?? []);
+  assert.ok(accepted.length < 2, `${accepted.length} schemas accept ${JSON.stringify(value)}`);
+  return accepted[0];
 }
 
-describe('messages from the webview', () => {
-  it('takes every kind of message as it was sent', () => {
+describe('webview requests', () => {
+  it('accepts valid requests unchanged', () => {
     for (const message of good) {
       assert.deepEqual(parse(JSON.parse(JSON.stringify(message))), message);
     }
   });
 
-  it('drops fields nobody asked for', () => {
+  it('removes unknown fields', () => {
     const sent = { type: 'publish', id: 'x', draft: { ...draft, evil: 1 }, more: true };
     assert.deepEqual(parse(sent), { type: 'publish', id: 'x', draft });
+  });
+
+  it('removes empty schema fields from a draft', () => {
+    const sent = { type: 'saveKafka', draft: { ...draft, keySchema: '', valueSchema: 'a.avsc' } };
+    assert.deepEqual(parse(sent), { type: 'saveKafka', draft: { ...draft, valueSchema: 'a.avsc' } });
   });
 
   for (const [what, message] of Object.entries({
@@ -100,28 +125,32 @@ describe('messages from the webview', () => {
       id: 'x',
       draft: { ...draft, value: 'x'.repeat(draftLimits.valueLength + 1) },
     },
-    'a view there is not': { type: 'openView', view: 'toString' },
+    'an unknown view': { type: 'openView', view: 'toString' },
     'six practice consumers': { type: 'practice', watch, protocol: 'classic', count: 6 },
-    'a rate of nothing': { type: 'practiceRate', name: null, messagesPerSecond: 0 },
-    'a start there is not': { type: 'readRecords', query: { ...query, from: { kind: 'middle' } } },
+    'a rate of zero': { type: 'practiceRate', name: null, messagesPerSecond: 0 },
+    'an unknown start position': { type: 'readRecords', query: { ...query, from: { kind: 'middle' } } },
     'an offset before the first': {
       type: 'readRecords',
       query: { ...query, from: { kind: 'offset', offset: -1 } },
     },
-    'partitions that are words': { type: 'readRecords', query: { ...query, partitions: ['0'] } },
-    'a filter of books': {
+    'partitions that are strings': { type: 'readRecords', query: { ...query, partitions: ['0'] } },
+    'a filter that is too long': {
       type: 'filterRecords',
       filter: { text: 'x'.repeat(2_001), mode: 'text', matchCase: true },
     },
-    'a window of everything': { type: 'recordsWindow', first: 0, count: 100_000 },
-    'a time that runs backwards': { type: 'recordsRange', range: { from: 2, until: 1 } },
-    'a copy of nothing': { type: 'copyRecord', place: null, part: 'key' },
+    'a window that is too large': { type: 'recordsWindow', first: 0, count: 100_000 },
+    'a reversed time range': { type: 'recordsRange', range: { from: 2, until: 1 } },
+    'a copy without a record': { type: 'copyRecord', place: null, part: 'key' },
+    'a name that is too long in UTF-16 code units': { type: 'createTopic', topic: '😀'.repeat(501) },
+    'a column outside key, value and headers': { type: 'addColumn', names: ['offset'] },
+    'a page state that is a list': { type: 'keepPage', page: [] },
+    'a fault that bypasses the prompt': { type: 'drill', request: { type: 'injectFault', nodeId: 1 } },
     'a watch that is a list': { type: 'watch', watch: [] },
   })) {
-    it(`refuses ${what}`, () => assert.equal(parse(message), undefined));
+    it(`rejects ${what}`, () => assert.equal(parse(message), undefined));
   }
 
-  it('answers anything at all without throwing', () => {
+  it('does not throw for any input', () => {
     const types = fc.constantFrom(...good.map((message) => message.type));
     fc.assert(fc.property(fc.anything(), (value) => void parse(value)));
     fc.assert(

@@ -1,0 +1,26 @@
+/** The requests that the Cluster view sends to the host. */
+import * as z from 'zod/mini';
+import { type Infer, integer, request } from '../requestSchema.ts';
+
+const nodeId = integer(1, 1_000);
+
+export type BrokerAction = Infer<typeof brokerAction>;
+const brokerAction = z.discriminatedUnion('type', [
+  request(['stopNode', 'killNode', 'startNode', 'isolateNode', 'healNode'], { nodeId }),
+  request('slowNode', { nodeId, delayMs: integer(1, 60_000) }),
+  request('healAll', {}),
+]);
+
+export type ClusterRequest = Infer<typeof clusterRequest>;
+export const clusterRequest = z.discriminatedUnion('type', [
+  // Has an effect only on the embedded cluster.
+  request('drill', { request: brokerAction }),
+  // Prompts for a fault on requests to this broker, and injects it.
+  request('chooseFault', { broker: nodeId }),
+  // Aborts the transaction after a confirmation.
+  request('abortTransaction', { transactionalId: z.string().check(z.minLength(1)) }),
+  // Opens the retained events or requests as a JSON document.
+  request('exportEvents', { what: z.enum(['timeline', 'requests']) }),
+  // Turns the reporting of every client request on or off.
+  request('traceRequests', { on: z.boolean() }),
+]);

@@ -1,0 +1,27 @@
+/** The requests that the Groups view sends to the host. */
+import * as z from 'zod/mini';
+import { type Infer, integer, request, resourceName } from '../requestSchema.ts';
+
+export const maxPracticeConsumers = 5;
+
+/** The group and topic to sample. If the topic is empty, the host picks one that the group reads. */
+export type Watch = Infer<typeof watch>;
+const watch = z.object({ group: resourceName, topic: resourceName });
+
+/** Kafka's `group.protocol`. */
+export type PracticeProtocol = Infer<typeof protocol>;
+const protocol = z.enum(['classic', 'consumer']);
+
+export type GroupAction = Infer<typeof groupAction>;
+const groupAction = z.enum(['resetOffsets', 'removeMember', 'delete']);
+
+export type GroupsRequest = Infer<typeof groupsRequest>;
+export const groupsRequest = z.discriminatedUnion('type', [
+  request('watch', { watch }),
+  request('practice', { watch, count: integer(0, maxPracticeConsumers), protocol }),
+  // Sets the speed of one practice consumer, or of all of them if `name` is null.
+  request('practiceRate', { name: z.nullable(resourceName), messagesPerSecond: integer(1, 10_000) }),
+  request('killPractice', { name: resourceName }),
+  // Starts a command on the watched group.
+  request('groupAction', { action: groupAction, group: resourceName }),
+]);

@@ -1,0 +1,101 @@
+/** The requests that the Messages view sends to the host. */
+import * as z from 'zod/mini';
+import { type Infer, integer, request, resourceName, side, text } from '../requestSchema.ts';
+
+const maxWindowRows = 1_000;
+const maxDateMs = 8_640_000_000_000_000;
+
+const partition = integer(0, 1_000_000);
+const offset = integer(0);
+const timestamp = integer(0, maxDateMs);
+
+/** Also validates the column paths in the workspace state. */
+export const columnPath = text(500);
+
+/** Also validates the saved filters in the workspace state. */
+export const recordsFilter = z.object({
+  text: text(2_000),
+  mode: z.enum(['text', 'regex', 'expression']),
+  matchCase: z.boolean(),
+});
+
+export type RecordPlace = Infer<typeof place>;
+const place = z.object({ partition, offset });
+
+/** The sort key of the list. The highest value is at the top. */
+export type RecordsOrder = Infer<typeof order>;
+const order = z.enum(['time', 'offset']);
+
+export type RecordPart = Infer<typeof part>;
+const part = z.enum(['key', 'value', 'kafka']);
+
+export type RecordsFrom = Infer<typeof from>;
+const from = z.discriminatedUnion('kind', [
+  // The newest existing records, and new ones.
+  z.object({ kind: z.literal('tail') }),
+  z.object({ kind: z.literal('earliest') }),
+  // Only new records.
+  z.object({ kind: z.literal('latest') }),
+  z.object({ kind: z.literal('offset'), offset }),
+  // If `until` is null, reading continues with new records.
+  z.object({ kind: z.literal('time'), at: timestamp, until: z.nullable(timestamp) }),
+]);
+
+export type RecordsQuery = Infer<typeof query>;
+const query = z.object({
+  /** If empty, nothing is read. */
+  topic: resourceName,
+  from,
+  /** null = all. */
+  partitions: z.nullable(z.array(partition).check(z.maxLength(10_000))),
+  /** Includes the records of aborted and open transactions. */
+  uncommitted: z.boolean(),
+});
+
+const timeRange = z
+  .object({ from: timestamp, until: timestamp })
+  .check(z.refine((range) => range.from < range.until));
+
+/** The path to a field, such as `['value', 'customer', 'name']`. */
+const fieldNames = z.array(z.union([columnPath, integer(0)])).check(
+  z.maxLength(50),
+  z.refine(([root]) => root === 'key' || root === 'value' || root === 'headers'),
+);
+
+/** A change to the columns of the current topic. The host stores them. */
+export type ColumnsRequest = Infer<typeof columnsRequest>;
+const columnsRequest = z.discriminatedUnion('type', [
+  request('addColumn', { names: fieldNames }),
+  // Prompts for a field or an expression.
+  request('chooseColumn', {}),
+  request('removeColumn', { path: columnPath }),
+]);
+
+export type RecordsRequest = Infer<typeof recordsRequest>;
+export const recordsRequest = z.discriminatedUnion('type', [
+  // Starts reading, unless the same query is already running.
+  request('readRecords', { query }),
+  request('filterRecords', { filter: recordsFilter }),
+  // Switches between the records that the filter could not evaluate and those that match it.
+  request('showUnjudged', { only: z.boolean() }),
+  request('orderRecords', { order }),
+  // The visible rows and some around them. The host sends them again whenever they change.
+  request('recordsWindow', { first: integer(0), count: integer(0, maxWindowRows) }),
+  // Pauses the list. New records are counted and buffered.
+  request('holdRecords', { held: z.boolean() }),
+  // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the first 256 KB.
+  request('selectRecord', { place: z.nullable(place), all: z.boolean() }),
+  request('cancelRecords', {}),
+  // The time range of the histogram. If null, the host picks one.
+  request('recordsRange', { range: z.nullable(timeRange) }),
+  request('copyRecord', { place, part }),
+  request('resendRecord', { place }),
+  request('exportRecords', {}),
+  // Sends a dead letter to the topic in its headers. null = all records that are shown.
+  request('sendBack', { place: z.nullable(place) }),
+  // Prompts for another schema for the selected record's topic, or opens the current one.
+  request(['decodeAs', 'openSchema'], { side }),
+  // Loads the schemas again.
+  request('decodeAgain', {}),
+  columnsRequest,
+]);

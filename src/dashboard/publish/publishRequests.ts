@@ -1,0 +1,100 @@
+/** The requests that the Publish view sends to the host. */
+import * as z from 'zod/mini';
+import { type Infer, integer, request, resourceName, side, text } from '../requestSchema.ts';
+
+/** The limits of the form. The broker has lower size limits, and reports them with its own errors. */
+export const draftLimits = {
+  keyLength: 64 * 1024,
+  valueLength: 64 * 1024 * 1024,
+  headers: 1_000,
+  headerLength: 1024 * 1024,
+  copies: 10_000,
+  stopAfter: 1_000_000,
+  partition: 100_000,
+} as const;
+
+const key = text(draftLimits.keyLength);
+const value = text(draftLimits.valueLength);
+const valuePosition = integer(0, draftLimits.valueLength);
+/** A format or a schema, which may contain a path. */
+const format = text(4096);
+const option = text(100);
+const sendId = text(64);
+
+const header = z.object({ key, value: text(draftLimits.headerLength), format: z.optional(option) });
+
+/** The content of the form, before templates are expanded and values are encoded. `ProducerText` documents the shared fields. */
+export type Draft = Infer<typeof draft>;
+const draft = z
+  .object({
+    topic: resourceName,
+    key,
+    value,
+    tombstone: z.boolean(),
+    headers: z.array(header).check(z.maxLength(draftLimits.headers)),
+    partition: z.nullable(integer(0, draftLimits.partition)),
+    /** The number of records that one click on Publish sends. Templates are expanded for each of them. */
+    copies: integer(1, draftLimits.copies),
+    keyFormat: format,
+    valueFormat: format,
+    timestamp: option,
+    acks: option,
+    every: option,
+    /** The number of sends after which a schedule ends. If null, it runs until it is stopped. */
+    stopAfter: z.nullable(integer(1, draftLimits.stopAfter)),
+    keySchema: z.optional(format),
+    valueSchema: z.optional(format),
+  })
+  .check(
+    // An empty schema field means that there is no schema.
+    z.overwrite(({ keySchema, valueSchema, ...rest }) => ({
+      ...rest,
+      ...(keySchema && { keySchema }),
+      ...(valueSchema && { valueSchema }),
+    })),
+  );
+
+/** The key or the value of the form, with its format and schema. */
+export type SchemaField = Infer<typeof field>;
+const field = z.object({
+  side,
+  topic: resourceName,
+  format,
+  schema: format,
+  /** null if there is no text, or too much to validate while the user types. */
+  text: z.nullable(value),
+});
+
+export type SchemaAction = Infer<typeof schemaAction>;
+const schemaAction = z.enum(['pick', 'open', 'example', 'random', 'register', 'retry']);
+
+const send = {
+  id: sendId.check(z.minLength(1)),
+  draft: draft.check(z.refine(({ topic }) => topic !== '')),
+};
+
+export type PublishRequest = Infer<typeof publishRequest>;
+export const publishRequest = z.discriminatedUnion('type', [
+  // The host responds with `facts`.
+  request('inspect', { topic: resourceName, key, keyFormat: format }),
+  // The host responds with `schemaFacts`.
+  request('checkSchema', { field }),
+  request('schemaAction', { action: schemaAction, field }),
+  request('publish', send),
+  // A part of a value that is too long for the page's state. `length` is the total length. An empty value deletes the stored one.
+  request('keepValue', { part: value, from: valuePosition, length: valuePosition }),
+  // Stops waiting for that send. `sends` reports its result.
+  request('cancelPublish', { id: sendId }),
+  // Publishes now, and then at the draft's interval. Only one schedule runs at a time.
+  request('schedule', send),
+  request('stopSchedule', {}),
+  // Fills the form with the first PRODUCER block in the clipboard.
+  request('pasteKafka', {}),
+  // Opens the form as a .kafka document.
+  request('saveKafka', { draft }),
+  // Prompts for a file of messages and sends them. If the topic is empty, prompts for it too.
+  request('publishFile', { topic: resourceName }),
+  request('clearSends', {}),
+  request('createTopic', { topic: resourceName }),
+  request('explainNaming', {}),
+]);
