@@ -39,6 +39,8 @@ function apacheKafka(release: string): readonly string[] {
 
 let addresses: readonly string[] | undefined;
 let child: ChildProcess | undefined;
+/** Brokers of our cluster that `crashBrokers` has killed and that have not been unfenced since. */
+const crashed = new Set<number>();
 let capture: { readonly pattern: RegExp; readonly lines: string[] } | undefined;
 
 before(async function startCluster() {
@@ -114,6 +116,19 @@ export async function crashBrokers(...nodeIds: readonly number[]): Promise<void>
   const addresses = nodeIds.map((nodeId) => bootstrapServers()[nodeId - 1] ?? '');
   const silent = async () => ((await brokerViews(addresses)).length === 0 ? true : undefined);
   await eventually(`silence of ${nodeIds}`, silent, changeTimeoutMs);
+  if (isOurs()) for (const nodeId of nodeIds) crashed.add(nodeId);
+}
+
+/**
+ * Resolves when the crashed brokers have registered again. Metadata cannot show this: after the crash of a majority it still lists
+ * their old registrations, and the next controller fences those only after the brokers have restarted.
+ */
+export async function crashedBrokersRegistered(): Promise<void> {
+  await eventually(
+    'new registrations of the crashed brokers',
+    () => crashed.size === 0 || undefined,
+    changeTimeoutMs,
+  );
 }
 
 /** A controlled shutdown; resolves as `killBroker` does. */
@@ -236,6 +251,8 @@ async function start(): Promise<readonly string[]> {
   });
   child = started;
   createInterface(started.stderr).on('line', (line) => {
+    const unfenced = /^eddy: broker (\d+) is unfenced/.exec(line);
+    if (unfenced !== null) crashed.delete(Number(unfenced[1]));
     if (capture?.pattern.test(line)) capture.lines.push(line);
     else if (!happening.test(line)) process.stderr.write(`${line}\n`);
   });
