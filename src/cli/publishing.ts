@@ -1,7 +1,7 @@
 /** Sends what a stream brings, in order: while some messages are under way, the next ones gather, up to a bound. */
 import type { ClusterService } from '../client/clusterService.ts';
-import { type KafkaError, toKafkaError } from '../client/errors.ts';
-import { SendError } from '../client/produce/sendError.ts';
+import type { KafkaError } from '../client/errors.ts';
+import { Publisher } from '../client/produce/publisher.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import type { LineMessage } from './lineReader.ts';
 
@@ -30,23 +30,34 @@ export interface PublishTarget {
 type NumberedRecord = LineMessage & RecordToSend;
 
 export class Publishing {
-  readonly #service: Pick<ClusterService, 'produce'>;
+  readonly #publisher: Publisher<NumberedRecord>;
   readonly #target: PublishTarget;
-  readonly #signal: AbortSignal | undefined;
   #gathered: NumberedRecord[] = [];
   #bytes = 0;
   #sending: Promise<void> | undefined;
   /** What is under way. */
   #call: Promise<void> | undefined;
-  refused: Refused | undefined;
-  /** Messages that the cluster has taken. */
-  sent = 0;
 
   /** @param signal ends the waiting for what is under way, and nothing more is sent */
   constructor(service: Pick<ClusterService, 'produce'>, target: PublishTarget, signal?: AbortSignal) {
-    this.#service = service;
+    // `add` limits the size of a batch. Smaller batches would cost round trips.
+    this.#publisher = new Publisher(service, {
+      signal,
+      maxBatchRecords: Number.POSITIVE_INFINITY,
+      maxBatchBytes: Number.POSITIVE_INFINITY,
+    });
     this.#target = target;
-    this.#signal = signal;
+  }
+
+  /** The number of acknowledged messages. */
+  get sent(): number {
+    return this.#publisher.sent;
+  }
+
+  get refused(): Refused | undefined {
+    if (this.#publisher.failure === undefined) return undefined;
+    const { error, batch, rejected, acknowledged: sent } = this.#publisher.failure;
+    return { error, line: rejected?.line, first: batch[0]?.line ?? 0, last: batch.at(-1)?.line ?? 0, sent };
   }
 
   /** Resolves when there is room for more. After something was refused nothing is sent any more. */
@@ -73,22 +84,9 @@ export class Publishing {
       const messages = this.#gathered;
       this.#gathered = [];
       this.#bytes = 0;
-      this.#call = this.#produce(messages);
+      this.#call = this.#publisher.send(messages);
       await this.#call;
     }
     this.#sending = undefined;
-  }
-
-  async #produce(messages: readonly NumberedRecord[]): Promise<void> {
-    try {
-      await this.#service.produce(messages, { signal: this.#signal });
-      this.sent += messages.length;
-    } catch (reason) {
-      const error = toKafkaError(reason);
-      const { record = -1, sent = 0 } = error instanceof SendError ? error : {};
-      this.sent += sent;
-      const line = messages[record]?.line;
-      this.refused = { error, line, first: messages[0]?.line ?? 0, last: messages.at(-1)?.line ?? 0, sent };
-    }
   }
 }

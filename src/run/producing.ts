@@ -5,12 +5,14 @@ import type { Localizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { SentRecord } from '../client/model.ts';
+import { Publisher } from '../client/produce/publisher.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
 import { failureOf } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/record.ts';
 import type { Problem, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';
 import { type BlockResult, type Scope, withoutSecrets } from '../kafkaFile/variables/scope.ts';
+import type { RecordToSend } from '../messages/message.ts';
 import { withEncoders } from './planEncoders.ts';
 import { insistsOnAnother, missingPartitions } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
@@ -63,9 +65,11 @@ export interface ReadyProducer {
   readonly context: ProducingContext;
 }
 
-/** Records per request to the client: progress stays visible and no call grows without bound. */
+/** The number of messages that are rendered before the event loop gets a turn. */
 const batchSize = 500;
 const mostListed = 200;
+
+type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: MadeMessage['text'] };
 
 /** Afterwards, other blocks of the run can name its last message. */
 export async function publishBlock(
@@ -111,7 +115,17 @@ export async function publish(ready: ReadyProducer, options: PublishOptions = {}
   const { count = 1, signal, onProgress } = options;
   const all = count * (rows?.length ?? 1);
   const sent: SentRecord[] = [];
-  let last: readonly PublishedMessage[] = [];
+  const last: PublishedMessage[] = [];
+  const publisher = new Publisher<TimedRecord>(context.service, {
+    acks: plan.acks,
+    signal,
+    onProgress: (done) => onProgress?.(done, all),
+    onAcknowledged: ({ text, timestamp }, result) => {
+      const { topic, partition, offset } = result;
+      sent.push(result);
+      if (last.push({ ...text, topic, partition, offset, timestamp }) > mostListed) last.shift();
+    },
+  });
   const end = (failure?: PublishFailure): Published => {
     const result = last.at(-1);
     if (result !== undefined && failure === undefined) scope.variables.results.set(name, result);
@@ -121,38 +135,25 @@ export async function publish(ready: ReadyProducer, options: PublishOptions = {}
   // Counted up: among 100,000 random seeds two are the same as a rule, and so would be their UUIDs.
   const seed = newSeed();
   try {
-    for (let done = 0; done < all; ) {
-      const made = await makeMessages(
-        ready,
-        rows?.length ?? Math.min(batchSize, all - done),
-        seed + done,
-        signal,
-      );
+    while (publisher.sent < all && publisher.failure === undefined) {
+      const size = rows?.length ?? Math.min(batchSize, all - publisher.sent);
+      const made = await makeMessages(ready, size, seed + publisher.sent, signal);
       if ('message' in made) return end(made);
-      for (let at = 0; at < made.length; at += batchSize) {
-        if (signal?.aborted) return end(cancelled(context.l10n));
-        const batch = made.slice(at, at + batchSize);
-        const timestamp = plan.timestamp ?? Date.now();
-        const places = await context.service.produce(
-          batch.map(({ record }) => ({ ...record, timestamp })),
-          { acks: plan.acks, signal },
-        );
-        sent.push(...places);
-        const messages = places.flatMap(({ topic, partition, offset }, index) => {
-          const text = batch[index]?.text;
-          return text === undefined ? [] : [{ ...text, topic, partition, offset, timestamp }];
-        });
-        last = [...last, ...messages].slice(-mostListed);
-        done += batch.length;
-        onProgress?.(done, all);
-      }
+      await publisher.send(withTimestamps(made, plan));
     }
-    return end();
+    if (publisher.failure === undefined) return end();
+    if (publisher.failure.batch.length === 0) return end(cancelled(context.l10n));
+    throw publisher.failure.error;
   } catch (thrown) {
     const error = toKafkaError(thrown);
     const message = await reasonOf(error, ready);
     return end({ message: withoutSecrets(message, scope.variables), error });
   }
+}
+
+/** Lazy, so that a record gets its timestamp when its batch is sent. */
+function* withTimestamps(made: readonly MadeMessage[], plan: ProducerPlan): Generator<TimedRecord> {
+  for (const { record, text } of made) yield { ...record, text, timestamp: plan.timestamp ?? Date.now() };
 }
 
 /** Kafka has one error for a missing topic and a missing partition. */

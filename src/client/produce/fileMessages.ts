@@ -3,10 +3,10 @@ import { setImmediate as turn } from 'node:timers/promises';
 import type { Words } from '../../base/words.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
-import type { MessageToSend } from '../../messages/message.ts';
+import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
 import { messagesIn } from '../../messages/messageFile.ts';
 import type { ClusterService } from '../clusterService.ts';
-import { toKafkaError } from '../errors.ts';
+import { Publisher } from './publisher.ts';
 
 /** Milliseconds of reading after which others have their turn. */
 const stretch = 20;
@@ -34,9 +34,6 @@ export async function readMessages(
   return { messages };
 }
 
-/** Under what a broker takes at once, and few enough that one sees it go on. */
-const most = { messages: 500, bytes: 512 * 1024 };
-
 export interface Sending {
   readonly service: Pick<ClusterService, 'produce'>;
   readonly topic: string;
@@ -45,49 +42,35 @@ export interface Sending {
   readonly keepsPartitions: boolean;
   readonly signal: AbortSignal;
   onProgress(sent: number): void;
+  /** Called with the position of each acknowledged message. */
+  onAcknowledged?(index: number): void;
 }
 
 export interface Outcome {
   /** That the cluster has acknowledged. */
   readonly sent: number;
-  /** What ended it, and how many may have arrived all the same. */
-  readonly failure?: { readonly message: string; readonly unsure: number };
+  /** The error, and how many messages of the failed batch were acknowledged or may have been written. */
+  readonly failure?: { readonly message: string; readonly acknowledged: number; readonly unsure: number };
 }
 
-/** In their order. */
+/** Sends the messages in order. Cancellation is not a failure. */
 export async function sendMessages(sending: Sending): Promise<Outcome> {
-  const { service, topic, messages, keepsPartitions, signal } = sending;
-  let sent = 0;
-  while (sent < messages.length && !signal.aborted) {
-    const piece = pieceOf(messages, sent);
-    const records = piece.map(({ partition, ...message }) => ({
-      ...message,
-      topic,
-      partition: keepsPartitions ? partition : undefined,
-    }));
-    try {
-      await service.produce(records, { signal });
-    } catch (error) {
-      if (signal.aborted) return { sent };
-      const { message } = toKafkaError(error);
-      return { sent, failure: { message, unsure: piece.length } };
+  const { service, topic, messages, keepsPartitions, signal, onProgress } = sending;
+  const publisher = new Publisher<RecordToSend & { readonly index: number }>(service, {
+    signal,
+    onProgress,
+    onAcknowledged: ({ index }) => sending.onAcknowledged?.(index),
+  });
+  function* records() {
+    for (const [index, message] of messages.entries()) {
+      yield { ...message, topic, index, partition: keepsPartitions ? message.partition : undefined };
     }
-    sent += piece.length;
-    sending.onProgress(sent);
   }
-  return { sent };
-}
-
-function pieceOf(messages: readonly MessageToSend[], from: number): readonly MessageToSend[] {
-  let bytes = 0;
-  let end = from;
-  while (end < messages.length && end - from < most.messages) {
-    const message = messages[end];
-    bytes += (message?.key?.length ?? 0) + (message?.value?.length ?? 0);
-    if (bytes > most.bytes && end > from) break;
-    end += 1;
-  }
-  return messages.slice(from, end);
+  await publisher.send(records());
+  const { sent, failure } = publisher;
+  if (failure === undefined || signal.aborted) return { sent };
+  const { error, batch, acknowledged } = failure;
+  return { sent, failure: { message: error.message, unsure: batch.length - acknowledged, acknowledged } };
 }
 
 const shownRows = 5;

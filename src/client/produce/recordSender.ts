@@ -120,7 +120,7 @@ export class RecordSender {
       }
     } catch (reason) {
       const record = reason instanceof SendError ? reason.record : undefined;
-      throw new SendError(toKafkaError(reason), record, sent.filter(Boolean));
+      throw new SendError(toKafkaError(reason), record, sent);
     }
     return sent;
   }

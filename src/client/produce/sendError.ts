@@ -5,18 +5,13 @@ import type { SentRecord } from '../model.ts';
 export class SendError extends KafkaError {
   /** The one that was refused, as its place among them, where that is known. */
   readonly record: number | undefined;
-  /** Those that arrived all the same. */
-  readonly acknowledged: readonly SentRecord[];
+  /** The result of each record by its position, or undefined if it was not acknowledged. */
+  readonly acknowledged: readonly (SentRecord | undefined)[];
 
-  constructor(reason: KafkaError, record: number | undefined, acknowledged: readonly SentRecord[] = []) {
+  constructor(reason: KafkaError, record: number | undefined, acknowledged: SendError['acknowledged'] = []) {
     const { code, name, retriable, message } = reason;
     super({ code, name, retriable, message }, reason);
     this.record = record;
     this.acknowledged = acknowledged;
-  }
-
-  /** How many were acknowledged. */
-  get sent(): number {
-    return this.acknowledged.length;
   }
 }

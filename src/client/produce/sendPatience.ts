@@ -82,7 +82,7 @@ export async function inTurn<Answer>(
   return await begin();
 }
 
-function cancelled(): KafkaError {
+export function cancelled(): KafkaError {
   return localError('CANCELLED', 'Cancelled. What was not confirmed may have been written all the same.');
 }
 

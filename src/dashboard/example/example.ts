@@ -3,6 +3,7 @@
  * cluster only, and removes nothing but what it has made. It knows no VS Code.
  */
 import type { ClusterService } from '../../client/clusterService.ts';
+import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { Listening } from '../../clusters/live/liveCluster.ts';
 import { planText } from '../../kafkaFile/producerText.ts';
@@ -10,7 +11,6 @@ import type { Templates } from '../../run/templates.ts';
 import type { PracticePool } from '../groups/practicePool.ts';
 import type { Memory } from '../messages/savedFilters.ts';
 import { publish } from '../publish/publishing.ts';
-import { PublishSchedule } from '../publish/publishSchedule.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { ExampleView } from './exampleProtocol.ts';
 import { exampleGroup, freeTopic, ordersFor, ordersPerSecond, readPerSecond, sendEvery } from './orders.ts';
@@ -122,8 +122,7 @@ export class Example {
     const planned = planText(draft, functions);
     if ('problems' in planned) throw new Error(planned.problems[0]?.problem.template);
     const schedule = new PublishSchedule({
-      interval: sendEvery,
-      stopAfter: null,
+      intervalMs: sendEvery,
       send: async () => {
         if (this.#connection !== connection) return undefined;
         const sending = publish(service, {
@@ -143,7 +142,6 @@ export class Example {
         const outcome = await sending;
         return 'send' in outcome ? outcome.send : undefined;
       },
-      changed: () => undefined,
       ended: () => this.#ended(schedule),
       every: this.#to.every,
     });

@@ -126,6 +126,7 @@ async function sendAll(
     const outcomes: SendBackOutcome[] = [];
     let done = 0;
     for (const { topic, records } of routes) {
+      const acknowledged = new Set<number>();
       const outcome = await sendMessages({
         service,
         topic,
@@ -133,8 +134,9 @@ async function sendAll(
         keepsPartitions: false,
         signal,
         onProgress: (sent) => onProgress(done + sent),
+        onAcknowledged: (index) => acknowledged.add(index),
       });
-      letters.onSent(records.slice(0, outcome.sent));
+      letters.onSent(records.filter((_, index) => acknowledged.has(index)));
       outcomes.push({ topic, count: records.length, ...outcome });
       done += records.length;
     }

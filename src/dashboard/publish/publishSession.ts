@@ -1,5 +1,6 @@
 /** The host's side of the Publish view: what is known of the form's topic, sending, and what was sent. */
 
+import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { isTemplate, planText, readProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import type { ProducerPlan } from '../../kafkaFile/record.ts';
@@ -11,11 +12,10 @@ import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.
 import { factsAbout, type NameRules, type TopicShape } from './draftFacts.ts';
 import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
 import type { LargeValues } from './largeValueFile.ts';
-import { publish } from './publishing.ts';
+import { added, publish } from './publishing.ts';
 import type { DraftFacts } from './publishProtocol.ts';
 import type { PublishRequest } from './publishRequests.ts';
 import { publishRequest } from './publishRequests.ts';
-import { PublishSchedule } from './publishSchedule.ts';
 import { explained } from './shortage.ts';
 
 export interface PublishDependencies {
@@ -248,17 +248,19 @@ export class PublishSession implements ViewSession {
     const interval = ready?.plan.interval;
     if (ready === undefined || interval === undefined || this.#schedule !== undefined) return;
     if (!this.#isCurrent(ready)) return;
-    const runs = new PublishSchedule({
-      interval,
+    let total: Send | undefined;
+    const runs: PublishSchedule = new PublishSchedule({
+      intervalMs: interval,
       stopAfter: draft.stopAfter,
       send: async () => {
         const outcome = await this.#send(ready);
         if (outcome === undefined) return undefined;
-        if ('send' in outcome) return await explained(ready.connection.service, outcome.send);
-        this.#postProblems(id, [{ field: null, message: this.#to.problemText(outcome.problem) }]);
-        return undefined;
-      },
-      changed: (total) => {
+        if ('problem' in outcome) {
+          this.#postProblems(id, [{ field: null, message: this.#to.problemText(outcome.problem) }]);
+          return undefined;
+        }
+        const send = await explained(ready.connection.service, outcome.send);
+        total = total === undefined ? send : added(total, send);
         this.#keep(total);
         this.#postSends(null);
         const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
@@ -267,6 +269,7 @@ export class PublishSession implements ViewSession {
           this.#postSchedule();
         }
         this.#frame.touched();
+        return send;
       },
       ended: () => {
         if (this.#schedule?.runs !== runs) return;

@@ -3,19 +3,16 @@
  * that a broker takes, one after the other, so that 10,000 copies never stand in memory or in one request.
  */
 import type { ClusterService } from '../../client/clusterService.ts';
-import { type KafkaErrorFields, toKafkaError } from '../../client/errors.ts';
 import type { SentRecord } from '../../client/model.ts';
-import { SendError } from '../../client/produce/sendError.ts';
+import { Publisher } from '../../client/produce/publisher.ts';
 import { emptyFormat } from '../../kafkaFile/producerText.ts';
 import type { ProducerPlan } from '../../kafkaFile/record.ts';
 import { renderRecord } from '../../kafkaFile/render.ts';
-import type { Problem, Read } from '../../kafkaFile/syntax.ts';
+import type { Problem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { RecordToSend } from '../../messages/message.ts';
 import type { Draft, Send } from '../panelProtocol.ts';
 
-const copiesPerBatch = 500;
-const bytesPerBatch = 512 * 1024;
 const keptDraftLength = 16 * 1024;
 const shownKeyLength = 100;
 
@@ -49,26 +46,26 @@ export async function publish(
   let error: Send['error'] = null;
   const retries: string[] = [];
   const acks = options.plan.acks ?? 'all';
-  const onRetry = ({ name }: KafkaErrorFields): void => void retries.push(name);
-  const batch = batchSize(draft);
-  while (sent.length < draft.copies && error === null) {
-    const records = recordsOf(options, sent.length, Math.min(batch, draft.copies - sent.length));
-    if ('problem' in records) {
-      if (sent.length === 0) return records;
-      // Random data may miss its schema after many copies, which are in the topic then.
-      error = { name: 'INVALID_RECORD', message: options.problemText(records.problem), retriable: false };
-      break;
-    }
-    try {
-      sent.push(...(await service.produce(records.value, { acks, onRetry, signal })));
-    } catch (thrown) {
-      if (thrown instanceof SendError) sent.push(...thrown.acknowledged);
-      const { name, message, retriable } = toKafkaError(thrown);
-      error = { name, message, retriable };
-    }
-    if (error === null && sent.length < draft.copies) {
-      options.onProgress(sent.length);
-    }
+  const publisher = new Publisher(service, {
+    acks,
+    signal,
+    onRetry: ({ name }) => retries.push(name),
+    onAcknowledged: (_, result) => sent.push(result),
+    onProgress: (count) => {
+      if (count < draft.copies) options.onProgress(count);
+    },
+  });
+  try {
+    await publisher.send(recordsOf(options));
+  } catch (thrown) {
+    if (!(thrown instanceof RenderError)) throw thrown;
+    if (sent.length === 0) return { problem: thrown.problem };
+    // Random data can violate its schema after many copies were published.
+    error = { name: 'INVALID_RECORD', message: options.problemText(thrown.problem), retriable: false };
+  }
+  if (publisher.failure !== undefined) {
+    const { name, message, retriable } = publisher.failure.error;
+    error = { name, message, retriable };
   }
   return {
     send: {
@@ -90,30 +87,33 @@ export async function publish(
 }
 
 /**
- * Copies `from` to `from + count`. Copies without a key and a partition are dealt out to all partitions in turn: a producer would
+ * Renders the copies lazily. Copies without a key and a partition are dealt out to all partitions in turn: a producer would
  * keep a whole batch together, which looks like a mistake in a form that says "3 partitions".
  */
-export function recordsOf(
-  {
-    draft,
-    plan,
-    functions,
-    partitions,
-    seed,
-    now,
-  }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>,
-  from: number,
-  count: number,
-): Read<readonly RecordToSend[]> {
+export function* recordsOf({
+  draft,
+  plan,
+  functions,
+  partitions,
+  seed,
+  now,
+}: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>): Generator<RecordToSend> {
   const isDealt =
     plan.partition === undefined && plan.key === undefined && draft.copies > 1 && partitions > 0;
-  const records: RecordToSend[] = [];
-  for (let index = from; index < from + count; index++) {
+  for (let index = 0; index < draft.copies; index++) {
     const read = renderRecord(plan, seed(), now(), functions);
-    if ('problem' in read) return read;
-    records.push(isDealt ? { ...read.value, partition: index % partitions } : read.value);
+    if ('problem' in read) throw new RenderError(read.problem);
+    yield isDealt ? { ...read.value, partition: index % partitions } : read.value;
   }
-  return { value: records };
+}
+
+class RenderError extends Error {
+  readonly problem: Problem;
+
+  constructor(problem: Problem) {
+    super(problem.template);
+    this.problem = problem;
+  }
 }
 
 /** What two sends of one record come to, the earlier first. */
@@ -156,11 +156,7 @@ function joined(parts: Send['partitions']): Send['partitions'] {
   return [...ranges.values()].sort((one, other) => one.partition - other.partition);
 }
 
-function batchSize(draft: Draft): number {
-  return Math.max(1, Math.min(copiesPerBatch, Math.floor(bytesPerBatch / Math.max(1, draftLength(draft)))));
-}
-
-/** Characters of the record: close enough to its bytes for choosing a batch size. */
+/** The number of characters in the key, the value and the headers. */
 function draftLength(draft: Draft): number {
   const headers = draft.headers.reduce((sum, header) => sum + header.key.length + header.value.length, 0);
   return draft.key.length + draft.value.length + headers;

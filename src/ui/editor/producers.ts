@@ -3,7 +3,9 @@
  * schedule ends with its cluster.
  */
 import * as vscode from 'vscode';
+import { every } from '../../base/every.ts';
 import { wordsFor } from '../../base/words.ts';
+import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopic } from '../../connection/failure.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
@@ -37,9 +39,7 @@ import { sentList, startOf } from './sentList.ts';
 
 interface Schedule {
   readonly reference: BlockReference;
-  readonly timer: NodeJS.Timeout;
-  /** The send that is under way. */
-  sending: Promise<void> | undefined;
+  readonly runs: PublishSchedule;
   readonly connection: ClusterConnection;
   readonly topic: string;
 }
@@ -127,16 +127,17 @@ export class Producers implements vscode.Disposable {
     if (ready === undefined || interval === undefined || this.#schedules.has(idOf(reference))) {
       return;
     }
-    const tick = async (): Promise<void> => {
-      schedule.sending ??= this.#sendScheduled(reference, ready).finally(() => {
-        schedule.sending = undefined;
-      });
-      await schedule.sending;
-    };
-    const timer = setInterval(() => void tick(), interval);
+    const runs = new PublishSchedule({
+      intervalMs: interval,
+      // The schedule continues while a broker is down. The log shows the gap.
+      maxFailures: Number.POSITIVE_INFINITY,
+      send: () => this.#sendScheduled(reference, ready),
+      ended: () => this.#endSchedule(schedule),
+      every,
+    });
     const topic = ready.plan.topic.text;
     const { connection } = ready;
-    const schedule: Schedule = { reference, timer, sending: undefined, connection, topic };
+    const schedule: Schedule = { reference, runs, connection, topic };
     this.#schedules.set(idOf(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
     this.#activities.begin(activityOf(reference), activity, () => void this.stopSchedule(reference));
@@ -146,15 +147,15 @@ export class Producers implements vscode.Disposable {
         ? vscode.l10n.t('{0}: started, one message every {1} s', topic, interval / 1000)
         : vscode.l10n.t('{0}: started, all rows every {1} s', topic, interval / 1000),
     );
-    await tick();
+    runs.start();
+    await runs.idle();
   }
 
   /** Nothing more is sent; what is under way is finished first. */
   async stopSchedule(reference: BlockReference): Promise<void> {
     const schedule = this.#schedules.get(idOf(reference));
-    clearInterval(schedule?.timer);
-    await schedule?.sending;
-    if (schedule !== undefined) this.#endSchedule(schedule);
+    schedule?.runs.stop();
+    await schedule?.runs.idle();
   }
 
   async stopAll(): Promise<void> {
@@ -179,20 +180,20 @@ export class Producers implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  async #sendScheduled(reference: BlockReference, ready: Ready): Promise<void> {
+  async #sendScheduled(reference: BlockReference, ready: Ready): Promise<ScheduledSend | undefined> {
     const { sent, failure } = await this.#send(reference, ready);
     const { scheduled } = this.state(reference);
-    if (scheduled === undefined) return;
+    if (scheduled === undefined) return undefined;
     this.#set(reference, { scheduled: scheduled + sent.length });
-    // A broker that is down for a while is a lesson, not an end; the log shows the gap.
-    if (failure === undefined || failure.error?.retriable) return;
-    this.#endSchedule(this.#schedules.get(idOf(reference)));
+    if (failure === undefined) return { error: null };
+    if (failure.error?.retriable) return { error: failure.error };
     void this.#showFailure(
       failure,
       ready.found,
       ready.plan.topic.text,
       () => void this.startSchedule(reference),
     );
+    return undefined;
   }
 
   /** Everything that must hold before a record is made; what does not is shown and gives undefined. */
@@ -276,10 +277,12 @@ export class Producers implements vscode.Disposable {
     return published;
   }
 
-  #endSchedule(schedule: Schedule | undefined): void {
-    if (schedule === undefined || !this.#schedules.delete(idOf(schedule.reference))) return;
-    const { reference, timer, topic } = schedule;
-    clearInterval(timer);
+  #endSchedule(schedule: Schedule): void {
+    const { reference, runs, topic } = schedule;
+    // The last send of an ended schedule can finish after the same block was started again.
+    if (this.#schedules.get(idOf(reference)) !== schedule) return;
+    this.#schedules.delete(idOf(reference));
+    runs.stop();
     this.#activities.end(activityOf(reference));
     const { scheduled } = this.state(reference);
     this.#set(reference, { scheduled: undefined });

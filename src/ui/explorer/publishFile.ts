@@ -116,7 +116,16 @@ function sayOutcome({ sent, failure }: Outcome, all: number, { topic, words }: T
       topic,
       sentence(failure.message),
     );
-    const unsure = words.t('Of the next {0}, some may have arrived.', words.count(failure.unsure));
+    // The acknowledged messages of a failed batch are not contiguous, so report the range of the batch.
+    const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
+    const unsure =
+      failure.acknowledged === 0
+        ? words.t('Of the next {0}, some may have arrived.', words.count(failure.unsure))
+        : words.t(
+            'Of the messages {0} to {1}, only some were acknowledged.',
+            words.count(first),
+            words.count(last),
+          );
     void vscode.window.showErrorMessage(`${text} ${unsure}`);
   } else if (sent < all) {
     say(words.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));

@@ -213,7 +213,7 @@ describe('a client', () => {
     const records = [0, 1].map((partition) => ({ topic: 't', partition, value: Buffer.from('v') }));
     await assert.rejects(client.produce(records), (error: SendError) => {
       const { name, acknowledged } = error;
-      const written = acknowledged.map(({ partition, offset }) => [partition, offset]);
+      const written = acknowledged.flatMap((result) => (result ? [[result.partition, result.offset]] : []));
       assert.deepEqual([name, written], ['TOPIC_AUTHORIZATION_FAILED', [[0, 5]]]);
       return true;
     });

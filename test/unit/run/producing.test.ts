@@ -4,6 +4,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fastCheck from 'fast-check';
+import { localError } from '../../../src/client/errors.ts';
+import { SendError } from '../../../src/client/produce/sendError.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../../../src/messages/message.ts';
@@ -22,20 +24,25 @@ const head = 'PRODUCER\ntopic: t\n';
 const environment = { name: 'dev', values: new Map([['a', 'environment']]), secrets: ['token'] };
 let folder: string;
 
+interface RunOptions extends VariableSources, PublishOptions {
+  readonly root?: string;
+  readonly produce?: ProducingContext['service']['produce'];
+}
+
 /** Publishes every block of a text to a cluster "dev" with one partition. */
-async function run(text: string, options: VariableSources & PublishOptions & { root?: string } = {}) {
+async function run(text: string, options: RunOptions = {}) {
   const records: RecordToSend[] = [];
   const service: ProducingContext['service'] = {
     profile: { id: '1', name: 'dev', bootstrapServers: [] },
     metadata: () => assert.fail('Publishing does not need it.'),
-    produce: async (batch) =>
+    produce: options.produce ?? (async (batch) =>
       batch.map((one) => ({
         topic: one.topic,
         partition: 0,
         offset: records.push(one) - 1,
         inSync: 1,
         replicas: 1,
-      })),
+      }))),
   };
   const choices = { choices: [], protoPaths: [], problems: [] };
   const context = { service, choices, folder, root: options.root, registry: undefined, l10n: english };
@@ -186,6 +193,16 @@ describe('publishing a block', () => {
     const { failure, records } = await run(fromFile('n.csv', `n\n${'1\n'.repeat(600)}1.5`) + rest);
     assert.match(failure, /^n.csv:602: /);
     assert.deepEqual(records, []);
+  });
+
+  it('reports the messages that were acknowledged in a batch that partly failed', async () => {
+    const at = (offset: number) => ({ topic: 't', partition: 0, offset, inSync: 1, replicas: 1 });
+    const error = new SendError(localError('NETWORK', 'Connection lost.'), undefined, [at(7), undefined, at(8)]);
+    const { published } = await run(`${head}-- @messages: lines\na\nb\nc`, { produce: () => Promise.reject(error) });
+    const [result] = published;
+    assert.deepEqual(result?.sent, [at(7), at(8)]);
+    assert.deepEqual(result.messages.map(({ value, offset }) => `${value} ${offset}`), ['a 7', 'c 8']);
+    assert.equal(result.failure?.error?.name, 'NETWORK');
   });
 
   it('stops when it is cancelled, and says what was sent', async () => {

@@ -1,4 +1,6 @@
 /** Dead letters that go back, from the press in the Messages view to the mark in its list. */
+import { localError } from '../../../../src/client/errors.ts';
+import { SendError } from '../../../../src/client/produce/sendError.ts';
 import assert from 'node:assert/strict';
 import { RecordsSession } from '../../../../src/dashboard/messages/recordsSession.ts';
 import type {
@@ -27,16 +29,21 @@ describe('sending dead letters back', () => {
   let outcomes: readonly SendBackOutcome[] | undefined;
   let dialogs: { -readonly [Key in keyof SendBackDialogs]: SendBackDialogs[Key] };
   let refused: string | undefined;
+  /** The position in each batch of a record that is not acknowledged. */
+  let failingIndex: number | undefined;
 
   beforeEach(async () => {
     cluster = new FakeCluster();
     for (const name of [topic, 'orders', 'payments']) cluster.topics.set(name, [0]);
     [said, sent, plans, outcomes, refused] = [[], [], [], undefined, undefined];
+    failingIndex = undefined;
     const { connection } = cluster;
     const produce = async (records: readonly RecordToSend[]) => {
       if (records.some((one) => one.topic === refused)) throw new Error('not allowed');
-      sent.push(...records);
-      return [];
+      const results = records.map((record, index) =>
+        index === failingIndex ? undefined : { topic: record.topic, partition: 0, offset: sent.push(record) - 1, inSync: 1, replicas: 1 });
+      if (results.includes(undefined)) throw new SendError(localError('NETWORK', 'lost'), undefined, results);
+      return results.filter((result) => result !== undefined);
     };
     const post = (message: PanelNews): void => void said.push(structuredClone(message));
     dialogs = {
@@ -180,6 +187,15 @@ describe('sending dead letters back', () => {
       ],
     );
     assert.deepEqual(marked(), [1]);
+  });
+
+  it('marks the acknowledged messages of a batch that partly failed, and does not send them again', async () => {
+    failingIndex = 0;
+    await press();
+    assert.deepEqual(outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.unsure]), [['orders', 1, 1], ['payments', 0, 1]]);
+    failingIndex = undefined;
+    await press();
+    assert.deepEqual(sent.map((message) => message.topic), ['orders', 'orders', 'payments']);
   });
 
   it('sends nothing to a cluster that is read-only, or when the answer is no', async () => {

@@ -96,9 +96,7 @@ async function send(broker: Broker, change: Partial<Draft>, onProgress = (_sent:
 }
 
 function records(change: Partial<Draft>, from: number, count: number): readonly RecordToSend[] {
-  const made = recordsOf(planOf(change), from, count);
-  assert.ok('value' in made);
-  return made.value;
+  return [...recordsOf(planOf(change))].slice(from, from + count);
 }
 
 describe('records of the form', () => {

@@ -1,7 +1,7 @@
 /** Publishing that repeats itself: when it sends, and what ends it. */
 import assert from 'node:assert/strict';
+import { PublishSchedule } from '../../../../src/client/produce/publishSchedule.ts';
 import type { Send } from '../../../../src/dashboard/panelProtocol.ts';
-import { PublishSchedule } from '../../../../src/dashboard/publish/publishSchedule.ts';
 
 const sent: Send = {
   id: 'x',
@@ -36,13 +36,14 @@ class Run {
 
   constructor(stopAfter: number | null = null) {
     this.schedule = new PublishSchedule({
-      interval: 3_000,
+      intervalMs: 3_000,
       stopAfter,
-      send: () => {
+      send: async () => {
         this.asked += 1;
-        return this.next();
+        const result = await this.next();
+        if (result !== undefined) this.totals.push(result);
+        return result;
       },
-      changed: (total) => this.totals.push(total),
       ended: () => {
         this.ended += 1;
       },
@@ -59,7 +60,7 @@ class Run {
 }
 
 describe('a schedule', () => {
-  it('sends at once, then at each interval, and adds up', async () => {
+  it('sends at once, then at each interval', async () => {
     const run = new Run();
     run.schedule.start();
     await settle();
@@ -67,7 +68,7 @@ describe('a schedule', () => {
     await settle();
     assert.deepEqual(
       run.totals.map(({ copies }) => copies),
-      [1, 2],
+      [1, 1],
     );
     run.schedule.stop();
     run.tick();
