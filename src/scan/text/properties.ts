@@ -1,31 +1,38 @@
 /** `.properties`, `.env` and INI files as configuration trees: lines of `key=value`. */
+import { parseProperties } from '../../base/properties.ts';
 import type { ConfigEntry, ConfigMap, ConfigNode } from './configTree.ts';
 
-/** Java's format: `=`, `:` or a blank between key and value, `\` before what belongs to the next line. */
-export function propertiesTree(text: string, start = 0): ConfigMap {
-  const entries: ConfigEntry[] = [];
-  const line = /^[ \t]*(?![#!\s])((?:\\.|[^\s:=\\])+)[ \t]*[:=]?[ \t]*((?:\\\r?\n|[^\n])*)/gm;
-  for (const match of text.matchAll(line)) {
-    const [whole, key = '', written = ''] = match;
-    const at = start + match.index;
-    const value = written.replace(/\\\r?\n[ \t]*/g, (gap) => ' '.repeat(gap.length)).trimEnd();
-    entries.push({
-      key: key.replace(/\\(.)/g, '$1'),
-      keyStart: at + whole.indexOf(key),
-      value: { kind: 'text', value, start: at + whole.length - written.length },
-    });
-  }
+/** Converts a `.properties` file. Trailing whitespace is not part of a name. */
+export function propertiesTree(text: string): ConfigMap {
+  const entries = parseProperties(text).map(({ key, keyStart, value, valueStart, offsets }): ConfigEntry => {
+    const node = { kind: 'text', value: value.trimEnd(), start: valueStart } as const;
+    return { key, keyStart, value: offsets === undefined ? node : { ...node, lines: offsets } };
+  });
+  return { kind: 'map', entries };
+}
+
+/** INI values have no escapes. Line continuations become spaces, which keeps the positions. */
+function sectionTree(text: string, start = 0): ConfigMap {
+  const entries = parseProperties(text).map(({ key, keyStart, valueStart, valueEnd }): ConfigEntry => {
+    const value = text
+      .slice(valueStart, valueEnd)
+      .replace(/\\\r?\n/g, (gap) => ' '.repeat(gap.length))
+      .trimEnd();
+    return { key, keyStart: start + keyStart, value: { kind: 'text', value, start: start + valueStart } };
+  });
   return { kind: 'map', entries };
 }
 
 /** The same below `[section]`; a word alone in a line that is indented is one more value of the key above. */
 export function iniTree(text: string): ConfigMap {
-  const source = text.replace(/\n(?=[ \t]+[^\s=:;#[\]]+[ \t]*\r?$)/gm, ',');
+  const source = text.replace(/\r?\n(?=[ \t]+[^\s=:;#[\]]+[ \t]*\r?$)/gm, (lineEnd) =>
+    ','.padEnd(lineEnd.length),
+  );
   const headers = [...source.matchAll(/^[ \t]*\[([^\]\n]+)\][ \t]*\r?$/gm)];
-  const top = propertiesTree(source.slice(0, headers[0]?.index));
+  const top = sectionTree(source.slice(0, headers[0]?.index));
   const sections = headers.map(({ 0: whole, 1: key = '', index }, at): ConfigEntry => {
     const from = index + whole.length;
-    const value = propertiesTree(source.slice(from, headers[at + 1]?.index), from);
+    const value = sectionTree(source.slice(from, headers[at + 1]?.index), from);
     return { key, keyStart: index + whole.indexOf(key), value };
   });
   return { kind: 'map', entries: [...top.entries, ...sections] };

@@ -1,0 +1,73 @@
+/**
+ * Parses `.properties` files like `java.util.Properties`, with source positions. Pure. Differences: a malformed `\u` escape
+ * is not an error, a last line with only a backslash is ignored, and a no-break space (common in copied text) is whitespace.
+ */
+
+export interface Property {
+  readonly key: string;
+  readonly value: string;
+  readonly keyStart: number;
+  readonly valueStart: number;
+  readonly valueEnd: number;
+  /** The offsets in the value and in the source at its start and after each escape. Undefined without escapes. */
+  readonly offsets: readonly { readonly from: number; readonly source: number }[] | undefined;
+  /** The index of the document. Spring separates documents with `#---` or `!---`. */
+  readonly document: number;
+}
+
+const blank = String.raw` \t\f\u00a0`;
+const continuation = String.raw`\\(?:\r\n?|\n|$)[${blank}]*`;
+const gap = `(?:[${blank}]+|${continuation})*`;
+const textWithout = (stops: string): string => String.raw`(?:[^\\\r\n${stops}]+|\\[^\r\n]|${continuation})*`;
+/** Matches at every position, so it never backtracks. */
+const logicalLine = new RegExp(
+  String.raw`(${gap})(?:([#!][^\r\n]*)|(${textWithout(`=:${blank}`)})${gap}([=:]?)${gap}(${textWithout('')}))`,
+  'g',
+);
+const escapeSequence = new RegExp(
+  String.raw`${continuation}|\\u((?:(?:${continuation})*[\da-fA-F]){4})|\\(.)`,
+  'gs',
+);
+const controls: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f: '\f' };
+
+/** Returns the properties in source order, including duplicate keys. */
+export function parseProperties(text: string): readonly Property[] {
+  const properties: Property[] = [];
+  let document = 0;
+  for (const match of text.matchAll(logicalLine)) {
+    const [, indent = '', comment, rawKey = '', separator = '', rawValue = ''] = match;
+    if (comment !== undefined && /^.---\s*$/.test(comment)) document += 1;
+    if (rawKey === '' && separator === '') continue;
+    const valueEnd = match.index + match[0].length;
+    const valueStart = valueEnd - rawValue.length;
+    const { value, offsets } = decode(rawValue, valueStart);
+    const keyStart = match.index + indent.length;
+    properties.push({
+      key: decode(rawKey, keyStart).value,
+      value,
+      keyStart,
+      valueStart,
+      valueEnd,
+      offsets,
+      document,
+    });
+  }
+  return properties;
+}
+
+function decode(raw: string, start: number): Pick<Property, 'value' | 'offsets'> {
+  if (!raw.includes('\\')) return { value: raw, offsets: undefined };
+  const offsets = [{ from: 0, source: start }];
+  let value = '';
+  let end = 0;
+  for (const { 0: sequence, 1: code, 2: letter = '', index } of raw.matchAll(escapeSequence)) {
+    value += raw.slice(end, index);
+    value +=
+      code === undefined
+        ? (controls[letter] ?? letter)
+        : String.fromCharCode(Number.parseInt(code.replace(/\W/g, ''), 16));
+    end = index + sequence.length;
+    offsets.push({ from: value.length, source: start + end });
+  }
+  return { value: value + raw.slice(end), offsets };
+}
