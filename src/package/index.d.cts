@@ -33,7 +33,7 @@ export interface ClusterOptions {
   readonly advertisedHost?: string;
   /** Gets what the cluster says of itself, line by line. */
   readonly log?: (line: string) => void;
-  /** How long a start may take before it fails; default: 10000. */
+  /** How long a start may take before it fails; default: 10000. A higher value also applies to `start(broker)`. */
   readonly startTimeoutMs?: number;
 }
 
@@ -104,7 +104,11 @@ export interface Cluster extends AsyncDisposable {
   readonly schemaRegistryUrl: string;
   /** A crash of one broker: its connections break, its leaders move once it is missed. */
   kill(broker: number): Promise<void>;
-  /** Starts a broker again that was killed or stopped, on its port; resolves when it serves. */
+  /**
+   * Restarts a killed or stopped broker on its port, and resolves when it is ready. It does not wait while no majority of the
+   * brokers is running or a running broker is isolated, so you can start brokers one after the other.
+   * Rejects if the broker is not ready within 10 seconds, or `startTimeoutMs` if that is longer. The broker keeps running.
+   */
   start(broker: number): Promise<void>;
   /** Stops one broker in order: its leaders move first. Without a number, stops the whole cluster. */
   stop(broker?: number): Promise<void>;

@@ -3,6 +3,7 @@
  * process alive only while somebody waits for it.
  */
 import type { Worker } from 'node:worker_threads';
+import { pollUntil } from '../base/retry.ts';
 import { ControlChannel } from '../host/controlChannel.ts';
 import type {
   ControlEvent,
@@ -15,9 +16,9 @@ import type { Cluster, Fault } from './index.d.cts';
 
 /** Felt in every acknowledgement, and not yet taken for a failure. */
 const usualDelayMs = 200;
-/** How long a broker that starts may take to serve, and how often it is looked at. */
-const patienceMs = 10_000;
-const lookEveryMs = 20;
+/** A restarted broker may have to wait until its previous session expires, so `startTimeoutMs` cannot lower this. */
+const minBrokerTimeoutMs = 10_000;
+const pollIntervalMs = 20;
 
 export class RunningCluster implements Cluster {
   readonly #worker: Worker;
@@ -25,6 +26,7 @@ export class RunningCluster implements Cluster {
   /** How many wait for the thread. */
   #waiting = 0;
   #isStopped = false;
+  #brokerTimeoutMs = minBrokerTimeoutMs;
   #schemaRegistryUrl: string | undefined;
   brokers: string[] = [];
 
@@ -42,6 +44,7 @@ export class RunningCluster implements Cluster {
 
   /** @throws an Error that says why it does not serve; nothing is left of it then */
   async open(options: ServerOptions, timeoutMs: number): Promise<void> {
+    this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, timeoutMs);
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise<never>((_, reject) => {
       const reason = `The cluster did not start within ${timeoutMs} ms.`;
@@ -75,12 +78,18 @@ export class RunningCluster implements Cluster {
 
   async start(broker: number): Promise<void> {
     await this.#ask({ type: 'startNode', nodeId: broker }, 'done');
-    const deadline = performance.now() + patienceMs;
-    while (performance.now() < deadline) {
-      const { nodes, isReady } = await this.#ask({ type: 'status' }, 'status');
-      if (isReady || !canServe(nodes)) return;
-      await new Promise((resolve) => setTimeout(resolve, lookEveryMs));
-    }
+    const status = () => this.#ask({ type: 'status' }, 'status');
+    const isSettled = async (): Promise<boolean> => {
+      const { nodes, isReady } = await status();
+      return isReady || !canServe(nodes);
+    };
+    const timeoutMs = this.#brokerTimeoutMs;
+    // No cancellation is needed: after `stop`, the status request rejects.
+    const { signal } = new AbortController();
+    if (await pollUntil(isSettled, { timeoutMs, delayMs: pollIntervalMs, signal })) return;
+    // Another broker can be the one that is not ready, for example because it is slow.
+    const { nodes, readyNodeIds } = await status();
+    if (!readyNodeIds.includes(broker)) throw notReadyError(broker, timeoutMs, nodes);
   }
 
   async stop(broker?: number): Promise<void> {
@@ -146,6 +155,17 @@ export class RunningCluster implements Cluster {
 function canServe(nodes: readonly NodeStatus[]): boolean {
   const running = nodes.filter(({ state }) => state === 'running');
   return running.length > nodes.length / 2 && running.every(({ drill }) => drill?.kind !== 'isolated');
+}
+
+function notReadyError(broker: number, timeoutMs: number, nodes: readonly NodeStatus[]): Error {
+  const slow = nodes.filter(({ drill }) => drill?.kind === 'slow').map(({ nodeId }) => nodeId);
+  const advice =
+    slow.length > 0
+      ? `Brokers with network latency: ${slow.join(', ')}. Call heal() first, or use a shorter delay in slow().`
+      : 'Use the log option to find the cause, or increase startTimeoutMs.';
+  return new Error(
+    `Broker ${broker} was not ready within ${timeoutMs} ms. It is running, but has not completed its registration with the controller. ${advice}`,
+  );
 }
 
 /** @throws TypeError unless the fault says one thing */

@@ -240,6 +240,8 @@ export type ControlEvent =
       readonly nodes: readonly NodeStatus[];
       /** Whether every node that runs serves, and the others know it. */
       readonly isReady: boolean;
+      /** The nodes that are registered and unfenced according to their own metadata. */
+      readonly readyNodeIds: readonly number[];
       readonly memory: MemoryStatus;
       /** How many requests of clients each node has taken since the cluster started, in order of the nodes. */
       readonly requests: readonly number[];

@@ -23,7 +23,7 @@ import type { Remains, StartingDisks } from './memoryPlace.ts';
 import { MemoryWatch } from './memoryWatch.ts';
 import { Persistence } from './persistence.ts';
 import type { ServerHost } from './serverHost.ts';
-import { memoryOf, nodesOf, stateOf } from './status.ts';
+import { memoryOf, nodesOf, readyNodeIds, stateOf } from './status.ts';
 
 /** A connection with more unread requests than this is not read from until they are answered. */
 const maxBacklogBytes = 1024 * 1024;
@@ -156,6 +156,10 @@ export class KafkaServer {
 
   get isReady(): boolean {
     return this.#cluster.isReady;
+  }
+
+  get readyNodeIds(): readonly number[] {
+    return readyNodeIds(this.#cluster);
   }
 
   /** How many requests of clients each node has taken, ever. */

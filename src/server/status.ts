@@ -27,6 +27,14 @@ export function stateOf(cluster: Cluster, nodeId: number): NodeState {
   return state === 'stopping' ? 'running' : state;
 }
 
+/** Returns the nodes that are registered and unfenced according to their own metadata. */
+export function readyNodeIds(cluster: Cluster): readonly number[] {
+  return cluster.nodeIds.filter((nodeId) => {
+    const broker = cluster.broker(nodeId);
+    return broker?.image.isActive(nodeId) && broker.image.brokers.get(nodeId)?.epoch === broker.brokerEpoch;
+  });
+}
+
 export function memoryOf(cluster: Cluster): MemoryStatus {
   let logBytes = 0;
   for (const nodeId of cluster.nodeIds) {

@@ -47,8 +47,8 @@ async function carryOut(message: ControlMessage): Promise<ControlEvent> {
       running().traceRequests(message.on);
       return { type: 'done', id };
     case 'status': {
-      const { nodes, isReady, memory, requests, clients } = running();
-      return { type: 'status', id, nodes, isReady, memory, requests, clients };
+      const { nodes, isReady, readyNodeIds, memory, requests, clients } = running();
+      return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };
     }
     default: {
       // First the cause, then what follows from it.

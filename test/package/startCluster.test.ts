@@ -72,6 +72,29 @@ describe('startCluster', function () {
     await assert.rejects(cluster.kill(4), /no broker 4/);
   });
 
+  it('rejects start(broker) only if that broker does not become ready', async () => {
+    const restartWithSlow = async (slowBroker: number): Promise<void> => {
+      await using cluster = await open({ brokers: 3 });
+      await cluster.stop(2);
+      await cluster.slow(slowBroker, 10_000);
+      await cluster.start(2);
+    };
+    await Promise.all([
+      assert.rejects(restartWithSlow(2), /Broker 2 was not ready within 10000 ms.*heal\(\)/),
+      restartWithSlow(3),
+    ]);
+  });
+
+  it('starts brokers one after the other when there is no majority', async () => {
+    await using cluster = await open({ brokers: 3 });
+    for (const broker of [1, 2, 3]) await cluster.kill(broker);
+    for (const broker of [1, 2, 3]) await cluster.start(broker);
+    const admin = clientOf(cluster).admin();
+    await admin.connect();
+    assert.equal((await admin.describeCluster()).brokers.length, 3);
+    await admin.disconnect();
+  });
+
   it('cuts a broker off until it is healed, and lets another one lag', async () => {
     await using cluster = await open({ brokers: 3 });
     const admin = clientOf(cluster).admin();
