@@ -81,7 +81,7 @@ describe('when the last replica goes', function () {
     await startBroker(3);
     await becomes(topic, { leader: 3, isr: [3], elr: [2], lastKnown: [] });
     await startBroker(2);
-    await becomes(topic, { leader: 3, isr: [2, 3], elr: [], lastKnown: [] });
+    await bothInSync(topic);
     await holds(topic, ['committed']);
   });
 
@@ -124,7 +124,7 @@ describe('when the last replica goes', function () {
     await write(topic, 'since');
     assert.deepEqual(await endOf(topic, unclean.leaderEpoch - 1), [0, 1]);
     await startBroker(2);
-    await becomes(topic, { leader: 3, isr: [2, 3], elr: [], lastKnown: [] });
+    await bothInSync(topic);
     await holds(topic, ['on both', 'since']);
     await killBroker(3);
     await becomes(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
@@ -168,6 +168,15 @@ describe('when the last replica goes', function () {
     }).catch((error: unknown) => assert.deepEqual(last, roles, String(error)));
   }
 
+  /** Either broker may lead: once broker 2 is in sync, the periodic preferred election can give it the partition. */
+  async function bothInSync(topic: string): Promise<void> {
+    await becomesOf(
+      topic,
+      ({ leader, isr, elr, lastKnown }) =>
+        isr.includes(leader) && isr.join() === '2,3' && elr.length + lastKnown.length === 0,
+    );
+  }
+
   async function becomesOf(topic: string, isReached: (roles: Roles) => boolean): Promise<void> {
     const ask = async () => (isReached(rolesOf(await partitionOf(topic))) ? true : undefined);
     await eventually(`what becomes of ${topic}`, ask, 60_000);
@@ -194,9 +203,11 @@ describe('when the last replica goes', function () {
 
   /** Everything that the leader shows, once it shows as much. */
   async function holds(topic: string, values: readonly string[]): Promise<void> {
-    const { connection, found } = await leaderOf(topic);
     const shown = await eventually(`${values.length} records`, async () => {
+      // The preferred replica may take over at any time, so each attempt looks the leader up.
+      const { connection, found } = await leaderOf(topic);
       const all = valuesIn(await fetchAll(connection, found));
+      connection.socket.destroy();
       return all.length >= values.length ? all : undefined;
     });
     assert.deepEqual(shown, values);
