@@ -9,6 +9,7 @@ const allowedImports: Readonly<Record<string, string>> = {
   protocol: '',
   schema: '',
   host: '',
+  commands: '',
   broker: 'protocol',
   compression: 'protocol',
   registry: 'schema',
@@ -23,11 +24,11 @@ const allowedImports: Readonly<Record<string, string>> = {
   connection: 'client',
   run: 'connection client messages kafkaFile schema',
   clusters: 'connection client host naming',
-  sidebar: 'clusters connection client naming schema',
+  sidebar: 'commands clusters connection client naming schema',
   dashboard: 'clusters run client messages kafkaFile schema',
-  learn: 'dashboard clusters client messages',
+  learn: 'commands dashboard clusters client messages',
   cli: 'server lint run connection client naming messages kafkaFile schema',
-  ui: 'learn dashboard sidebar clusters run connection client host naming messages kafkaFile schema',
+  ui: 'commands learn dashboard sidebar clusters run connection client host naming messages kafkaFile schema',
   'extension.ts': 'ui dashboard clusters run host',
 };
 

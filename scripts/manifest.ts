@@ -1,0 +1,57 @@
+/** `npm run manifest`: writes the commands and menus of the command table to package.json and package.nls.json. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { CommandEntry } from '../src/commands/entry.ts';
+import { commandTable } from '../src/commands/table.ts';
+
+const root = join(import.meta.dirname, '..');
+const titlePrefix = 'command.';
+const contributed = Object.entries<CommandEntry>(commandTable).filter(([, { title }]) => title !== undefined);
+
+/** Returns the content that each file must have, by its path. Everything that is not generated stays as it is. */
+export function generateManifest(): ReadonlyMap<string, object> {
+  const [manifestPath, stringsPath] = [join(root, 'package.json'), join(root, 'package.nls.json')];
+  const manifest = JSON.parse(readFileSync(manifestPath, 'utf8'));
+  const strings = Object.entries(JSON.parse(readFileSync(stringsPath, 'utf8')));
+  const titles = contributed.map(([id, { title }]) => [titlePrefix + id, title]);
+  return new Map([
+    [
+      manifestPath,
+      { ...manifest, contributes: { ...manifest.contributes, commands: commands(), menus: menus() } },
+    ],
+    [
+      stringsPath,
+      Object.fromEntries([...strings.filter(([key]) => !key.startsWith(titlePrefix)), ...titles]),
+    ],
+  ]);
+}
+
+function commands(): readonly object[] {
+  return contributed.map(([command, { icon, enablement }]) => ({
+    command,
+    title: `%${titlePrefix}${command}%`,
+    category: 'Eddy',
+    ...(icon !== undefined && { icon: `$(${icon})` }),
+    ...(enablement !== undefined && { enablement }),
+  }));
+}
+
+/** VS Code sorts a menu by group, then by the number after `@`, then by title. The order here does not matter. */
+function menus(): object {
+  const items: Record<string, object[]> = {};
+  const add = (menu: string, item: object): void => {
+    items[menu] = [...(items[menu] ?? []), item];
+  };
+  for (const [command, { palette, menus = [] }] of contributed) {
+    if (palette !== undefined) add('commandPalette', { command, when: String(palette) });
+    for (const { menu, when, groups } of menus) {
+      for (const group of groups) add(menu, { command, when, group });
+    }
+  }
+  return items;
+}
+
+if (import.meta.main) {
+  for (const [path, content] of generateManifest())
+    writeFileSync(path, `${JSON.stringify(content, null, 2)}\n`);
+}

@@ -1,0 +1,57 @@
+/** The type of an entry in the command table, and the builders of its menu items. */
+
+export interface CommandEntry {
+  /** The English title. A command without one is internal, and is not in the manifest. */
+  readonly title?: string;
+  /** The name of a codicon. */
+  readonly icon?: string;
+  /** Without a target, the handler receives only the caller's arguments. */
+  readonly target?: TargetType;
+  /** Changes the selected cluster or its schema registry, so it is rejected if the cluster is read-only. */
+  readonly writes?: true;
+  /** Whether the side bar reloads its data after the command. Defaults to `writes`. */
+  readonly refreshes?: boolean;
+  readonly enablement?: string;
+  /** The `when` clause for the Command Palette. `false` hides the command there. */
+  readonly palette?: string | false;
+  readonly menus?: readonly MenuItem[];
+}
+
+/** `src/ui/commands/targets.ts` describes and resolves each type. */
+export type TargetType = ConnectedTarget | RowTarget | 'block' | 'blockAtCursor' | 'document';
+export type ConnectedTarget = 'cluster' | 'topic' | 'group' | 'registry' | 'subject' | 'schema';
+type RowTarget = 'row' | 'topics' | 'broker' | 'user' | 'clusterId' | 'savedCluster';
+
+/** A command appears once for each group, for example `inline@1` and `1_topic@2`. */
+export interface MenuItem {
+  readonly menu: 'editor/title' | 'editor/context' | 'view/title' | 'view/item/context';
+  readonly when: string;
+  readonly groups: readonly string[];
+}
+
+export function menu(menu: MenuItem['menu'], when: string, ...groups: readonly string[]): MenuItem {
+  return { menu, when, groups };
+}
+
+/** An item in the title bar of a view. */
+export function toolbar(view: string, group: string, when?: string): MenuItem {
+  return menu('view/title', `view == eddy.${view}${when === undefined ? '' : ` && ${when}`}`, group);
+}
+
+/** An item on the rows of the Kafka view whose context value matches. */
+export function row(context: string | RegExp, ...groups: readonly string[]): MenuItem {
+  return menu('view/item/context', `view == eddy.explorer && ${viewItem(context)}`, ...groups);
+}
+
+/** Like `row`, but also in the Consumer Groups view. */
+export function groupRow(context: RegExp, ...groups: readonly string[]): MenuItem {
+  return menu('view/item/context', `view =~ /^eddy\\.(explorer|groups)$/ && ${viewItem(context)}`, ...groups);
+}
+
+export function onlyIf(condition: string, item: MenuItem): MenuItem {
+  return { ...item, when: `${item.when} && ${condition}` };
+}
+
+function viewItem(context: string | RegExp): string {
+  return `viewItem ${typeof context === 'string' ? '==' : '=~'} ${context}`;
+}
