@@ -2,6 +2,7 @@
  * The composition root: makes everything, hands everybody what they need, and disposes of everything. It
  * holds no behaviour of its own.
  */
+
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from './base/every.ts';
@@ -21,23 +22,23 @@ import { registerClusterCommands } from './ui/clusters/clusterCommands.ts';
 import { Clusters } from './ui/clusters/clusters.ts';
 import { LocalCluster } from './ui/clusters/localCluster.ts';
 import { RemoteClusters } from './ui/clusters/remoteClusters.ts';
-import { registerRemoteCommands } from './ui/clusters/remoteCommands.ts';
+import { remoteCommands } from './ui/clusters/remoteCommands.ts';
 import { startOnOpen } from './ui/clusters/startOnOpen.ts';
 import { registerTopicsInCode } from './ui/code/register.ts';
-import { registerExampleCommands } from './ui/dashboard/exampleCommands.ts';
+import { registerCommands } from './ui/commands/register.ts';
+import { exampleCommands } from './ui/dashboard/exampleCommands.ts';
 import { registerPanel } from './ui/dashboard/panel.ts';
-import { registerPracticeCommands } from './ui/dashboard/practiceCommands.ts';
+import { practiceCommands } from './ui/dashboard/practiceCommands.ts';
 import type { KafkaFileDependencies } from './ui/editor/dependencies.ts';
 import { WorkspaceEnvironments } from './ui/editor/environments.ts';
 import { registerKafkaFiles } from './ui/editor/kafkaFiles.ts';
-import { registerAcls } from './ui/explorer/aclActions.ts';
+import { aclActions } from './ui/explorer/aclActions.ts';
 import { Explorer } from './ui/explorer/explorer.ts';
-import { registerGroupActions } from './ui/explorer/groupActions.ts';
+import { groupActions } from './ui/explorer/groupActions.ts';
 import { ReturnNotice } from './ui/explorer/returnNotice.ts';
-import { registerTopicActions } from './ui/explorer/topicActions.ts';
-import { registerTopicCommands } from './ui/explorer/topicCommands.ts';
+import { topicActions } from './ui/explorer/topicActions.ts';
+import { topicCommands } from './ui/explorer/topicCommands.ts';
 import { registerLearning } from './ui/learn/register.ts';
-import { TopicAudits } from './ui/naming/auditTopics.ts';
 import { Conventions } from './ui/naming/conventions.ts';
 import { KnownTopics } from './ui/naming/knownTopics.ts';
 import { registerNaming } from './ui/naming/register.ts';
@@ -74,61 +75,54 @@ export function activate(context: vscode.ExtensionContext): void {
   const example = new Example({ clusters, practice, activities, templates, memory, every, topicsChanged });
   const shown = new ShownInPanel();
   running = { clusters, remembered: new StoppedActivities(activities, memory) };
-  context.subscriptions.push(
-    log,
-    local,
-    clusters,
-    live,
-    topics,
-    conventions,
-    names,
-    naming,
+  const { subscriptions } = context;
+  subscriptions.push(log, local, clusters, live, topics, conventions, names, naming, explorer, returns);
+  subscriptions.push(
     enforceNaming(local, conventions),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
-    new TopicAudits(clusters, conventions),
-    explorer,
-    returns,
-    registerClusterCommands(clusters, log),
-    registerActivities(activities),
-    registerSecurity(clusters, keys),
-    registerAcls(clusters, () => explorer.refresh()),
-    registerSchemaFiles({ clusters, live, watch: explorer.registry, topics, conventions, memory }),
-    registerSubjectCommands(clusters, explorer.registry),
-    registerRemoteCommands(clusters, remotes, log),
-    registerTopicCommands({ clusters, explorer, returns, nameRules: () => naming.rules(), topicsChanged }),
-    registerTopicActions({ clusters, topicsChanged: () => explorer.refresh() }),
-    registerGroupActions({ clusters, groupsChanged: () => live.now() }),
-    registerExampleCommands(example, clusters),
-    registerPracticeCommands(practice),
-    registerLearning(context, { clusters, live, practice, activities, shown, rules: naming, topicsChanged }),
     startOnOpen(explorer, () => local.start()),
-    registerPanel(context, {
-      live,
-      clusters,
-      templates,
-      practice,
-      example,
-      activities,
-      shown,
-      names: naming,
-      explainNaming,
-      changed: () => void topicsChanged(),
-    }),
   );
+  const shared = { clusters, live, practice, activities, shown };
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
-  activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics });
+  const changed = () => void topicsChanged();
+  // Each feature returns its command handlers. The compiler reports a command of the table that has none.
+  const handlers = {
+    ...registerClusterCommands(context, clusters, log),
+    ...remoteCommands(clusters, remotes, log),
+    ...registerActivities(context, activities),
+    ...registerSecurity(context, clusters, keys),
+    ...aclActions(clusters),
+    ...registerSchemaFiles(context, {
+      clusters,
+      live,
+      watch: explorer.registry,
+      topics,
+      conventions,
+      memory,
+    }),
+    ...registerSubjectCommands(context, clusters, explorer.registry),
+    ...topicCommands({ clusters, explorer, returns, nameRules: () => naming.rules() }),
+    ...topicActions(clusters),
+    ...groupActions,
+    ...exampleCommands(example, clusters),
+    ...practiceCommands(practice),
+    ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),
+    ...registerPanel(context, { ...shared, templates, example, names: naming, explainNaming, changed }),
+    ...activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics }),
+    ...registerNaming(context, sources),
+    ...registerTopicsInCode(context, live, clusters, sources, explorer),
+  };
+  subscriptions.push(...registerCommands({ clusters, remotes, explorer, log }, handlers));
   void sayWhatStopped(running.remembered.stopped, clusters, practice);
-  registerNaming(context, sources);
-  registerTopicsInCode(context, live, clusters, sources, explorer);
 }
 
-function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: KafkaFileDependencies): void {
+function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: KafkaFileDependencies) {
   const environments = new WorkspaceEnvironments(context.secrets, dependencies);
-  context.subscriptions.push(
-    environments,
-    registerKafkaFiles(context, dependencies, environments),
-    registerTesting(dependencies, environments),
-  );
+  context.subscriptions.push(environments);
+  return {
+    ...registerKafkaFiles(context, dependencies, environments),
+    ...registerTesting(context, dependencies, environments),
+  };
 }
 
 function enforceNaming(local: LocalCluster, conventions: Conventions): vscode.Disposable {

@@ -4,6 +4,7 @@
  */
 
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
+import type { CommandId } from '../commands/table.ts';
 import type { ConsumerReading } from '../dashboard/groups/practicePool.ts';
 import type { PanelView } from '../dashboard/panelProtocol.ts';
 import type { ShownInPanel } from '../dashboard/shownInPanel.ts';
@@ -108,7 +109,7 @@ export interface Tools {
   killConsumer(name: string): Promise<void>;
   changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void>;
   show(target: Target): Promise<unknown>;
-  runCommand(command: string, argument?: unknown): Promise<unknown>;
+  runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown>;
 }
 
 export interface Order {

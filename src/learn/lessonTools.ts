@@ -1,7 +1,9 @@
 /** What the buttons of lessons do: on the cluster with the explorer's own client, in the editor with its commands. */
+
 import type { ClusterService } from '../client/clusterService.ts';
 import type { OwnCluster } from '../clusters/embedded/ownCluster.ts';
 import type { Activities } from '../clusters/live/activities.ts';
+import type { CommandId } from '../commands/table.ts';
 import { removeGroup } from '../dashboard/example/example.ts';
 import type { PracticePool } from '../dashboard/groups/practicePool.ts';
 import type { SessionConnection } from '../dashboard/viewSession.ts';
@@ -17,7 +19,7 @@ export interface ToolDependencies {
   readonly activities: Activities;
   every(milliseconds: number, tick: () => void): () => void;
   show(target: Target): Promise<unknown>;
-  runCommand(command: string, argument?: unknown): Promise<unknown>;
+  runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown>;
   topicsChanged(): Promise<unknown>;
 }
 
@@ -102,7 +104,7 @@ export class LessonTools implements Tools {
     return this.#to.show(target);
   }
 
-  runCommand(command: string, argument?: unknown): Promise<unknown> {
+  runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown> {
     return this.#to.runCommand(command, argument);
   }
 

@@ -4,6 +4,7 @@
  */
 
 import type { AclHolding } from '../client/adminService.ts';
+import type { CommandId } from '../commands/table.ts';
 
 export type Collapsible = 'none' | 'collapsed' | 'expanded';
 
@@ -41,7 +42,7 @@ export interface ItemView {
   /** The row as a sentence, for screen readers. */
   readonly spoken: string;
   /** Runs when the row is chosen. */
-  readonly command?: string;
+  readonly command?: CommandId | 'workbench.action.openSettings';
   /** What the command gets. */
   readonly argument?: string;
   /** The command gets the row's target instead. */

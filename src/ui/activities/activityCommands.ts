@@ -1,13 +1,14 @@
 /** Stops what goes on: from its row in the tree, or from the list that the status bar and the Command Palette open. */
+
 import * as vscode from 'vscode';
 import { joined } from '../../base/words.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { activityIcon, activityWords } from '../../sidebar/activityWords.ts';
-import type { Target } from '../../sidebar/tree.ts';
+import type { Handlers } from '../commands/register.ts';
 
 const contextKey = 'eddy.isActive';
 
-export function registerActivities(activities: Activities): vscode.Disposable {
+export function registerActivities({ subscriptions }: vscode.ExtensionContext, activities: Activities) {
   const item = vscode.window.createStatusBarItem('eddy.activities', vscode.StatusBarAlignment.Left);
   item.name = vscode.l10n.t('Eddy: Running activities');
   item.command = 'eddy.activity.choose';
@@ -25,15 +26,11 @@ export function registerActivities(activities: Activities): vscode.Disposable {
     void vscode.commands.executeCommand('setContext', contextKey, running.length > 0);
   };
   show();
-  return vscode.Disposable.from(
-    item,
-    activities.onDidChange(show),
-    vscode.commands.registerCommand(
-      'eddy.activity.stop',
-      ({ activity }: Required<Pick<Target, 'activity'>>) => activities.stop(activity),
-    ),
-    vscode.commands.registerCommand('eddy.activity.choose', () => choose(activities)),
-  );
+  subscriptions.push(item, activities.onDidChange(show));
+  return {
+    'eddy.activity.stop': ({ activity }) => (activity === undefined ? undefined : activities.stop(activity)),
+    'eddy.activity.choose': () => choose(activities),
+  } satisfies Handlers;
 }
 
 async function choose(activities: Activities): Promise<void> {

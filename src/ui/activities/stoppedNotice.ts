@@ -1,10 +1,12 @@
 /** Says what a reload has stopped, and starts it again where that takes no more than a click. */
+
 import * as vscode from 'vscode';
 import { joined } from '../../base/words.ts';
 import type { Activity } from '../../clusters/live/activities.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import { activityWords } from '../../sidebar/activityWords.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import { runCommand } from '../commands/runCommand.ts';
 
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
 
@@ -29,7 +31,7 @@ export async function sayWhatStopped(
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
   const chosen = await vscode.window.showInformationMessage(text, ...actions);
-  if (chosen === openPublish) await vscode.commands.executeCommand('eddy.panel.open', { view: 'publish' });
+  if (chosen === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
   if (chosen === startAgain && consumers !== undefined) await resume(consumers, clusters, practice);
 }
 
@@ -43,5 +45,5 @@ async function resume(
   const starter = { profile: connection.service.profile, start: connection.startPracticeConsumer };
   practice.setRate(null, messagesPerSecond);
   await practice.set(starter, { group, topic }, consumers, protocol);
-  await vscode.commands.executeCommand('eddy.panel.open', { view: 'groups', group, topic });
+  await runCommand('eddy.panel.open', { view: 'groups', group, topic });
 }

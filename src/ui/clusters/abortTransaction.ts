@@ -1,28 +1,14 @@
 /** Abort Transaction: of the row that was chosen or the one that is picked, after a question that says what follows. */
+
 import * as vscode from 'vscode';
 import type { OpenTransaction } from '../../client/adminService.ts';
-import type { ClusterService } from '../../client/clusterService.ts';
-import { toKafkaError } from '../../client/errors.ts';
-import type { ClusterAccess } from './clusterAccess.ts';
-import { mayWrite } from './mayWrite.ts';
+import type { TargetOf } from '../commands/targets.ts';
 
-export function registerAbortTransaction(clusters: ClusterAccess): vscode.Disposable {
-  return vscode.commands.registerCommand('eddy.transaction.abort', async (row?: unknown) => {
-    const service = (await clusters.ensure())?.service;
-    if (service === undefined || !mayWrite(service)) return;
-    try {
-      await abort(service, row);
-    } catch (error) {
-      const { name, message } = toKafkaError(error);
-      void vscode.window.showErrorMessage(`${name}: ${message}`);
-    }
-    await vscode.commands.executeCommand('eddy.refresh');
-  });
-}
-
-async function abort(service: ClusterService, row: unknown): Promise<void> {
+export async function abortTransaction({
+  service,
+  transactionalId: given,
+}: TargetOf<'cluster'>): Promise<void> {
   const open = await service.admin.describeOpenTransactions(0);
-  const given = idOf(row);
   const chosen = given === undefined ? await pick(open) : open.find((one) => one.transactionalId === given);
   if (chosen === undefined) {
     if (given !== undefined) sayEnded(given);
@@ -60,9 +46,4 @@ async function pick(open: readonly OpenTransaction[]): Promise<OpenTransaction |
   }));
   const title = vscode.l10n.t('Select a transaction to abort');
   return (await vscode.window.showQuickPick(items, { title }))?.transaction;
-}
-
-function idOf(row: unknown): string | undefined {
-  const id = typeof row === 'object' && row !== null && 'transactionalId' in row ? row.transactionalId : '';
-  return typeof id === 'string' && id !== '' ? id : undefined;
 }

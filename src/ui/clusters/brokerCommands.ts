@@ -1,41 +1,26 @@
-/**
- * What can be done to single brokers of the embedded cluster: crash, stop, start, and drills on the network and on requests. Commands
- * can be called by anybody, so every argument is looked at before it is used.
- */
+/** Commands that kill, stop and start a broker of the embedded cluster, and that inject and clear faults. */
+
 import * as vscode from 'vscode';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import type { NodeRequest } from '../../server/control.ts';
+import type { Handlers } from '../commands/register.ts';
 import { askForFault } from './askFault.ts';
 import type { Clusters } from './clusters.ts';
 
-export function registerBrokerCommands(clusters: Clusters): vscode.Disposable {
-  const types = {
-    'eddy.broker.kill': 'killNode',
-    'eddy.broker.stop': 'stopNode',
-    'eddy.broker.start': 'startNode',
-    'eddy.broker.isolate': 'isolateNode',
-    'eddy.broker.heal': 'healNode',
-  } as const;
-  const simple = Object.entries(types).map(([command, type]) =>
-    vscode.commands.registerCommand(command, (row: unknown) => {
-      const nodeId = brokerIdOf(row);
-      return nodeId === undefined ? undefined : change(clusters, { type, nodeId });
-    }),
-  );
-  return vscode.Disposable.from(
-    ...simple,
-    vscode.commands.registerCommand('eddy.broker.slow', (row: unknown) => slow(clusters, brokerIdOf(row))),
-    vscode.commands.registerCommand('eddy.broker.injectFault', (row: unknown) =>
-      injectFault(clusters, brokerIdOf(row)),
-    ),
-    vscode.commands.registerCommand('eddy.cluster.healAll', () => change(clusters, { type: 'healAll' })),
-  );
+export function brokerCommands(clusters: Clusters) {
+  return {
+    'eddy.broker.kill': (nodeId) => change(clusters, { type: 'killNode', nodeId }),
+    'eddy.broker.stop': (nodeId) => change(clusters, { type: 'stopNode', nodeId }),
+    'eddy.broker.start': (nodeId) => change(clusters, { type: 'startNode', nodeId }),
+    'eddy.broker.isolate': (nodeId) => change(clusters, { type: 'isolateNode', nodeId }),
+    'eddy.broker.heal': (nodeId) => change(clusters, { type: 'healNode', nodeId }),
+    'eddy.broker.slow': (nodeId) => slow(clusters, nodeId),
+    'eddy.broker.injectFault': (nodeId) => injectFault(clusters, nodeId),
+    'eddy.cluster.healAll': () => change(clusters, { type: 'healAll' }),
+  } satisfies Handlers;
 }
 
-async function slow(clusters: Clusters, nodeId: number | undefined): Promise<void> {
-  if (nodeId === undefined) {
-    return;
-  }
+async function slow(clusters: Clusters, nodeId: number): Promise<void> {
   const given = await vscode.window.showInputBox({
     title: vscode.l10n.t('Add Network Latency to Broker {0}', nodeId),
     prompt: vscode.l10n.t(
@@ -49,10 +34,7 @@ async function slow(clusters: Clusters, nodeId: number | undefined): Promise<voi
   }
 }
 
-async function injectFault(clusters: Clusters, nodeId: number | undefined): Promise<void> {
-  if (nodeId === undefined) {
-    return;
-  }
+async function injectFault(clusters: Clusters, nodeId: number): Promise<void> {
   const fault = await askForFault(nodeId);
   if (fault !== undefined) {
     await change(clusters, { type: 'injectFault', nodeId, fault });
@@ -65,16 +47,10 @@ async function change(clusters: Clusters, request: NodeRequest): Promise<void> {
   }
   try {
     await clusters.local.changeNode(request);
-    await vscode.commands.executeCommand('eddy.refresh');
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     void vscode.window.showErrorMessage(
       'nodeId' in request ? vscode.l10n.t('Broker {0}: {1}', request.nodeId, reason) : reason,
     );
   }
-}
-
-function brokerIdOf(row: unknown): number | undefined {
-  const broker = typeof row === 'object' && row !== null && 'broker' in row ? row.broker : undefined;
-  return typeof broker === 'number' ? broker : undefined;
 }

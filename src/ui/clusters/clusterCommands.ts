@@ -2,40 +2,41 @@
  * The commands about the cluster as a whole, and the status bar item. What a command does to the cluster is
  * `Clusters`' matter; here is what is asked and said.
  */
+
 import * as vscode from 'vscode';
 import { remoteBarView, type StatusBarView, statusBarView } from '../../clusters/embedded/clusterStatus.ts';
-import { registerAbortTransaction } from './abortTransaction.ts';
-import { registerBrokerCommands } from './brokerCommands.ts';
+import type { CommandId } from '../../commands/table.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { withViewProgress } from '../common/progress.ts';
+import { abortTransaction } from './abortTransaction.ts';
+import { brokerCommands } from './brokerCommands.ts';
 import type { Clusters } from './clusters.ts';
 import { watchRegistryPort } from './registryPort.ts';
 import { clusterSection } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
 
-const viewId = 'eddy.explorer';
-
-export function registerClusterCommands(clusters: Clusters, log: vscode.LogOutputChannel): vscode.Disposable {
-  const commands: Readonly<Record<string, (argument?: unknown) => unknown>> = {
-    'eddy.cluster.start': () => inView(() => clusters.local.start()),
+export function registerClusterCommands(
+  { subscriptions }: vscode.ExtensionContext,
+  clusters: Clusters,
+  log: vscode.LogOutputChannel,
+) {
+  subscriptions.push(watchRegistryPort(clusters), statusBar(clusters));
+  return {
+    ...brokerCommands(clusters),
+    'eddy.transaction.abort': abortTransaction,
+    'eddy.cluster.start': () => withViewProgress(() => clusters.local.start()),
     'eddy.cluster.stop': () => stop(clusters),
     'eddy.cluster.detach': () => clusters.local.stop(),
     'eddy.cluster.restart': () => restart(clusters),
     'eddy.cluster.menu': () => showMenu(clusters),
-    'eddy.cluster.copyBootstrapServers': () => copyBootstrapServers(clusters),
+    'eddy.cluster.copyBootstrapServers': copyBootstrapServers,
     'eddy.cluster.openSettings': () =>
       vscode.commands.executeCommand('workbench.action.openSettings', clusterSection),
     'eddy.cluster.showLog': () => log.show(),
     'eddy.cluster.deleteData': () => deleteStoredData(clusters),
-  };
-  const registered = Object.entries(commands).map(([name, run]) =>
-    vscode.commands.registerCommand(name, run),
-  );
-  return vscode.Disposable.from(
-    ...registered,
-    registerBrokerCommands(clusters),
-    registerAbortTransaction(clusters),
-    watchRegistryPort(clusters),
-    statusBar(clusters),
-  );
+  } satisfies Handlers;
 }
 
 function statusBar(clusters: Clusters): vscode.Disposable {
@@ -63,19 +64,15 @@ function statusBar(clusters: Clusters): vscode.Disposable {
   return vscode.Disposable.from(item, listener);
 }
 
-async function inView(run: () => Promise<void>): Promise<void> {
-  await vscode.window.withProgress({ location: { viewId } }, run);
-}
-
 async function stop(clusters: Clusters): Promise<void> {
   if (await mayLose(clusters, vscode.l10n.t('Stop'))) {
-    await inView(() => clusters.local.stop());
+    await withViewProgress(() => clusters.local.stop());
   }
 }
 
 async function restart(clusters: Clusters): Promise<void> {
   if (clusters.local.status.kind !== 'attached' && (await mayLose(clusters, vscode.l10n.t('Restart')))) {
-    await inView(async () => {
+    await withViewProgress(async () => {
       await clusters.local.stop();
       await clusters.local.start();
     });
@@ -102,19 +99,15 @@ async function mayLose(clusters: Clusters, action: string): Promise<boolean> {
 
 async function showMenu(clusters: Clusters): Promise<void> {
   if (clusters.remote !== undefined) {
-    await vscode.commands.executeCommand('eddy.cluster.use');
+    await runCommand('eddy.cluster.use');
     return;
   }
   const { kind } = clusters.local.status;
   if (kind === 'stopped' || kind === 'starting' || kind === 'gone') {
-    await vscode.commands.executeCommand('eddy.cluster.start');
+    await runCommand('eddy.cluster.start');
     return;
   }
-  const entry = (
-    icon: string,
-    label: string,
-    command: string,
-  ): vscode.QuickPickItem & { command: string } => ({
+  const entry = (icon: string, label: string, command: CommandId) => ({
     label: `$(${icon}) ${label}`,
     command,
   });
@@ -138,15 +131,12 @@ async function showMenu(clusters: Clusters): Promise<void> {
   const items = kind === 'failed' ? [...end.slice(0, 1), ...always] : [...connected, ...end, ...always];
   const picked = await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Eddy: Kafka cluster') });
   if (picked !== undefined) {
-    await vscode.commands.executeCommand(picked.command);
+    await runCommand(picked.command);
   }
 }
 
-async function copyBootstrapServers(clusters: Clusters): Promise<void> {
-  const connection = await clusters.ensure();
-  if (connection !== undefined) {
-    const servers = connection.service.profile.bootstrapServers.join(',');
-    await vscode.env.clipboard.writeText(servers);
-    vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', servers), 3_000);
-  }
+async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<void> {
+  const servers = service.profile.bootstrapServers.join(',');
+  await vscode.env.clipboard.writeText(servers);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', servers), 3_000);
 }

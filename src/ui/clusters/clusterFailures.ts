@@ -1,5 +1,7 @@
 /** What a person is told when the embedded cluster does not start, ends without being asked to, or is back. */
+
 import * as vscode from 'vscode';
+import { runCommand } from '../commands/runCommand.ts';
 
 /** For so long the status bar says that the cluster is back (ms). */
 const restoredMs = 10_000;
@@ -15,7 +17,7 @@ export async function sayNotStarted(reason: string, log: vscode.LogOutputChannel
   const showLog = vscode.l10n.t('Show Log');
   const message = vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
   const choice = await vscode.window.showErrorMessage(message, openSettings, showLog);
-  if (choice === openSettings) await vscode.commands.executeCommand('eddy.cluster.openSettings');
+  if (choice === openSettings) await runCommand('eddy.cluster.openSettings');
   else if (choice === showLog) log.show(true);
 }
 

@@ -6,8 +6,8 @@ import { localError } from '../../client/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { readOnlyService } from '../../client/readOnly.ts';
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
+import { readOnlyReason } from '../commands/mayWrite.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
-import { readOnlyReason } from './mayWrite.ts';
 
 export function connectionTo(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
   const service = new ClusterClient({ profile, ...(hasMajority && { hasMajority }) });

@@ -1,4 +1,5 @@
 /** The commands about clusters that the user has added: connect, edit, test, remove, use. */
+
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../connection/clusterDraft.ts';
@@ -7,18 +8,17 @@ import { testCluster } from '../../connection/examination.ts';
 import { registryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import { findSavedCluster } from '../commands/targets.ts';
 import { askForRegistry, askNameAndRights, requestCluster } from './askCluster.ts';
 import type { Clusters } from './clusters.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 
-export function registerRemoteCommands(
-  clusters: Clusters,
-  remotes: RemoteClusters,
-  log: vscode.LogOutputChannel,
-): vscode.Disposable {
+export function remoteCommands(clusters: Clusters, remotes: RemoteClusters, log: vscode.LogOutputChannel) {
   const examine = (saved: SavedCluster, draft?: ClusterDraft) => examineCluster(remotes, saved, draft, log);
-  const commands: Readonly<Record<string, (argument?: unknown) => unknown>> = {
+  return {
     'eddy.cluster.add': async () => {
       const way = await pickWay();
       if (way === 'questions') await add(clusters, remotes, examine);
@@ -26,19 +26,15 @@ export function registerRemoteCommands(
     },
     'eddy.cluster.import': (uri) =>
       importOne(clusters, remotes, examine, uri instanceof vscode.Uri ? uri : undefined, log),
-    'eddy.cluster.edit': (row) =>
-      withCluster(remotes, row, (saved) => edit(clusters, remotes, saved, examine, requestCluster)),
-    'eddy.cluster.editRegistry': (row) =>
-      withCluster(remotes, idOf(row) ?? clusters.remote?.id, (saved) =>
-        edit(clusters, remotes, saved, examine, askForRegistry),
-      ),
-    'eddy.cluster.test': (row) => withCluster(remotes, row, (saved) => test(saved, examine)),
-    'eddy.cluster.remove': (row) => withCluster(remotes, row, (saved) => remove(clusters, remotes, saved)),
-    'eddy.cluster.use': (row) => use(clusters, remotes, idOf(row)),
-  };
-  return vscode.Disposable.from(
-    ...Object.entries(commands).map(([name, run]) => vscode.commands.registerCommand(name, run)),
-  );
+    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, examine, requestCluster),
+    async 'eddy.cluster.editRegistry'({ id = clusters.remote?.id }) {
+      const saved = await findSavedCluster(remotes.list, id);
+      if (saved !== undefined) await edit(clusters, remotes, saved, examine, askForRegistry);
+    },
+    'eddy.cluster.test': (saved) => test(saved, examine),
+    'eddy.cluster.remove': (saved) => remove(clusters, remotes, saved),
+    'eddy.cluster.use': ({ id }) => use(clusters, remotes, id),
+  } satisfies Handlers;
 }
 
 /** What the doctor says. */
@@ -165,7 +161,7 @@ async function offerEdit(saved: SavedCluster, text: string): Promise<void> {
   const edit = vscode.l10n.t('Edit Cluster…');
   const message = named(saved, text);
   if ((await vscode.window.showWarningMessage(message, edit)) === edit) {
-    await vscode.commands.executeCommand('eddy.cluster.edit', saved.id);
+    await runCommand('eddy.cluster.edit', saved.id);
   }
 }
 
@@ -199,7 +195,7 @@ async function pick(clusters: Clusters, remotes: RemoteClusters): Promise<string
   const title = vscode.l10n.t('Select a cluster');
   const picked = await vscode.window.showQuickPick([...items, addItem], { title });
   if (picked?.id === '') {
-    await vscode.commands.executeCommand('eddy.cluster.add');
+    await runCommand('eddy.cluster.add');
     return undefined;
   }
   return picked?.id;
@@ -228,27 +224,4 @@ async function examineCluster(
 /** Many a cluster is called by its address, which a finding begins with. */
 function named({ name }: SavedCluster, text: string): string {
   return text.startsWith(name) ? text : `${name}: ${text}`;
-}
-
-async function withCluster(
-  remotes: RemoteClusters,
-  row: unknown,
-  run: (saved: SavedCluster) => Promise<void>,
-): Promise<void> {
-  const id = idOf(row);
-  const saved = id === undefined ? await pickRemote(remotes) : remotes.get(id);
-  if (saved !== undefined) await run(saved);
-}
-
-async function pickRemote(remotes: RemoteClusters): Promise<SavedCluster | undefined> {
-  const items = remotes.list.map((saved) => ({ label: saved.name, saved }));
-  const title = vscode.l10n.t('Select a cluster');
-  return (await vscode.window.showQuickPick(items, { title }))?.saved;
-}
-
-/** Commands can be called by anybody: a row of the tree, or an id. */
-function idOf(row: unknown): string | undefined {
-  if (typeof row === 'string') return row;
-  const id = typeof row === 'object' && row !== null && 'cluster' in row ? row.cluster : undefined;
-  return typeof id === 'string' ? id : undefined;
 }

@@ -2,12 +2,14 @@
  * The view Topics in This Workspace. It shows what the linter knows, and is there only where the workspace names topics: somebody
  * who opens the Eddy view wants to know, so that the workspace is looked through then.
  */
+
 import * as vscode from 'vscode';
 import { wordsFor } from '../../base/words.ts';
 import { asyncApiDocument } from '../../naming/asyncApiDocument.ts';
 import { mermaidDiagram } from '../../naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';
 import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
+import type { Handlers } from '../commands/register.ts';
 import { TreePane } from '../explorer/treePane.ts';
 import type { NameSources } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
@@ -26,6 +28,18 @@ export class WorkspaceTopics implements vscode.Disposable {
   readonly #words = wordsFor(vscode.l10n, vscode.env.language);
   readonly #subscriptions: vscode.Disposable;
 
+  readonly commands = {
+    'eddy.workspaceTopics.open': open,
+    'eddy.workspaceTopics.exportAsyncApi': () =>
+      this.#export('yaml', (topics) => asyncApiDocument(vscode.workspace.name ?? '', topics)),
+    // Markdown, so that the preview renders the diagram. The first line becomes the title of the tab.
+    'eddy.workspaceTopics.exportMermaid': () =>
+      this.#export(
+        'markdown',
+        (topics) => `# ${vscode.l10n.t('Topics')}\n\n\`\`\`mermaid\n${mermaidDiagram(topics)}\`\`\`\n`,
+      ),
+  } satisfies Handlers;
+
   constructor(sources: NameSources, explorer: Neighbour) {
     this.#sources = sources;
     const begin = () => {
@@ -38,17 +52,6 @@ export class WorkspaceTopics implements vscode.Disposable {
       explorer.onDidChangeVisibility(begin),
       sources.names.onDidChange(draw),
       sources.topics.onDidChange(draw),
-      vscode.commands.registerCommand('eddy.workspaceTopics.open', open),
-      vscode.commands.registerCommand('eddy.workspaceTopics.exportAsyncApi', () =>
-        this.#export('yaml', (topics) => asyncApiDocument(vscode.workspace.name ?? '', topics)),
-      ),
-      // In Markdown, so that the preview draws it. The tab has the first line for a title.
-      vscode.commands.registerCommand('eddy.workspaceTopics.exportMermaid', () =>
-        this.#export(
-          'markdown',
-          (topics) => `# ${vscode.l10n.t('Topics')}\n\n\`\`\`mermaid\n${mermaidDiagram(topics)}\`\`\`\n`,
-        ),
-      ),
     );
     begin();
     draw();

@@ -55,3 +55,8 @@ export function counting(progress: Progress, all: number, words: Words): (done: 
     reported = percent;
   };
 }
+
+/** Shows a progress bar in the Kafka view while the task runs. */
+export function withViewProgress<Result>(task: () => Promise<Result>): Thenable<Result> {
+  return vscode.window.withProgress({ location: { viewId: 'eddy.explorer' } }, task);
+}

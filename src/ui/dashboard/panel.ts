@@ -10,6 +10,7 @@ import { every } from '../../base/every.ts';
 import { faultWords } from '../../clusters/embedded/faultChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { CommandId } from '../../commands/table.ts';
 import type { Example } from '../../dashboard/example/example.ts';
 import type { ExampleAction } from '../../dashboard/example/exampleProtocol.ts';
 import { panelView } from '../../dashboard/frameRequests.ts';
@@ -24,6 +25,8 @@ import { problemText } from '../../run/recordText.ts';
 import type { Templates } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import { openSchemaOf, register, workspaceEncoder } from '../schemas/encoders.ts';
 import { chooseExport } from './exportDialog.ts';
@@ -63,17 +66,14 @@ const viewType = 'eddy.panel';
 /** What the page was showing and what was typed into it; only pages know what is in it. */
 const pageKey = 'eddy.panel.page';
 const pollEvery = 1_000;
-const exampleCommands: Readonly<Record<ExampleAction, string>> = {
+const exampleCommands: Readonly<Record<ExampleAction, CommandId>> = {
   start: 'eddy.example.start',
   stop: 'eddy.example.stop',
   remove: 'eddy.example.remove',
   connect: 'eddy.cluster.copyBootstrapServers',
 };
 
-export function registerPanel(
-  context: vscode.ExtensionContext,
-  dependencies: PanelDependencies,
-): vscode.Disposable {
+export function registerPanel(context: vscode.ExtensionContext, dependencies: PanelDependencies) {
   const { clusters } = dependencies;
   const memory = context.workspaceState;
   const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
@@ -90,7 +90,7 @@ export function registerPanel(
     open = adopted;
     showPage(panel, context.extensionUri, memory.get(pageKey));
   };
-  const command = vscode.commands.registerCommand('eddy.panel.open', (options?: unknown) => {
+  const show = (options: unknown): void => {
     if (open === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
       adopt(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
@@ -98,7 +98,7 @@ export function registerPanel(
       open.panel.reveal();
     }
     open?.show(readOptions(options));
-  });
+  };
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
       adopt(panel); // The webview restores its own form and choices from its state.
@@ -108,14 +108,12 @@ export function registerPanel(
     open?.panel.dispose();
     void session?.close();
   };
-  return vscode.Disposable.from(
-    command,
+  context.subscriptions.push(
     serializer,
     clusters.onDidChange(() => session?.follow()),
-    {
-      dispose,
-    },
+    { dispose },
   );
+  return { 'eddy.panel.open': show } satisfies Handlers;
 }
 
 /** One webview panel, from its opening to its end. */
@@ -212,7 +210,7 @@ function sessionFor(
     },
     clusters: () => dependencies.clusters.choices,
     selectCluster: (id) => dependencies.clusters.select(id),
-    startCluster: async () => await vscode.commands.executeCommand('eddy.cluster.start'),
+    startCluster: async () => await runCommand('eddy.cluster.start'),
     explainNaming: dependencies.explainNaming,
     loadTemplates: () => dependencies.templates.load(),
     problemText: (problem) => problemText(problem, vscode.l10n),
@@ -228,20 +226,18 @@ function sessionFor(
     openKafkaText: async (text) => await openDocument('kafka', text),
     publishFile,
     every,
-    groupAction: async (action, group) =>
-      await vscode.commands.executeCommand(`eddy.group.${action}`, { group }),
+    groupAction: async (action, group) => await runCommand(`eddy.group.${action}`, { group }),
     mayPractise,
     practice: dependencies.practice,
     example: dependencies.example,
     shown: dependencies.shown,
     activities: dependencies.activities,
     largeValues,
-    exampleAction: async (action) => await vscode.commands.executeCommand(exampleCommands[action]),
+    exampleAction: async (action) => await runCommand(exampleCommands[action]),
     own: () => dependencies.clusters.own,
-    chooseFault: async (broker) =>
-      await vscode.commands.executeCommand('eddy.broker.injectFault', { broker }),
+    chooseFault: async (broker) => await runCommand('eddy.broker.injectFault', { broker }),
     abortTransaction: async (transactionalId) =>
-      await vscode.commands.executeCommand('eddy.transaction.abort', { transactionalId }),
+      await runCommand('eddy.transaction.abort', { transactionalId }),
     openJson: async (data) => await openDocument('json', JSON.stringify(data, null, 2)),
     faultWords: (fault) => faultWords(fault, vscode.l10n),
     chooseExport,
@@ -290,7 +286,7 @@ function readOptions(value: unknown): OpenPanelOptions {
 }
 
 async function publishFile(topic: string | undefined): Promise<void> {
-  await vscode.commands.executeCommand('eddy.topic.publishFile', topic && { topic });
+  await runCommand('eddy.topic.publishFile', topic && { topic });
 }
 
 async function openDocument(language: string, content: string): Promise<void> {

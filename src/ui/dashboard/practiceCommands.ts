@@ -1,17 +1,17 @@
 /** Kills a practice consumer from its row in the tree, as the Groups view does. */
+
 import * as vscode from 'vscode';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
-import type { Target } from '../../sidebar/tree.ts';
+import type { Handlers } from '../commands/register.ts';
 
-export function registerPracticeCommands(practice: PracticePool): vscode.Disposable {
-  return vscode.commands.registerCommand(
-    'eddy.practice.kill',
-    async ({ member }: Required<Pick<Target, 'member'>>) => {
-      const name = practice.nameOf(member);
+export function practiceCommands(practice: PracticePool) {
+  return {
+    async 'eddy.practice.kill'({ member }) {
+      const name = member === undefined ? undefined : practice.nameOf(member);
       if (name !== undefined) return await practice.kill(name);
       await vscode.window.showWarningMessage(
         vscode.l10n.t('This window did not start the consumer. Kill it where it runs.'),
       );
     },
-  );
+  } satisfies Handlers;
 }

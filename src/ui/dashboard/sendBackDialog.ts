@@ -7,7 +7,7 @@ import type {
   SendBackOutcome,
   SendBackPlan,
 } from '../../dashboard/messages/sendBack.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
+import { mayWrite } from '../commands/mayWrite.ts';
 import { counting, withProgress } from '../common/progress.ts';
 
 const words = wordsFor(vscode.l10n, vscode.env.language);

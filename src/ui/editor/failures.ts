@@ -2,6 +2,7 @@
  * Shows failures of `.kafka` files with the one press that helps: create the topic, see the cluster, go to
  * the line. It decides no wording of errors; `failure.ts` does.
  */
+
 import * as vscode from 'vscode';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
@@ -10,6 +11,7 @@ import type { KafkaFileBlock, Problem } from '../../kafkaFile/syntax.ts';
 import { problemText } from '../../run/recordText.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, showPlace } from '../common/openBlock.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -35,7 +37,7 @@ export class Failures {
       case 'cluster': {
         const open = vscode.l10n.t('Open Cluster Menu');
         if ((await vscode.window.showErrorMessage(failure.message, open)) === open) {
-          await vscode.commands.executeCommand('eddy.cluster.menu');
+          await runCommand('eddy.cluster.menu');
         }
         return;
       }
@@ -75,7 +77,7 @@ export class Failures {
   async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
     const presses = toRegister === undefined ? [] : [registerTitle(toRegister)];
     if (await vscode.window.showErrorMessage(message, ...presses))
-      await vscode.commands.executeCommand(registerCommand, toRegister);
+      await runCommand(registerCommand, toRegister);
   }
 
   /** Creates a topic with the settings' partitions and replicas; false when it was refused or failed. */

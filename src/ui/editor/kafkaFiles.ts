@@ -4,8 +4,9 @@
  */
 
 import * as vscode from 'vscode';
-import { asReference, type BlockReference, languageId } from '../common/blocks.ts';
-import { blockAtCursor } from '../common/openBlock.ts';
+import type { Handlers } from '../commands/register.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { type BlockReference, languageId } from '../common/blocks.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -24,12 +25,12 @@ import { variableCommands } from './variableCommands.ts';
 
 const mostRecordsAtOnce = 100_000;
 
-/** Registers the editor features of `.kafka` files. Disposing the result stops the blocks that still run. */
+/** Registers the editor features of `.kafka` files. Running blocks stop when the extension is deactivated. */
 export function registerKafkaFiles(
   context: vscode.ExtensionContext,
   dependencies: KafkaFileDependencies,
   environments: WorkspaceEnvironments,
-): vscode.Disposable {
+) {
   const { clusters, topics, conventions, templates } = dependencies;
   const failures = new Failures(clusters, topics, conventions);
   const owner = new LensOwner(context.globalState);
@@ -39,66 +40,52 @@ export function registerKafkaFiles(
   const consumers = new Consumers(dependencies, environments, failures, outputs);
   const lenses = new LensProvider(clusters, producers, consumers, owner, files);
   const diagnostics = new KafkaFileDiagnostics(dependencies, templates, owner);
-  return vscode.Disposable.from(
+  const schemaChecks = new SchemaChecks(dependencies, owner);
+  context.subscriptions.push(
     owner,
     files.rowFiles,
     registerVariableChecks(files, owner),
-    ...variableCommands(environments),
     producers,
     consumers,
     outputs,
     lenses,
     diagnostics,
-    new SchemaChecks(dependencies, owner),
+    schemaChecks,
     registerLanguage(dependencies, environments, owner),
     vscode.languages.registerCodeLensProvider({ language: languageId }, lenses),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, diagnostics, {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),
-    ...blockCommands(producers, consumers),
-    vscode.commands.registerCommand('eddy.kafkaFile.runBlock', () => runBlock(producers, consumers)),
-    vscode.commands.registerCommand('eddy.kafkaFile.stopAll', async () => {
-      await Promise.all([producers.stopAll(), consumers.stopAll()]);
-    }),
-    vscode.commands.registerCommand('eddy.kafkaFile.showProducerLog', () => producers.showLog()),
-    vscode.commands.registerCommand('eddy.kafkaFile.chooseLenses', () => owner.choose()),
-    vscode.commands.registerCommand('eddy.kafkaFile.createTopic', async (name: unknown) => {
-      if (typeof name === 'string') {
-        await failures.createTopic(name);
-      }
-    }),
-    vscode.commands.registerCommand('eddy.produceSelection', () => produceSelection(dependencies, failures)),
   );
-}
-
-/** The commands of lenses; their first argument is the block. */
-function blockCommands(producers: Producers, consumers: Consumers): readonly vscode.Disposable[] {
-  const commands: Readonly<Record<string, (reference: BlockReference, count: unknown) => unknown>> = {
-    produce: (reference, count) => producers.produce(reference, countOf(count)),
-    produceMany: (reference) => produceMany(producers, reference),
-    showMistake: (reference) => producers.showMistake(reference),
-    startSchedule: (reference) => producers.startSchedule(reference),
-    stopSchedule: (reference) => producers.stopSchedule(reference),
-    startConsumer: (reference) => consumers.start(reference),
-    stopConsumer: (reference) => consumers.stop(reference),
-    showConsumer: (reference) => consumers.show(reference),
-  };
-  return Object.entries(commands).map(([name, run]) =>
-    vscode.commands.registerCommand(`eddy.kafkaFile.${name}`, (argument: unknown, count: unknown) => {
-      const reference = asReference(argument) ?? blockAtCursor()?.reference;
-      return reference === undefined ? tellWhere() : run(reference, count);
-    }),
-  );
+  return {
+    ...variableCommands(environments),
+    ...schemaChecks.commands,
+    'eddy.kafkaFile.produce': (block, _reference, count) => producers.produce(block, countOf(count)),
+    'eddy.kafkaFile.produceMany': (block) => produceMany(producers, block),
+    'eddy.kafkaFile.showMistake': (block) => producers.showMistake(block),
+    'eddy.kafkaFile.startSchedule': (block) => producers.startSchedule(block),
+    'eddy.kafkaFile.stopSchedule': (block) => producers.stopSchedule(block),
+    'eddy.kafkaFile.startConsumer': (block) => consumers.start(block),
+    'eddy.kafkaFile.stopConsumer': (block) => consumers.stop(block),
+    'eddy.kafkaFile.showConsumer': (block) => consumers.show(block),
+    'eddy.kafkaFile.runBlock': (found) => runBlock(producers, consumers, found),
+    'eddy.kafkaFile.stopAll': async () =>
+      void (await Promise.all([producers.stopAll(), consumers.stopAll()])),
+    'eddy.kafkaFile.showProducerLog': () => producers.showLog(),
+    'eddy.kafkaFile.chooseLenses': () => owner.choose(),
+    async 'eddy.kafkaFile.createTopic'(name) {
+      if (typeof name === 'string') await failures.createTopic(name);
+    },
+    'eddy.produceSelection': () => produceSelection(dependencies, failures),
+  } satisfies Handlers;
 }
 
 /** Without the mouse: produces from the producer at the cursor, starts or stops the consumer there. */
-async function runBlock(producers: Producers, consumers: Consumers): Promise<void> {
-  const found = blockAtCursor();
-  if (found === undefined) {
-    await tellWhere();
-    return;
-  }
-  const { block, reference } = found;
+async function runBlock(
+  producers: Producers,
+  consumers: Consumers,
+  { block, reference }: TargetOf<'blockAtCursor'>,
+): Promise<void> {
   if (block.kind === 'producer') {
     await producers.produce(reference, 1);
   } else if (consumers.state(reference) === 'stopped') {
@@ -127,10 +114,4 @@ function isCount(count: number): boolean {
 
 function countOf(count: unknown): number {
   return typeof count === 'number' && isCount(count) ? count : 1;
-}
-
-async function tellWhere(): Promise<void> {
-  await vscode.window.showInformationMessage(
-    vscode.l10n.t('Place the cursor in a PRODUCER or CONSUMER block of a .kafka file first.'),
-  );
 }

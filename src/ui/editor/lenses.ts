@@ -2,7 +2,9 @@
  * The lenses above a block: what they say and which command they run. A pure function of the block and of
  * what is running; the provider in `lensProvider.ts` hands them to the editor.
  */
+
 import type { Localizer } from '../../base/localizer.ts';
+import type { CommandId } from '../../commands/table.ts';
 import type { MessagesStart } from '../../dashboard/panelProtocol.ts';
 import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock } from '../../kafkaFile/syntax.ts';
@@ -194,6 +196,6 @@ function topicOf(block: KafkaFileBlock, l10n: Localizer): string {
   return topic === '' ? l10n.t('the topic') : topic;
 }
 
-function lens(title: string, tooltip: string, command: string, ...values: readonly unknown[]): Lens {
+function lens(title: string, tooltip: string, command: CommandId | '', ...values: readonly unknown[]): Lens {
   return { title, tooltip, command, arguments: values };
 }

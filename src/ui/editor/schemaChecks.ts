@@ -16,6 +16,7 @@ import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { writtenRows } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { rangeOf } from '../common/openBlock.ts';
@@ -53,6 +54,8 @@ export class SchemaChecks
   readonly #looks = new WeakMap<vscode.TextDocument, symbol>();
   readonly #subscriptions: vscode.Disposable;
 
+  readonly commands: Required<Pick<Handlers, typeof registerCommand | typeof openCommand>>;
+
   constructor(dependencies: KafkaFileDependencies, owner: LensOwner) {
     this.#dependencies = dependencies;
     this.#owner = owner;
@@ -64,6 +67,10 @@ export class SchemaChecks
     const lookAnew = (): void => {
       this.#recent.clear();
       watch.lookAtAll();
+    };
+    this.commands = {
+      [registerCommand]: (schema) => register(schema as ToRegister).finally(lookAnew),
+      [openCommand]: (start, side) => this.#open(start, side),
     };
     const language = { language: languageId };
     this.#subscriptions = vscode.Disposable.from(
@@ -82,10 +89,6 @@ export class SchemaChecks
         const hasProblems = Boolean(this.#collection.get(document.uri)?.length);
         if (hasProblems && kind === vscode.TextEditorSelectionChangeKind.Mouse) void this.#look(document);
       }),
-      vscode.commands.registerCommand(registerCommand, (what: ToRegister) =>
-        register(what).finally(lookAnew),
-      ),
-      vscode.commands.registerCommand(openCommand, (start, side) => this.#open(start, side)),
       vscode.languages.registerDocumentLinkProvider(language, this),
       vscode.languages.registerCodeActionsProvider(language, this, {
         providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],

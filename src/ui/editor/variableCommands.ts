@@ -1,24 +1,20 @@
 /** The commands that list the variables of a `.kafka` file, change a secret, and open or create `.eddy/environments.json`. */
+
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { environmentsPath } from '../../run/environments.ts';
+import type { Handlers } from '../commands/register.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { rangeOf } from '../common/openBlock.ts';
 import { folderOf } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type ShownVariable } from './fileVariables.ts';
 
-/** Their argument is the document's URI as text; without one, the active editor's counts. */
-export function variableCommands(environments: WorkspaceEnvironments): readonly vscode.Disposable[] {
-  return Object.entries({ showVariables, editEnvironments }).map(([name, run]) =>
-    vscode.commands.registerCommand(`eddy.kafkaFile.${name}`, (argument: unknown) => {
-      const uri =
-        typeof argument === 'string'
-          ? vscode.Uri.parse(argument)
-          : vscode.window.activeTextEditor?.document.uri;
-      return uri && run(uri, environments);
-    }),
-  );
+export function variableCommands(environments: WorkspaceEnvironments) {
+  return {
+    'eddy.kafkaFile.showVariables': (uri) => showVariables(uri, environments),
+    'eddy.kafkaFile.editEnvironments': (uri) => editEnvironments(uri, environments),
+  } satisfies Handlers;
 }
 
 async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironments): Promise<void> {

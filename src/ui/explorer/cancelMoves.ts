@@ -1,32 +1,23 @@
 /** Lists the partitions that are on their way to other brokers, and calls off those that are chosen. */
+
 import * as vscode from 'vscode';
 import { list, type Words } from '../../base/words.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
-import { toKafkaError } from '../../client/errors.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
-import type { TopicActionDependencies } from './topicActions.ts';
+import type { TargetOf } from '../commands/targets.ts';
 
-export function registerCancelMoves(
-  { clusters, topicsChanged }: TopicActionDependencies,
-  words: Words,
-): vscode.Disposable {
-  return vscode.commands.registerCommand('eddy.topic.cancelMoves', async () => {
-    const service = (await clusters.ensure())?.service;
-    if (service === undefined) return;
-    try {
-      const chosen = await choose(await service.admin.describeMoves(), words);
-      if (chosen.length === 0 || !mayWrite(service)) return;
-      const { failures } = await service.admin.cancelMoves(chosen);
-      if (failures[0] !== undefined) throw failures[0].error;
-    } catch (error) {
-      const { name, message } = toKafkaError(error);
-      void vscode.window.showErrorMessage(`${name}: ${message}`);
-    }
-    await topicsChanged();
-  });
+export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
+  const { admin } = target.service;
+  const chosen = await choose(await admin.describeMoves(), target);
+  if (chosen.length === 0) return;
+  const { failures } = await admin.cancelMoves(chosen);
+  if (failures[0] !== undefined) throw failures[0].error;
 }
 
-async function choose(moves: readonly PartitionMove[], words: Words): Promise<readonly PartitionMove[]> {
+/** The move of the clicked partition comes first, and is preselected. */
+async function choose(
+  moves: readonly PartitionMove[],
+  { topic, partition, words }: TargetOf<'cluster'>,
+): Promise<readonly PartitionMove[]> {
   if (moves.length === 0) {
     void vscode.window.showInformationMessage(words.t('No partition is being moved.'));
     return [];
@@ -34,8 +25,10 @@ async function choose(moves: readonly PartitionMove[], words: Words): Promise<re
   const items = moves.map((move) => ({
     label: `${move.topic} · ${words.t('Partition {0}', move.partition)}`,
     description: routeText(move, words),
+    picked: move.topic === topic && move.partition === partition,
     move,
   }));
+  items.sort((a, b) => Number(b.picked) - Number(a.picked));
   const title = words.t('Partitions That Are Being Moved');
   const placeHolder = words.t('Select the moves to cancel');
   const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });

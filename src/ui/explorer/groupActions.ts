@@ -1,6 +1,7 @@
 /** What can be done to a consumer group: reset its offsets, after a look at what changes; delete those of a topic; remove a member; delete it. */
+
 import * as vscode from 'vscode';
-import { type Words, wordsFor } from '../../base/words.ts';
+import type { Words } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { isRemovable } from '../../client/groups/members.ts';
@@ -11,50 +12,18 @@ import {
   type ResetTarget,
 } from '../../client/groups/offsetReset.ts';
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
+import type { Handlers } from '../commands/register.ts';
+import type { TargetOf } from '../commands/targets.ts';
 import { type Answer, askChoice, askText } from '../common/steps.ts';
 
-export interface GroupActionDependencies {
-  readonly clusters: ClusterAccess;
-  /** Whoever shows groups asks the cluster again. */
-  groupsChanged(): Promise<unknown>;
-}
+type Chosen = TargetOf<'group'>;
 
-interface Chosen {
-  readonly service: ClusterService;
-  readonly group: string;
-  /** Of a row that stands for the group and one topic. */
-  readonly topic: string | undefined;
-  /** Of a member's row. */
-  readonly member: string | undefined;
-  readonly words: Words;
-}
-
-export function registerGroupActions(dependencies: GroupActionDependencies): vscode.Disposable {
-  const words = wordsFor(vscode.l10n, vscode.env.language);
-  const on = (name: string, act: (chosen: Chosen) => Promise<void>): vscode.Disposable =>
-    vscode.commands.registerCommand(name, async (row?: unknown) => {
-      const connection = await dependencies.clusters.ensure();
-      const { service } = connection ?? {};
-      if (service === undefined || !mayWrite(service)) return;
-      try {
-        const group = textOf(row, 'group') ?? (await pickGroup(service, words));
-        const [topic, member] = [textOf(row, 'topic'), textOf(row, 'member')];
-        if (group !== undefined) await act({ service, group, topic, member, words });
-      } catch (error) {
-        const { name: code, message } = toKafkaError(error);
-        void vscode.window.showErrorMessage(`${code}: ${message}`);
-      }
-      await dependencies.groupsChanged();
-    });
-  return vscode.Disposable.from(
-    on('eddy.group.resetOffsets', resetOffsets),
-    on('eddy.group.deleteOffsets', deleteOffsets),
-    on('eddy.group.removeMember', removeMember),
-    on('eddy.group.delete', deleteGroup),
-  );
-}
+export const groupActions = {
+  'eddy.group.resetOffsets': resetOffsets,
+  'eddy.group.deleteOffsets': deleteOffsets,
+  'eddy.group.removeMember': removeMember,
+  'eddy.group.delete': deleteGroup,
+} satisfies Handlers;
 
 async function resetOffsets({ service, group, topic: given, words }: Chosen): Promise<void> {
   const detail = await service.describeGroup(group);
@@ -305,11 +274,6 @@ function positionOf(partition: GroupPartition | undefined): number | undefined {
   return partition?.committed ?? partition?.startOffset;
 }
 
-async function pickGroup(service: ClusterService, words: Words): Promise<string | undefined> {
-  const names = (await service.groups()).map(({ groupId }) => groupId);
-  return await vscode.window.showQuickPick(names, { title: words.t('Select a consumer group') });
-}
-
 /** The one topic that the group has to do with, or the one that is picked. */
 async function topicOf(
   { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
@@ -326,10 +290,4 @@ async function topicOf(
   }
   if (topics.length <= 1) return topics[0];
   return await vscode.window.showQuickPick(topics, { title, placeHolder: words.t('Select a topic') });
-}
-
-function textOf(row: unknown, field: 'group' | 'topic' | 'member'): string | undefined {
-  const value =
-    typeof row === 'object' && row !== null ? (row as Readonly<Record<string, unknown>>)[field] : undefined;
-  return typeof value === 'string' ? value : undefined;
 }

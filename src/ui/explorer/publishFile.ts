@@ -1,4 +1,5 @@
 /** "Publish Messages from a File…": choose a file, see what is in it, send it. Nothing is sent from a file that cannot be read whole. */
+
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { type DecodedText, decodeText, encodingNames } from '../../base/decodeText.ts';
@@ -7,6 +8,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { firstRows, type Outcome, readMessages, sendMessages } from '../../client/produce/fileMessages.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
 import type { MessageToSend } from '../../messages/message.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { counting, withProgress } from '../common/progress.ts';
 
 /** MB: a text of 512 is more than the editor can hold. */
@@ -137,7 +139,7 @@ function sayOutcome({ sent, failure }: Outcome, all: number, { topic, words }: T
 async function offerToLook(text: string, topic: string, words: Words): Promise<void> {
   const look = words.t('View Messages');
   if ((await vscode.window.showInformationMessage(text, look)) === look) {
-    await vscode.commands.executeCommand('eddy.topic.messages', { topic });
+    await runCommand('eddy.topic.messages', { topic });
   }
 }
 

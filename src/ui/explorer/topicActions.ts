@@ -1,9 +1,7 @@
-/**
- * What can be done to one topic of the tree beyond creating and deleting it: configs, more partitions, deleting records, a copy
- * with its messages, and the topic as code. What brokers have in common with topics is registered here, too.
- */
+/** Commands for the configs, partitions, leaders and messages of a topic, and for copying its definition as code. */
+
 import * as vscode from 'vscode';
-import { messagesText, type Words, wordsFor } from '../../base/words.ts';
+import { messagesText, type Words } from '../../base/words.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -12,76 +10,51 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { toKafkaError } from '../../client/errors.ts';
 import { topicOwner } from '../../sidebar/configOwner.ts';
+import { electionText } from '../../sidebar/electionWords.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
+import type { Handlers } from '../commands/register.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { withViewProgress } from '../common/progress.ts';
 import { askChoice, askText } from '../common/steps.ts';
-import { registerBrokerConfigs } from './brokerConfigs.ts';
-import { registerCancelMoves } from './cancelMoves.ts';
+import { editBrokerConfigs } from './brokerConfigs.ts';
+import { cancelMoves } from './cancelMoves.ts';
 import { cloneBySteps } from './cloneBySteps.ts';
 import { editConfigs } from './editConfigs.ts';
-import { registerElectLeaders } from './electLeaders.ts';
 import { publishFile } from './publishFile.ts';
 
-export interface TopicActionDependencies {
-  readonly clusters: ClusterAccess;
-  /** Topics or configs were changed: whoever shows them asks the cluster again. */
-  topicsChanged(): Promise<unknown>;
-}
+type Chosen = TargetOf<'topic'>;
 
-interface Chosen {
-  readonly service: ClusterService;
-  readonly topic: string;
-  readonly words: Words;
-}
-
-export function registerTopicActions(dependencies: TopicActionDependencies): vscode.Disposable {
-  const words = wordsFor(vscode.l10n, vscode.env.language);
-  const on = (name: string, act: (chosen: Chosen) => Promise<void>): vscode.Disposable =>
-    vscode.commands.registerCommand(name, async (row?: unknown) => {
-      const connection = await dependencies.clusters.ensure();
-      const topic = topicOf(row) ?? (connection && (await pickTopic(connection.service, words)));
-      if (connection === undefined || topic === undefined) return;
-      try {
-        await act({ service: connection.service, topic, words });
-      } catch (error) {
-        const { name: code, message } = toKafkaError(error);
-        void vscode.window.showErrorMessage(`${code}: ${message}`);
-      }
-      await dependencies.topicsChanged();
-    });
-  return vscode.Disposable.from(
-    on('eddy.topic.editConfigs', ({ service, topic }) =>
+export function topicActions(clusters: ClusterAccess) {
+  return {
+    'eddy.topic.editConfigs': ({ service, topic, words }) =>
       editConfigs(service.admin, topicOwner(topic), words.t('Configs of {0}', topic), words),
-    ),
-    on('eddy.topic.addPartitions', writing(addPartitions)),
-    on('eddy.topic.deleteRecords', writing(deleteRecords)),
-    on('eddy.topic.publishFile', writing(publishFile)),
-    on('eddy.topic.clone', (chosen) => cloneBySteps(dependencies.clusters, chosen)),
-    on('eddy.topic.copyAsCommand', async (chosen) => {
+    'eddy.topic.addPartitions': addPartitions,
+    'eddy.topic.deleteRecords': deleteRecords,
+    'eddy.topic.publishFile': publishFile,
+    'eddy.topic.clone': (chosen) => cloneBySteps(clusters, chosen),
+    async 'eddy.topic.copyAsCommand'(chosen) {
       const { profile } = chosen.service;
       const shape = await shapeOf(chosen);
-      await copyText(kafkaTopicsCommand(shape, profile), words);
-      sayWhatIsMissing(shape, clientProperties(profile.security ?? {}), words);
-    }),
-    on('eddy.topic.copyAsStrimzi', async (chosen) =>
-      copyText(strimziTopic(await shapeOf(chosen), chosen.service.profile.name), words),
-    ),
-    on('eddy.topic.copyAsTerraform', async (chosen) =>
-      copyText(terraformTopic(await shapeOf(chosen)), words),
-    ),
-    registerBrokerConfigs(dependencies.clusters, dependencies.topicsChanged),
-    registerCancelMoves(dependencies, words),
-    registerElectLeaders(dependencies, topicOf, words),
-  );
+      await copyText(kafkaTopicsCommand(shape, profile), chosen.words);
+      sayWhatIsMissing(shape, clientProperties(profile.security ?? {}), chosen.words);
+    },
+    'eddy.topic.copyAsStrimzi': async (chosen) =>
+      copyText(strimziTopic(await shapeOf(chosen), chosen.service.profile.name), chosen.words),
+    'eddy.topic.copyAsTerraform': async (chosen) =>
+      copyText(terraformTopic(await shapeOf(chosen)), chosen.words),
+    'eddy.topic.cancelMoves': cancelMoves,
+    'eddy.broker.editConfigs': editBrokerConfigs,
+    'eddy.cluster.electLeaders': electLeaders,
+  } satisfies Handlers;
 }
 
-/** Configs can be looked at in any cluster; this needs one that may be changed. */
-function writing(act: (chosen: Chosen) => Promise<void>): (chosen: Chosen) => Promise<void> {
-  return async (chosen) => {
-    if (mayWrite(chosen.service)) await act(chosen);
-  };
+/** Without a topic, the election covers all partitions. */
+async function electLeaders({ service, topic, words }: TargetOf<'cluster'>): Promise<void> {
+  const elected = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
+  const { text, isWarning } = electionText(elected, words);
+  if (isWarning) void vscode.window.showWarningMessage(text);
+  else void vscode.window.showInformationMessage(text);
 }
 
 async function addPartitions({ service, topic, words }: Chosen): Promise<void> {
@@ -103,7 +76,7 @@ async function addPartitions({ service, topic, words }: Chosen): Promise<void> {
   if (answer.kind === 'next') await service.admin.createPartitions(topic, Number(answer.value));
 }
 
-async function deleteRecords({ service, topic, words }: Chosen): Promise<void> {
+async function deleteRecords({ service, topic, partition: clicked, words }: Chosen): Promise<void> {
   const ranges = (await service.offsets([topic])).toSorted((one, other) => one.partition - other.partition);
   const title = words.t('Delete Messages from {0}', topic);
   const all = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
@@ -117,7 +90,7 @@ async function deleteRecords({ service, topic, words }: Chosen): Promise<void> {
         value: partition,
       })),
     ],
-    'all',
+    clicked ?? 'all',
     { title, step: 1, total: 2 },
   );
   if (which.kind !== 'next') return;
@@ -190,15 +163,4 @@ function sayWhatIsMissing(topic: TopicShape, settings: readonly string[], words:
       : [words.t('kafka-topics.sh accepts no empty values. Left out: {0}', empty.join(', '))]),
   ];
   for (const sentence of sentences) void vscode.window.showInformationMessage(sentence);
-}
-
-async function pickTopic(service: ClusterService, words: Words): Promise<string | undefined> {
-  const { topics } = await service.metadata();
-  const names = topics.filter(({ internal }) => !internal).map(({ name }) => name);
-  return await vscode.window.showQuickPick(names, { title: words.t('Select a topic') });
-}
-
-function topicOf(row: unknown): string | undefined {
-  const topic = typeof row === 'object' && row !== null && 'topic' in row ? row.topic : undefined;
-  return typeof topic === 'string' ? topic : undefined;
 }

@@ -1,20 +1,19 @@
-/**
- * What can be done with the rows of the tree: create, delete and copy topics, open the panel on a topic or a
- * group, refresh. Commands can be called by anybody, so every argument is looked at before it is used.
- */
+/** Commands that arrange the tree, create, delete and copy topics, and open the dashboard on a topic or group. */
+
 import * as vscode from 'vscode';
 import { type Words, wordsFor } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
-import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
+import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
+import type { TargetOf } from '../commands/targets.ts';
+import { withViewProgress } from '../common/progress.ts';
 import { askText } from '../common/steps.ts';
 import { askForTopic } from './createTopic.ts';
 import type { Explorer } from './explorer.ts';
 import type { ReturnNotice } from './returnNotice.ts';
-
-const viewId = 'eddy.explorer';
 
 export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;
@@ -23,14 +22,12 @@ export interface TopicCommandDependencies {
   readonly returns: Pick<ReturnNotice, 'deleted'>;
   /** The linter's rules for new names, as the settings are now. */
   nameRules(): Omit<NameRules, 'existing'>;
-  /** Topics were created or deleted: whoever remembers their names asks the cluster again. */
-  topicsChanged(): Promise<unknown>;
 }
 
-export function registerTopicCommands(dependencies: TopicCommandDependencies): vscode.Disposable {
+export function topicCommands(dependencies: TopicCommandDependencies) {
   const { explorer } = dependencies;
   const words = wordsFor(vscode.l10n, vscode.env.language);
-  const commands: Readonly<Record<string, (row?: unknown, rows?: unknown) => unknown>> = {
+  return {
     'eddy.refresh': () => explorer.refresh(),
     'eddy.explorer.showInternal': () => explorer.setShowInternal(true),
     'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
@@ -39,20 +36,17 @@ export function registerTopicCommands(dependencies: TopicCommandDependencies): v
     'eddy.explorer.sortByName': () => explorer.setSort('name'),
     'eddy.explorer.sortByRecords': () => explorer.setSort('records'),
     'eddy.explorer.showMore': () => explorer.showMore(),
-    'eddy.topic.pin': (row, rows) => explorer.setPinned(topicsOf(row, rows), true),
-    'eddy.topic.unpin': (row, rows) => explorer.setPinned(topicsOf(row, rows), false),
-    'eddy.topic.create': (name) =>
-      createTopic(dependencies, words, typeof name === 'string' ? name : undefined),
-    'eddy.topic.delete': (row, rows) => deleteTopics(dependencies, topicsOf(row, rows), words),
+    'eddy.topic.pin': (topics) => explorer.setPinned(topics, true),
+    'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
+    'eddy.topic.create': (target, name) =>
+      createTopic(dependencies, target, typeof name === 'string' ? name : ''),
+    'eddy.topic.delete': (topics) => deleteTopics(dependencies, topics, words),
     'eddy.topic.reveal': (name) => (typeof name === 'string' ? explorer.showTopic(name) : undefined),
-    'eddy.topic.copyName': (row, rows) => copyNames(topicsOf(row, rows)),
-    'eddy.topic.messages': (row) => openPanel({ view: 'messages', topic: textOf(row, 'topic') }),
-    'eddy.topic.publish': (row) => openPanel({ view: 'publish', topic: textOf(row, 'topic') }),
-    'eddy.group.watch': (row) => openPanel({ view: 'groups', group: textOf(row, 'group') }),
-  };
-  return vscode.Disposable.from(
-    ...Object.entries(commands).map(([name, run]) => vscode.commands.registerCommand(name, run)),
-  );
+    'eddy.topic.copyName': copyNames,
+    'eddy.topic.messages': ({ topic }) => runCommand('eddy.panel.open', { view: 'messages', topic }),
+    'eddy.topic.publish': ({ topic }) => runCommand('eddy.panel.open', { view: 'publish', topic }),
+    'eddy.group.watch': ({ group }) => runCommand('eddy.panel.open', { view: 'groups', group }),
+  } satisfies Handlers;
 }
 
 /** The tree follows each letter; Escape brings back what was there before. */
@@ -80,43 +74,40 @@ async function askFilter(explorer: Explorer, words: Words): Promise<void> {
 
 /** Returns the name of the topic that was created; undefined when there is none. */
 async function createTopic(
-  { clusters, explorer, nameRules, topicsChanged }: TopicCommandDependencies,
-  words: Words,
-  given: string | undefined,
+  { explorer, nameRules }: TopicCommandDependencies,
+  { service, words }: TargetOf<'cluster'>,
+  name: string,
 ): Promise<string | undefined> {
-  const connection = await clusters.ensure();
-  if (connection === undefined || !mayWrite(connection.service)) return undefined;
-  const cluster = await connection.service.metadata().catch((error: unknown) => void showFailure(error));
-  if (cluster === undefined) return undefined;
+  const cluster = await service.metadata();
   const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
   const topic = await askForTopic({
     rules: { ...nameRules(), existing: cluster.topics.map(({ name }) => name) },
     brokers: cluster.brokers.length,
     defaults: { partitions: defaultPartitions, replicationFactor: defaultReplicationFactor },
     words,
-    name: given ?? '',
+    name,
     refusal: (topic) =>
-      connection.service.createTopic(topic, { validateOnly: true }).then(
+      service.createTopic(topic, { validateOnly: true }).then(
         () => undefined,
         (error: unknown) => toKafkaError(error).message,
       ),
   });
-  if (topic === undefined || !(await attempt(connection, (service) => service.createTopic(topic)))) {
-    return undefined;
-  }
-  await topicsChanged();
+  if (topic === undefined) return undefined;
+  await withViewProgress(() => service.createTopic(topic));
+  // The tree must contain the topic before it can be revealed.
+  await explorer.refresh();
   await explorer.revealTopic(topic.name);
   return topic.name;
 }
 
 async function deleteTopics(
-  { clusters, returns, topicsChanged }: TopicCommandDependencies,
+  { clusters, returns }: TopicCommandDependencies,
   names: readonly string[],
   words: Words,
 ): Promise<void> {
   const connection = clusters.current;
   const [first, ...others] = names;
-  if (connection === undefined || first === undefined || !mayWrite(connection.service)) return;
+  if (connection === undefined || first === undefined) return;
   const action = words.t('Delete');
   const question =
     others.length === 0 ? words.t('Delete topic {0}?', first) : words.t('Delete {0} topics?', names.length);
@@ -130,8 +121,7 @@ async function deleteTopics(
       : await typesIt(question, others.length === 0 ? first : String(names.length), words);
   if (isSure) {
     returns.deleted(names);
-    await attempt(connection, (service) => service.deleteTopics(names));
-    await topicsChanged();
+    await withViewProgress(() => connection.service.deleteTopics(names));
   }
 }
 
@@ -146,53 +136,8 @@ async function typesIt(question: string, wanted: string, words: Words): Promise<
   return answer.kind === 'next';
 }
 
-/** Does it with progress in the view; a failure is shown, and false. */
-async function attempt(
-  connection: ClusterConnection,
-  work: (service: ClusterConnection['service']) => Promise<void>,
-): Promise<boolean> {
-  try {
-    await vscode.window.withProgress({ location: { viewId } }, () => work(connection.service));
-    return true;
-  } catch (error) {
-    showFailure(error);
-    return false;
-  }
-}
-
-function showFailure(error: unknown): void {
-  const { name, message } = toKafkaError(error);
-  void vscode.window.showErrorMessage(`${name}: ${message}`);
-}
-
 async function copyNames(names: readonly string[]): Promise<void> {
   if (names.length > 0) {
     await vscode.env.clipboard.writeText(names.join('\n'));
   }
-}
-
-function openPanel(options: {
-  readonly view: string;
-  readonly topic?: unknown;
-  readonly group?: unknown;
-}): void {
-  void vscode.commands.executeCommand('eddy.panel.open', options);
-}
-
-/** The topics among the rows: those selected together, or the one that was clicked. */
-function topicsOf(row: unknown, rows: unknown): readonly string[] {
-  const chosen: readonly unknown[] = Array.isArray(rows) && rows.length > 0 ? rows : [row];
-  const names = chosen
-    .filter((item) => textOf(item, 'group') === undefined && !has(item, 'partition'))
-    .map((item) => textOf(item, 'topic'));
-  return [...new Set(names.filter((name) => name !== undefined))];
-}
-
-function textOf(row: unknown, field: 'topic' | 'group'): string | undefined {
-  const value = has(row, field) ? row[field] : undefined;
-  return typeof value === 'string' ? value : undefined;
-}
-
-function has<Field extends string>(row: unknown, field: Field): row is Record<Field, unknown> {
-  return typeof row === 'object' && row !== null && field in row;
 }

@@ -1,16 +1,25 @@
 /** The Learn view in the side bar: its page, its commands, and what VS Code remembers of the lessons. */
+
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import type { Learning } from '../../learn/learning.ts';
 import { learnPage } from '../../learn/learnPage.ts';
 import { type LearnNews, learnRequest } from '../../learn/learnProtocol.ts';
+import type { Handlers } from '../commands/register.ts';
 import { pageOf } from '../dashboard/html.ts';
 
 const viewId = 'eddy.learn';
 
-export function registerLearnView(extensionUri: vscode.Uri, learning: Learning): vscode.Disposable {
+export function registerLearnView(
+  { extensionUri, subscriptions }: vscode.ExtensionContext,
+  learning: Learning,
+) {
   const view = new LearnView(extensionUri, learning);
-  const commands: Readonly<Record<string, (argument?: unknown) => unknown>> = {
+  subscriptions.push(
+    vscode.window.registerWebviewViewProvider(viewId, view),
+    learning.onDidChange(() => view.update()),
+  );
+  return {
     'eddy.learn.open': async (lesson) => {
       await vscode.commands.executeCommand(`${viewId}.focus`);
       await openLesson(learning, lesson);
@@ -18,12 +27,7 @@ export function registerLearnView(extensionUri: vscode.Uri, learning: Learning):
     'eddy.learn.restart': () => openLesson(learning, learning.run?.lesson.id),
     'eddy.learn.showAll': () => learning.close(),
     'eddy.learn.remove': () => learning.remove(),
-  };
-  return vscode.Disposable.from(
-    vscode.window.registerWebviewViewProvider(viewId, view),
-    learning.onDidChange(() => view.update()),
-    ...Object.entries(commands).map(([name, run]) => vscode.commands.registerCommand(name, run)),
-  );
+  } satisfies Handlers;
 }
 
 async function openLesson(learning: Learning, id: unknown): Promise<void> {

@@ -1,4 +1,5 @@
 /** Puts the lessons together with the window's cluster, and their view into the side bar. */
+
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
@@ -9,6 +10,7 @@ import type { ShownInPanel } from '../../dashboard/shownInPanel.ts';
 import { Learning } from '../../learn/learning.ts';
 import { allLessons } from '../../learn/lessons.ts';
 import type { Clusters } from '../clusters/clusters.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { registerLearnView } from './learnView.ts';
 
 export interface LearningParts {
@@ -21,7 +23,7 @@ export interface LearningParts {
   topicsChanged(): Promise<unknown>;
 }
 
-export function registerLearning(context: vscode.ExtensionContext, parts: LearningParts): vscode.Disposable {
+export function registerLearning(context: vscode.ExtensionContext, parts: LearningParts) {
   const { clusters, live, practice, activities, shown, rules, topicsChanged } = parts;
   const learning = new Learning({
     live,
@@ -37,9 +39,10 @@ export function registerLearning(context: vscode.ExtensionContext, parts: Learni
     own: () => clusters.own,
     startCluster: () => clusters.local.start(),
     shown,
-    show: async (target) => await vscode.commands.executeCommand('eddy.panel.open', target),
+    show: async (target) => await runCommand('eddy.panel.open', target),
     runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),
     now: () => Date.now(),
   });
-  return vscode.Disposable.from(learning, registerLearnView(context.extensionUri, learning));
+  context.subscriptions.push(learning);
+  return registerLearnView(context, learning);
 }

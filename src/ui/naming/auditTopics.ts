@@ -2,15 +2,16 @@
  * "Audit Topic Names": every topic of the cluster that is worked with, as a report in the editor that can be saved and
  * copied. The editor never waits: the judging is done in slices.
  */
+
 import { setImmediate as turn } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { wordsFor } from '../../base/words.ts';
-import { toKafkaError } from '../../client/errors.ts';
 import { type Audit, auditing } from '../../naming/audit.ts';
 import { type AuditFormat, type AuditSource, auditText } from '../../naming/auditExport.ts';
 import { auditReport } from '../../naming/auditReport.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
-import type { ClusterAccess } from '../clusters/clusterAccess.ts';
+import type { Handlers } from '../commands/register.ts';
+import type { TargetOf } from '../commands/targets.ts';
 import { showsUtc, zoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
 
@@ -25,7 +26,6 @@ interface Report {
 
 /** The commands and the documents; all end with the extension. */
 export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.Disposable {
-  readonly #clusters: ClusterAccess;
   readonly #conventions: Conventions;
   /** By the document's path: the last one of each cluster. */
   readonly #reports = new Map<string, Report>();
@@ -33,15 +33,16 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
   readonly #subscriptions: vscode.Disposable;
 
   readonly onDidChange = this.#changed.event;
+  readonly commands = {
+    'eddy.naming.audit': (target) => this.#run(target),
+    'eddy.naming.exportAudit': (uri) => this.#export(uri),
+  } satisfies Handlers;
 
-  constructor(clusters: ClusterAccess, conventions: Conventions) {
-    this.#clusters = clusters;
+  constructor(conventions: Conventions) {
     this.#conventions = conventions;
     this.#subscriptions = vscode.Disposable.from(
       this.#changed,
       vscode.workspace.registerTextDocumentContentProvider(scheme, this),
-      vscode.commands.registerCommand('eddy.naming.audit', () => this.#run()),
-      vscode.commands.registerCommand('eddy.naming.exportAudit', (uri: unknown) => this.#export(uri)),
     );
   }
 
@@ -68,25 +69,17 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     this.#subscriptions.dispose();
   }
 
-  async #run(): Promise<void> {
-    const connection = await this.#clusters.ensure();
-    if (connection === undefined) return;
-    const { service } = connection;
+  async #run({ service }: TargetOf<'cluster'>): Promise<void> {
     const cluster = service.profile.name;
-    try {
-      const names = (await service.metadata()).topics.map(({ name }) => name);
-      const rules = {
-        ...this.#conventions.ofTopics,
-        originOf: (name: string) => this.#conventions.originOf(name),
-      };
-      const audit = await auditWithProgress(names, rules, cluster);
-      if (audit === undefined) return;
-      const { convention } = rules;
-      await this.#show({ audit, source: { cluster, at: new Date().toISOString(), convention } });
-    } catch (error) {
-      const { name: code, message } = toKafkaError(error);
-      void vscode.window.showErrorMessage(`${code}: ${message}`);
-    }
+    const names = (await service.metadata()).topics.map(({ name }) => name);
+    const rules = {
+      ...this.#conventions.ofTopics,
+      originOf: (name: string) => this.#conventions.originOf(name),
+    };
+    const audit = await auditWithProgress(names, rules, cluster);
+    if (audit === undefined) return;
+    const { convention } = rules;
+    await this.#show({ audit, source: { cluster, at: new Date().toISOString(), convention } });
   }
 
   async #show(report: Report): Promise<void> {

@@ -1,5 +1,8 @@
 /** Shows in the status bar that the search for topic names failed or left files out. It is hidden otherwise. */
+
 import * as vscode from 'vscode';
+import type { Handlers } from '../commands/register.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 const command = 'eddy.naming.showIncomplete';
@@ -12,6 +15,8 @@ export class IncompleteStatus implements vscode.Disposable {
   );
   readonly #subscriptions: vscode.Disposable;
 
+  readonly commands = { [command]: () => this.#showDetails() } satisfies Handlers;
+
   constructor(names: WorkspaceNames) {
     this.#names = names;
     this.#item.name = vscode.l10n.t('Topic names');
@@ -19,7 +24,6 @@ export class IncompleteStatus implements vscode.Disposable {
     this.#subscriptions = vscode.Disposable.from(
       this.#item,
       names.onDidChange(() => this.#update()),
-      vscode.commands.registerCommand(command, () => this.#showDetails()),
     );
   }
 
@@ -51,7 +55,7 @@ export class IncompleteStatus implements vscode.Disposable {
     if (failure !== undefined) {
       const retry = vscode.l10n.t('Try Again');
       if ((await vscode.window.showWarningMessage(searchFailed(failure), retry)) === retry)
-        await vscode.commands.executeCommand('eddy.naming.checkWorkspace');
+        await runCommand('eddy.naming.checkWorkspace');
       return;
     }
     const items = files.map((uri) => ({ label: vscode.workspace.asRelativePath(uri), uri }));

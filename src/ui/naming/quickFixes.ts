@@ -1,5 +1,7 @@
 /** What may be done about a finding: rename here or everywhere, excuse the name, adopt the convention. */
+
 import * as vscode from 'vscode';
+import type { CommandId } from '../../commands/table.ts';
 import { isComplete } from '../../naming/check.ts';
 import { diagnosticSource } from './diagnostics.ts';
 import { type NamedPlace, type NameSources, placesIn } from './places.ts';
@@ -73,7 +75,7 @@ function renameHere(
   return action;
 }
 
-function commandAction(title: string, command: string, given: unknown[]): vscode.CodeAction {
+function commandAction(title: string, command: CommandId, given: unknown[]): vscode.CodeAction {
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
   action.command = { title, command, arguments: given };
   return action;

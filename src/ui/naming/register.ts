@@ -1,6 +1,9 @@
 /** The topic-name linter in the editor: registers its diagnostics, quick fixes and commands. It holds no behaviour. */
+
 import * as vscode from 'vscode';
+import type { Handlers } from '../commands/register.ts';
 import { adoptConvention, ignoreName } from './adopt.ts';
+import { TopicAudits } from './auditTopics.ts';
 import { NamingDiagnostics } from './diagnostics.ts';
 import { IncompleteStatus } from './incompleteStatus.ts';
 import type { NameSources } from './places.ts';
@@ -12,22 +15,27 @@ import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 /** All end with the extension. */
-export function registerNaming(context: vscode.ExtensionContext, sources: NameSources): void {
-  const command = (name: string, run: (...given: readonly unknown[]) => Promise<void>) =>
-    vscode.commands.registerCommand(`eddy.naming.${name}`, run);
+export function registerNaming(context: vscode.ExtensionContext, sources: NameSources) {
+  const incomplete = new IncompleteStatus(sources.names);
+  const audits = new TopicAudits(sources.conventions);
   context.subscriptions.push(
     new NamingDiagnostics(sources),
     new UncheckedStatus(sources.names),
-    new IncompleteStatus(sources.names),
+    incomplete,
+    audits,
     vscode.languages.registerCodeActionsProvider({ pattern: '**' }, new NamingQuickFixes(sources), {
       providedCodeActionKinds: [vscode.CodeActionKind.QuickFix],
     }),
-    command('ignore', (name, resource) => ignoreName(sources, name, resource)),
-    command('renameEverywhere', (name, suggestion) => renameEverywhere(sources, name, suggestion)),
-    command('adopt', (resource) => adoptConvention(sources, resource)),
-    command('openRule', (code) => openRule(context.extensionUri, code)),
-    command('checkWorkspace', () => checkWorkspace(sources.names)),
   );
+  return {
+    ...incomplete.commands,
+    ...audits.commands,
+    'eddy.naming.ignore': (name, resource) => ignoreName(sources, name, resource),
+    'eddy.naming.renameEverywhere': (name, suggestion) => renameEverywhere(sources, name, suggestion),
+    'eddy.naming.adopt': (resource) => adoptConvention(sources, resource),
+    'eddy.naming.openRule': (code) => openRule(context.extensionUri, code),
+    'eddy.naming.checkWorkspace': () => checkWorkspace(sources.names),
+  } satisfies Handlers;
 }
 
 /** Looks through all folders now, and shows what is said in Problems. */

@@ -6,7 +6,6 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { type Standing, standingOf } from '../../client/schemas/standing.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import { mayWrite } from '../clusters/mayWrite.ts';
 import { workspaceChoices } from '../common/schemaChoices.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { placeText } from '../schemas/findSchema.ts';
@@ -45,8 +44,7 @@ export async function registerFile(
   registry: RegistryAdmin,
   given: Arguments,
 ): Promise<void> {
-  const { current, remote } = parts.clusters;
-  if (current === undefined || !mayWrite(current.service)) return;
+  const { remote } = parts.clusters;
   const checked = await check(parts, registry, given);
   if (checked === undefined) return;
   const { document, source, standing } = checked;
@@ -64,7 +62,6 @@ export async function registerFile(
     );
   } finally {
     parts.files.registryChanged();
-    void vscode.commands.executeCommand('eddy.schemas.refresh');
   }
 }
 

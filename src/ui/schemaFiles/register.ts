@@ -1,15 +1,16 @@
 /** Connects schema files to the editor: when they are looked at, their links and problems, and their commands. */
+
 import * as vscode from 'vscode';
 import { topicOfSubject } from '../../client/schemas/schemaNames.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
 import { isDeparture } from '../../naming/policy.ts';
 import type { Clusters } from '../clusters/clusters.ts';
+import type { Handlers } from '../commands/register.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
-import { withRegistry } from '../schemas/subjectCommands.ts';
 import { checkFile, registerFile } from './fileCommands.ts';
 import { diagnosticsOf, linksOf } from './marks.ts';
 import { maybeSchema, schemaPattern } from './schemaDocument.ts';
@@ -24,7 +25,7 @@ export interface SchemaFileSources {
   readonly memory: vscode.Memento;
 }
 
-export function registerSchemaFiles(sources: SchemaFileSources): vscode.Disposable {
+export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, sources: SchemaFileSources) {
   const { clusters, topics, memory } = sources;
   const diagnostics = vscode.languages.createDiagnosticCollection('eddy.schemaFiles');
   const changed = new vscode.EventEmitter<void>();
@@ -40,13 +41,7 @@ export function registerSchemaFiles(sources: SchemaFileSources): vscode.Disposab
     const links = linksOf(document, facts, clusters.current.service.profile.readOnly === true);
     return links.map((link) => new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), link));
   };
-  const command = (name: string, act: typeof checkFile) =>
-    vscode.commands.registerCommand(name, (uri?: unknown, subject?: unknown) =>
-      withRegistry(clusters, (registry) =>
-        act({ clusters, files, topics, remarkOn }, registry, [uri, subject]),
-      ),
-    );
-  return vscode.Disposable.from(
+  subscriptions.push(
     diagnostics,
     changed,
     followChanges(files, sources),
@@ -63,9 +58,13 @@ export function registerSchemaFiles(sources: SchemaFileSources): vscode.Disposab
       { scheme: 'file', pattern: schemaPattern },
       { provideCodeLenses, onDidChangeCodeLenses: changed.event },
     ),
-    command('eddy.schemas.checkFile', checkFile),
-    command('eddy.schemas.registerFile', registerFile),
   );
+  const parts = { clusters, files, topics, remarkOn };
+  return {
+    'eddy.schemas.checkFile': ({ registry }, uri, subject) => checkFile(parts, registry, [uri, subject]),
+    'eddy.schemas.registerFile': ({ registry }, uri, subject) =>
+      registerFile(parts, registry, [uri, subject]),
+  } satisfies Handlers;
 }
 
 /** The registry is not polled: files follow when the tree has read it again. */

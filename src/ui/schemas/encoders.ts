@@ -14,6 +14,7 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { ProducingContext } from '../../run/producing.ts';
 import type { FileAccess } from '../../run/rowFile.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { workspaceChoices } from '../common/schemaChoices.ts';
 import { openSchema } from './openSchema.ts';
 
@@ -63,5 +64,5 @@ export function registerTitle({ file, subject }: ToRegister): string {
 }
 
 export async function register({ file, subject }: ToRegister): Promise<void> {
-  await vscode.commands.executeCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
+  await runCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
 }

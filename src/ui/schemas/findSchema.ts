@@ -1,4 +1,4 @@
-/** Which schema a command is about: the one that its argument names, or one that the user selects. */
+/** Finds the schema that a subject, a version or an ID identifies. */
 import * as vscode from 'vscode';
 import type {
   RegisteredSchema,
@@ -14,28 +14,6 @@ export interface SchemaPlace {
 
 export interface SubjectPlace extends SchemaPlace {
   readonly subject: string;
-}
-
-/** Commands can be called by anybody: with a row of the tree, a place, or nothing. */
-export function placeIn(argument: unknown): SchemaPlace {
-  const { subject, version, id }: Readonly<Record<string, unknown>> = Object(argument);
-  return {
-    ...(typeof subject === 'string' && { subject }),
-    ...(typeof version === 'number' && { version }),
-    ...(typeof id === 'number' && { id }),
-  };
-}
-
-export async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
-  const subjects = await registry.subjects();
-  if (subjects.length > 0)
-    return await vscode.window.showQuickPick(subjects.toSorted(), {
-      title: vscode.l10n.t('Select a subject'),
-    });
-  void vscode.window.showInformationMessage(
-    vscode.l10n.t('The schema registry has no subjects. Register a schema first.'),
-  );
-  return undefined;
 }
 
 /** @throws {Error} when the registry has none such */
@@ -62,4 +40,14 @@ export async function findVersion(registry: RegistryAdmin, place: SubjectPlace):
 
 export function placeText({ subject, version }: SubjectPlace): string {
   return version === undefined ? subject : vscode.l10n.t('{0}, version {1}', subject, version);
+}
+
+/** Copies only the fields that identify a schema. */
+export function placeIn(argument: unknown): SchemaPlace {
+  const { subject, version, id }: Readonly<Record<string, unknown>> = Object(argument);
+  return {
+    ...(typeof subject === 'string' && { subject }),
+    ...(typeof version === 'number' && { version }),
+    ...(typeof id === 'number' && { id }),
+  };
 }

@@ -1,11 +1,10 @@
 /** Opens a schema in an editor: its file if it has one, else its version in the registry. */
+
 import * as vscode from 'vscode';
 import type { SchemaInfo } from '../../messages/decoded.ts';
+import { runCommand } from '../commands/runCommand.ts';
 
 export async function openSchema({ file, id, subject, version }: Partial<SchemaInfo>): Promise<void> {
   if (file !== undefined) return await vscode.commands.executeCommand('vscode.open', vscode.Uri.file(file));
-  await vscode.commands.executeCommand(
-    'eddy.schemas.open',
-    subject && version ? { subject, version } : { id },
-  );
+  await runCommand('eddy.schemas.open', subject && version ? { subject, version } : { id });
 }

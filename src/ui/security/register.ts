@@ -1,8 +1,10 @@
 /** Security of the embedded cluster in the editor: its commands, and the question that a changed setting asks. */
+
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { type EmbeddedSecurity, securityOf } from '../../clusters/embedded/securityOf.ts';
 import type { Clusters } from '../clusters/clusters.ts';
+import type { Handlers } from '../commands/register.ts';
 import { ClientSetups } from './clientSetups.ts';
 import type { KeyStore } from './keyStore.ts';
 import { changesSecurity, readSecuritySettings } from './settings.ts';
@@ -13,31 +15,28 @@ export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
   return securityOf(settings, await keys.keysFor(settings), Date.now());
 }
 
-export function registerSecurity(clusters: Clusters, keys: KeyStore): vscode.Disposable {
+export function registerSecurity(
+  { subscriptions }: vscode.ExtensionContext,
+  clusters: Clusters,
+  keys: KeyStore,
+) {
   const setups = new ClientSetups(clusters, keys);
   const askAgain = questionOfRestart(clusters, keys, () => setups.show());
-  return vscode.Disposable.from(
+  subscriptions.push(
     setups,
     vscode.workspace.onDidChangeConfiguration((event) => (changesSecurity(event) ? askAgain() : undefined)),
-    vscode.commands.registerCommand('eddy.cluster.showClientSetup', (row: unknown) =>
-      setups.show(userOf(row)),
-    ),
-    vscode.commands.registerCommand('eddy.cluster.openCertificate', async () => {
-      // Before the first start there is none.
+  );
+  return {
+    'eddy.cluster.showClientSetup': ({ user }) => setups.show(user),
+    async 'eddy.cluster.openCertificate'() {
+      // Creates the certificate if the cluster has never been started.
       await readSecurity(keys);
       await vscode.window.showTextDocument(vscode.Uri.file(keys.caFile));
-    }),
-    vscode.commands.registerCommand('eddy.cluster.setPassword', async (row: unknown) => {
-      if (await askPassword(keys, userOf(row))) await askAgain();
-    }),
-  );
-}
-
-/** Of a row in the tree, or the name itself. */
-function userOf(row: unknown): string | undefined {
-  if (typeof row === 'string') return row;
-  const { user } = (row ?? {}) as { readonly user?: unknown };
-  return typeof user === 'string' ? user : undefined;
+    },
+    async 'eddy.cluster.setPassword'({ user }) {
+      if (await askPassword(keys, user)) await askAgain();
+    },
+  } satisfies Handlers;
 }
 
 /** Nothing restarts by itself: applications are connected. Several changes are one question. */

@@ -1,5 +1,7 @@
 /** `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the same for any file. */
+
 import * as vscode from 'vscode';
+import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import type { KafkaFileDependencies } from '../editor/dependencies.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
@@ -8,10 +10,11 @@ import { TestRuns } from './testRuns.ts';
 import { TestTree } from './testTree.ts';
 
 export function registerTesting(
+  { subscriptions }: vscode.ExtensionContext,
   { clusters, topics }: KafkaFileDependencies,
   environments: WorkspaceEnvironments,
-): vscode.Disposable {
-  const { l10n, commands, TestRunProfileKind } = vscode;
+) {
+  const { l10n, TestRunProfileKind } = vscode;
   const controller = vscode.tests.createTestController('eddy', 'Eddy');
   const tree = new TestTree(controller);
   const debugging = new Debugging(() => void runOpenFile(debug));
@@ -38,11 +41,9 @@ export function registerTesting(
     await start(new vscode.TestRunRequest([item], [], profile, false, false));
   }
 
-  return vscode.Disposable.from(
-    controller,
-    tree,
-    debugging,
-    commands.registerCommand('eddy.kafkaFile.runFile', (uri: unknown) => runOpenFile(run, uri)),
-    commands.registerCommand('eddy.kafkaFile.debugFile', (uri: unknown) => runOpenFile(debug, uri)),
-  );
+  subscriptions.push(controller, tree, debugging);
+  return {
+    'eddy.kafkaFile.runFile': (uri) => runOpenFile(run, uri),
+    'eddy.kafkaFile.debugFile': (uri) => runOpenFile(debug, uri),
+  } satisfies Handlers;
 }

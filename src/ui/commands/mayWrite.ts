@@ -1,6 +1,8 @@
 /** Says that a cluster is read-only before anything is asked, and leads to where that is changed. The service would refuse anyway. */
+
 import * as vscode from 'vscode';
 import type { ClusterProfile } from '../../client/model.ts';
+import { runCommand } from './runCommand.ts';
 
 export function mayWrite({ profile }: { readonly profile: ClusterProfile }): boolean {
   if (profile.readOnly !== true) return true;
@@ -16,6 +18,6 @@ export function readOnlyReason(name: string): string {
 async function offerEdit({ id, name }: ClusterProfile): Promise<void> {
   const edit = vscode.l10n.t('Edit Cluster…');
   if ((await vscode.window.showWarningMessage(readOnlyReason(name), edit)) === edit) {
-    await vscode.commands.executeCommand('eddy.cluster.edit', id);
+    await runCommand('eddy.cluster.edit', id);
   }
 }

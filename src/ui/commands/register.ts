@@ -1,0 +1,99 @@
+/** Registers every command of the table. One wrapper checks read-only, resolves the target, shows errors and refreshes. */
+import * as vscode from 'vscode';
+import { errorStack } from '../../base/errors.ts';
+import { wordsFor } from '../../base/words.ts';
+import { toKafkaError } from '../../client/errors.ts';
+import { RegistryError } from '../../client/schemas/registryService.ts';
+import type { CommandEntry, ConnectedTarget, TargetType } from '../../commands/entry.ts';
+import { type CommandId, commandTable } from '../../commands/table.ts';
+import type { SavedCluster } from '../../connection/savedCluster.ts';
+import { mayWrite } from './mayWrite.ts';
+import {
+  argumentResolvers,
+  type Connection,
+  connectedResolvers,
+  NoRegistryError,
+  readRow,
+  type TargetOf,
+} from './targets.ts';
+
+/** The handlers of one feature. A handler receives its target, if it has one, and then the caller's arguments. */
+export type Handlers = {
+  readonly [Id in CommandId]?: (typeof commandTable)[Id] extends { target: infer Type extends TargetType }
+    ? (target: TargetOf<Type>, ...args: readonly unknown[]) => unknown
+    : (...args: readonly unknown[]) => unknown;
+};
+
+export interface CommandHost {
+  readonly clusters: {
+    readonly current: Connection | undefined;
+    readonly remote: SavedCluster | undefined;
+    ensure(): Promise<Connection | undefined>;
+  };
+  readonly remotes: { readonly list: readonly SavedCluster[] };
+  readonly explorer: { refresh(): Promise<unknown>; readonly registry: { refresh(): Promise<unknown> } };
+  readonly log: Pick<vscode.LogOutputChannel, 'error'>;
+}
+
+type Handler = (...args: readonly unknown[]) => unknown;
+
+export function registerCommands(host: CommandHost, handlers: Required<Handlers>): vscode.Disposable[] {
+  return Object.entries<CommandEntry>(commandTable).map(([id, entry]) => {
+    const handler = handlers[id as CommandId] as Handler;
+    return vscode.commands.registerCommand(id, (...args) =>
+      invoke(host, entry, handler, args).catch((error) => void showFailure(host, error)),
+    );
+  });
+}
+
+async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, args: readonly unknown[]) {
+  const { target: type, writes, refreshes = writes } = entry;
+  const connection = isConnected(type) ? await host.clusters.ensure() : host.clusters.current;
+  if (writes && connection !== undefined && !mayWrite(connection.service)) return undefined;
+  let target: unknown;
+  if (type !== undefined) {
+    const words = wordsFor(vscode.l10n, vscode.env.language);
+    target = await (isConnected(type)
+      ? connection && connectedResolvers[type](readRow(args[0]), connection, words)
+      : argumentResolvers[type](args, host.remotes.list));
+    if (target === undefined) return undefined;
+  }
+  try {
+    return await (type === undefined ? handler(...args) : handler(target, ...args));
+  } catch (error) {
+    // Shown before the refresh, which can take long on a cluster that is down.
+    return void showFailure(host, error);
+  } finally {
+    const isInRegistry = type === 'registry' || type === 'subject' || type === 'schema';
+    if (refreshes) await (isInRegistry ? host.explorer.registry : host.explorer).refresh();
+  }
+}
+
+function isConnected(type: TargetType | undefined): type is ConnectedTarget {
+  return type !== undefined && type in connectedResolvers;
+}
+
+async function showFailure({ clusters: { remote }, log }: CommandHost, error: unknown): Promise<void> {
+  const { name, message } = toKafkaError(error);
+  const cannotConnect =
+    error instanceof RegistryError && ['unreachable', 'unauthorized'].includes(error.failure);
+  if (error instanceof NoRegistryError || (cannotConnect && remote !== undefined)) {
+    const [action, command, argument] =
+      remote === undefined
+        ? [
+            vscode.l10n.t('Open Settings'),
+            'workbench.action.openSettings',
+            'eddy.cluster.schemaRegistry.port',
+          ]
+        : [
+            vscode.l10n.t('Edit Schema Registry…'),
+            'eddy.cluster.editRegistry' satisfies CommandId,
+            remote.id,
+          ];
+    if ((await vscode.window.showWarningMessage(message, action)) === action)
+      await vscode.commands.executeCommand(command, argument);
+    return;
+  }
+  if (name === 'UNKNOWN' && !(error instanceof RegistryError)) log.error(errorStack(error));
+  await vscode.window.showErrorMessage(name === 'UNKNOWN' ? message : `${name}: ${message}`);
+}

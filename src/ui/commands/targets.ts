@@ -1,0 +1,131 @@
+/**
+ * Resolves the target of a command from its arguments, and prompts if they do not name one. Any extension can
+ * call a command, so arguments are validated. A resolver returns undefined if the command must not run.
+ */
+import * as vscode from 'vscode';
+import type { Words } from '../../base/words.ts';
+import type { ClusterService } from '../../client/clusterService.ts';
+import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
+import type { ConnectedTarget, TargetType } from '../../commands/entry.ts';
+import type { SavedCluster } from '../../connection/savedCluster.ts';
+import type { Target } from '../../sidebar/tree.ts';
+import { asReference } from '../common/blocks.ts';
+import { blockAtCursor } from '../common/openBlock.ts';
+
+export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
+type Resolvers = typeof connectedResolvers & typeof argumentResolvers;
+
+/** The fields of a tree row, or of an object that a caller passes instead. `id` is a schema ID. */
+export type Row = Target & { readonly id?: number; readonly transactionalId?: string };
+
+export interface Connection {
+  readonly service: ClusterService;
+  readonly registry?: RegistryAdmin | undefined;
+}
+
+export class NoRegistryError extends Error {}
+
+/** Targets in the selected cluster. The user is offered to start a cluster if none is running. */
+export const connectedResolvers = {
+  cluster: (row, { service }, words) => ({ ...row, service, words }),
+  async topic(row, { service }, words) {
+    const topic = row.topic ?? (await pickTopic(service));
+    return topic === undefined ? undefined : { ...row, service, words, topic };
+  },
+  async group(row, { service }, words) {
+    const group = row.group ?? (await pickGroup(service));
+    return group === undefined ? undefined : { ...row, service, words, group };
+  },
+  registry: registryTarget,
+  subject: subjectTarget,
+  /** A schema ID, or else a subject. */
+  schema: async (row, connection) =>
+    row.id === undefined ? await subjectTarget(row, connection) : registryTarget(row, connection),
+} satisfies Record<ConnectedTarget, (row: Row, connection: Connection, words: Words) => unknown>;
+
+/** Targets that need no connection. */
+export const argumentResolvers = {
+  row: ([row]) => readRow(row),
+  /** The selected topic rows, or the clicked one. */
+  topics: ([row, selection]) => {
+    const rows = (Array.isArray(selection) && selection.length > 0 ? selection : [row]).map(readRow);
+    const topicRows = rows.filter(({ group, partition }) => group === undefined && partition === undefined);
+    return [...new Set(topicRows.flatMap(({ topic }) => topic ?? []))];
+  },
+  broker: ([row]) => readRow(row).broker,
+  user: ([row]) => ({ user: typeof row === 'string' ? row : readRow(row).user }),
+  clusterId: ([row]) => ({ id: readClusterId(row) }),
+  savedCluster: ([row], saved) => findSavedCluster(saved, readClusterId(row)),
+  /** The block of a lens, or else the block at the cursor. */
+  block: ([reference]) => asReference(reference) ?? requireBlockAtCursor()?.reference,
+  blockAtCursor: requireBlockAtCursor,
+  /** A URI as text, or else the document in the active editor. */
+  document: ([uri]) =>
+    typeof uri === 'string' ? vscode.Uri.parse(uri) : vscode.window.activeTextEditor?.document.uri,
+} satisfies Record<
+  Exclude<TargetType, ConnectedTarget>,
+  (args: readonly unknown[], saved: readonly SavedCluster[]) => unknown
+>;
+
+const isString = (value: unknown) => typeof value === 'string';
+const isNumber = (value: unknown) => typeof value === 'number';
+const rowFields: Record<keyof Row, (value: unknown) => boolean> = {
+  ...{ cluster: isString, topic: isString, group: isString, member: isString, user: isString },
+  ...{ broker: isNumber, partition: isNumber, version: isNumber, id: isNumber },
+  ...{ subject: isString, activity: isString, transactionalId: (id) => isString(id) && id !== '' },
+  acl: (acl) => isString(Object(acl).principal) && isString(Object(acl).name),
+};
+
+export function readRow(argument: unknown): Row {
+  const fields = Object(argument);
+  const valid = Object.entries(rowFields).filter(([name, isValid]) => isValid(fields[name]));
+  return Object.fromEntries(valid.map(([name]) => [name, fields[name]]));
+}
+
+/** Prompts if there is no ID. */
+export async function findSavedCluster(clusters: readonly SavedCluster[], id: string | undefined) {
+  if (id !== undefined) return clusters.find((saved) => saved.id === id);
+  const items = clusters.map((saved) => ({ label: saved.name, saved }));
+  return (await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Select a cluster') }))?.saved;
+}
+
+function readClusterId(row: unknown): string | undefined {
+  return typeof row === 'string' ? row : readRow(row).cluster;
+}
+
+function registryTarget(place: Row, { registry }: Connection) {
+  if (registry === undefined)
+    throw new NoRegistryError(vscode.l10n.t('This cluster has no schema registry.'));
+  return { registry, place };
+}
+
+async function subjectTarget(row: Row, connection: Connection) {
+  const { registry } = registryTarget(row, connection);
+  const subject = row.subject ?? (await pickSubject(registry));
+  return subject === undefined ? undefined : { registry, place: { ...row, subject } };
+}
+
+function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
+  const found = blockAtCursor();
+  const hint = vscode.l10n.t('Place the cursor in a PRODUCER or CONSUMER block of a .kafka file first.');
+  if (found === undefined) void vscode.window.showInformationMessage(hint);
+  return found;
+}
+
+async function pickTopic(service: ClusterService): Promise<string | undefined> {
+  const names = (await service.metadata()).topics.filter(({ internal }) => !internal).map(({ name }) => name);
+  return await vscode.window.showQuickPick(names, { title: vscode.l10n.t('Select a topic') });
+}
+
+async function pickGroup(service: ClusterService): Promise<string | undefined> {
+  const names = (await service.groups()).map(({ groupId }) => groupId);
+  return await vscode.window.showQuickPick(names, { title: vscode.l10n.t('Select a consumer group') });
+}
+
+async function pickSubject(registry: RegistryAdmin): Promise<string | undefined> {
+  const subjects = (await registry.subjects()).toSorted();
+  const title = vscode.l10n.t('Select a subject');
+  if (subjects.length > 0) return await vscode.window.showQuickPick(subjects, { title });
+  const hint = vscode.l10n.t('The schema registry has no subjects. Register a schema first.');
+  return void vscode.window.showInformationMessage(hint);
+}

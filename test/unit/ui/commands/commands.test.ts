@@ -1,0 +1,115 @@
+/** The commands of the activated extension, with a fake of `vscode` and a fake cluster. */
+
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { mock } from 'node:test';
+import { localError } from '../../../../src/client/errors.ts';
+import { commandTable } from '../../../../src/commands/table.ts';
+import {
+  commands,
+  type Disposable,
+  registeredCommands,
+  resetUser,
+  stub,
+  user,
+  withStubs,
+} from '../fakeVscode.ts';
+
+const { activate, deactivate } = await import('../../../../src/extension.ts');
+const { Clusters } = await import('../../../../src/ui/clusters/clusters.ts');
+
+const { Explorer } = await import('../../../../src/ui/explorer/explorer.ts');
+
+const readOnlyWarning = 'warning: staging is read-only. To allow changes, edit the cluster.';
+const moves = [0, 1, 2].map((partition) => ({ topic: 'orders', partition, from: [1], to: [2] }));
+
+/** Selects a cluster with the topic `orders`, whose partitions are being moved. */
+function selectCluster(overrides: object = {}, readOnly = false): void {
+  const service = {
+    profile: { id: 'staging', name: 'staging', readOnly },
+    metadata: async () => ({ topics: [{ name: 'orders', internal: false, partitions: [] }] }),
+    admin: { describeMoves: async () => moves },
+    ...overrides,
+  };
+  mock.method(Clusters.prototype, 'ensure', async () => ({ service }));
+}
+
+describe('commands of the extension', () => {
+  const subscriptions: Disposable[] = [];
+  let storage: string;
+
+  before(() => {
+    storage = mkdtempSync(join(tmpdir(), 'eddy-commands-'));
+    const state = withStubs({ get: (_key: string, fallback: unknown) => fallback });
+    const storageUri = { fsPath: storage };
+    const context = { subscriptions, storageUri, globalStorageUri: storageUri, secrets: stub };
+    activate(withStubs({ ...context, workspaceState: state, globalState: state }) as never);
+  });
+
+  beforeEach(resetUser);
+  afterEach(() => mock.restoreAll());
+
+  after(async () => {
+    await deactivate();
+    for (const subscription of subscriptions) subscription.dispose();
+    rmSync(storage, { recursive: true });
+  });
+
+  it('registers exactly the commands of the table', () => {
+    assert.deepEqual([...registeredCommands.keys()].sort(), Object.keys(commandTable).sort());
+  });
+
+  it('prompts for the topic, runs the handler and refreshes', async () => {
+    const createPartitions = mock.fn();
+    const refresh = mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster({ admin: { createPartitions } });
+    Object.assign(user, { selects: 'orders', types: '3' });
+    await commands.executeCommand('eddy.topic.addPartitions', { topic: 7 });
+    assert.deepEqual(createPartitions.mock.calls[0]?.arguments, ['orders', 3]);
+    assert.equal(refresh.mock.callCount(), 1);
+  });
+
+  it('shows the error of a handler, and still refreshes', async () => {
+    const refresh = mock.method(Explorer.prototype, 'refresh', async () => {});
+    selectCluster({ describeGroup: () => Promise.reject(localError('NETWORK', 'No coordinator.')) });
+    await commands.executeCommand('eddy.group.delete', { group: 'billing' });
+    assert.deepEqual(user.messages, ['error: NETWORK: No coordinator.']);
+    assert.equal(refresh.mock.callCount(), 1);
+  });
+
+  it('warns if the cluster has no schema registry', async () => {
+    selectCluster();
+    await commands.executeCommand('eddy.schemas.open');
+    assert.deepEqual(user.messages, ['warning: This cluster has no schema registry.']);
+  });
+
+  it('shows an error that occurs while the topics are listed for the prompt', async () => {
+    selectCluster({ metadata: () => Promise.reject(localError('NETWORK', 'No broker is reachable.')) });
+    await commands.executeCommand('eddy.topic.addPartitions');
+    assert.deepEqual(user.messages, ['error: NETWORK: No broker is reachable.']);
+  });
+
+  for (const name of ['addPartitions', 'deleteRecords', 'publishFile', 'cancelMoves']) {
+    it(`rejects ${name} on a read-only cluster before any prompt`, async () => {
+      selectCluster({}, true);
+      await commands.executeCommand(`eddy.topic.${name}`);
+      assert.deepEqual(user.quickPicks, []);
+      assert.deepEqual(user.messages, [readOnlyWarning]);
+    });
+  }
+
+  it('lists the move of the clicked partition first, and selects it', async () => {
+    selectCluster();
+    await commands.executeCommand('eddy.topic.cancelMoves', { topic: 'orders', partition: 1 });
+    assert.deepEqual(
+      user.quickPicks[0]?.map(({ label, picked }) => [label, picked]),
+      [
+        ['orders · Partition 1', true],
+        ['orders · Partition 0', false],
+        ['orders · Partition 2', false],
+      ],
+    );
+  });
+});
