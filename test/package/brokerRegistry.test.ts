@@ -17,9 +17,7 @@ function assertFails(args: string, code: number, reason: RegExp): void {
   assert.deepEqual([status, stdout], [code, '']);
 }
 
-describe('the schema registry of the broker command', function () {
-  this.timeout(30_000);
-
+describe('the schema registry of the broker command', () => {
   it('has the files and their imports when it is ready, and its port for itself', async () => {
     const args = '--schema-registry 0 --schema a=order.avsc --schema b=order.proto';
     using broker = spawn(process.execPath, command(args), { cwd });

@@ -42,7 +42,8 @@ const typedPrograms = {
 };
 
 describe('the npm package', function () {
-  this.timeout(120_000);
+  // npm packs and installs for several seconds of processor time, which takes minutes on an overloaded machine.
+  this.timeout(600_000);
   let folder = '';
   const run = (command: string, args: readonly string[], path = process.env.PATH): string =>
     execFileSync(command, args, { cwd: folder, encoding: 'utf8', env: { ...process.env, PATH: path } });

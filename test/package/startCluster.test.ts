@@ -16,8 +16,7 @@ const { startCluster: open } = entryOf(entry);
 const clientOf = (cluster: Cluster): Kafka =>
   new Kafka({ brokers: cluster.brokers, logLevel: logLevel.NOTHING });
 
-describe('startCluster', function () {
-  this.timeout(30_000);
+describe('startCluster', () => {
   const directory = temporaryDirectory();
 
   it('has a schema registry when asked for one', async () => {

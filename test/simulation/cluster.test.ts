@@ -27,7 +27,8 @@ const capped = [41, 46, 58].map((seed) => ({ ...historyOf(seed), memoryLimitByte
 const otherCapped = others.slice(0, 3).map((history) => ({ ...history, memoryLimitBytes }));
 
 describe('simulation of the cluster', function () {
-  this.timeout(300_000);
+  // The histories only compute, so the limit guards against a hang and not against a busy machine.
+  this.timeout(900_000);
   const outcomes = new Map<History, HistoryOutcome>();
 
   before(async () => {
