@@ -14,6 +14,7 @@ import kafkajs, {
 } from 'kafkajs';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
+import './disconnectFix.ts';
 
 plugCodecs();
 
