@@ -2,9 +2,9 @@
 
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
 import { isTest } from '../naming/topicMap.ts';
-import type { Role } from '../scan/code/roles.ts';
 import { addTo } from '../scan/code/scopes.ts';
 import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
+import type { Role } from '../scan/recogniser.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
 import { type TopicSetting, TopicSettings } from './topicSettings.ts';

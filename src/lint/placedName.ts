@@ -1,8 +1,7 @@
 /** A name by line and column, as editors and reports count: offsets mean nothing without the text. */
 
 import { partitionPoint } from '../base/partitionPoint.ts';
-import type { Role } from '../scan/code/roles.ts';
-import type { Occurrence, Tentative } from '../scan/recogniser.ts';
+import type { Occurrence, Role, Tentative } from '../scan/recogniser.ts';
 
 export interface PlacedName {
   readonly name: string;

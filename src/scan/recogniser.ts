@@ -3,8 +3,10 @@
  * and it judges no name; `recognisers.ts` lists them all.
  */
 import type { Language } from './code/codeRecogniser.ts';
-import type { Role } from './code/roles.ts';
 import type { SyntaxTree } from './syntaxTree.ts';
+
+/** Whether a program produces to a topic or consumes from it. */
+export type Role = 'writes' | 'reads';
 
 /** A topic name where it is written. */
 export interface Occurrence {

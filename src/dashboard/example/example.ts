@@ -8,12 +8,12 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import type { Listening } from '../../clusters/live/liveCluster.ts';
 import { planText } from '../../kafkaFile/producerText.ts';
 import type { Templates } from '../../run/templates.ts';
-import type { PracticePool } from '../groups/practicePool.ts';
+import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
 import type { Memory } from '../messages/savedFilters.ts';
 import { publish } from '../publish/publishing.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { ExampleView } from './exampleProtocol.ts';
-import { exampleGroup, freeTopic, ordersFor, ordersPerSecond, readPerSecond, sendEvery } from './orders.ts';
+import { freeTopic, ordersFor, ordersPerSecond, readPerSecond, sendEvery } from './orders.ts';
 
 export interface ExampleConnection extends Pick<SessionConnection, 'startPracticeConsumer'> {
   readonly service: Pick<

@@ -1,8 +1,6 @@
 /** What the example sends, and under which names. Pure. */
 import type { Draft } from '../panelProtocol.ts';
 
-/** Nobody else's: it is removed with the example. */
-export const exampleGroup = 'eddy-example';
 export const ordersPerSecond = 20;
 /** Of the one consumer: too slow for three partitions, so that lag grows, but not for two of them. */
 export const readPerSecond = 15;

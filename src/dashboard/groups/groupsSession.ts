@@ -4,7 +4,6 @@ import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
-import { exampleGroup } from '../example/orders.ts';
 import type { Watch } from '../panelProtocol.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import type { ProtocolSupport } from './groupsProtocol.ts';
@@ -12,6 +11,7 @@ import type { GroupAction, GroupsRequest } from './groupsRequests.ts';
 import { groupsRequest } from './groupsRequests.ts';
 import { GroupWatcher, missingSources } from './groupWatcher.ts';
 import type { PracticePool } from './practicePool.ts';
+import { exampleGroup } from './practicePool.ts';
 import { withWait } from './waitingGroup.ts';
 
 type PracticeRequest = Extract<GroupsRequest, { readonly type: 'practice' }>;

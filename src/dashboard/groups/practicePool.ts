@@ -27,6 +27,9 @@ export interface ConsumerReading {
   readonly read: readonly ReadRange[];
 }
 
+/** The group of the example's consumer. It is deleted together with the example. */
+export const exampleGroup = 'eddy-example';
+
 const defaultRate = 50;
 const activityId = 'practice';
 

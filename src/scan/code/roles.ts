@@ -1,7 +1,6 @@
 /** What a program does with the topics it names: it writes to them or reads them, as far as the call's name tells. */
+import type { Role } from '../recogniser.ts';
 import { type Call, lastName, type Mapping, simpleType } from './program.ts';
-
-export type Role = 'writes' | 'reads';
 
 const writes =
   /^(?:a?send|produce|publish|asyncpublish|emit|deliver|buffer|write|push|to$|tokafka|through$|repartition|producer|futurerecord|baserecord|kafkaproducer|kafkasink|kafkaoutput|flinkkafkaproducer|addsink|createwritestream|newemitter|newsender|output|addproducer|setdefaulttopic|defaultproducetopic|messagetosend|topicmessages|withsendertopic|outgoing)/;

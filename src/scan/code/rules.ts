@@ -4,7 +4,7 @@
  */
 
 import { illegality } from '../../naming/legality.ts';
-import type { Found, Occurrence, Tentative } from '../recogniser.ts';
+import type { Found, Occurrence, Role, Tentative } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
 import {
   type Argument,
@@ -19,7 +19,7 @@ import {
   simpleType,
   type Text,
 } from './program.ts';
-import { isAdministrative, type Role, roleOf } from './roles.ts';
+import { isAdministrative, roleOf } from './roles.ts';
 import { addTo } from './scopes.ts';
 import type { Types } from './types.ts';
 import type { Values } from './values.ts';

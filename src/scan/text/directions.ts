@@ -1,6 +1,5 @@
 /** Settings that make a framework read or write a topic without any call in the program. */
-import type { Role } from '../code/roles.ts';
-import type { Occurrence } from '../recogniser.ts';
+import type { Occurrence, Role } from '../recogniser.ts';
 
 const directed: readonly (readonly [path: RegExp, role: Role])[] = [
   [/^mp\.messaging\.incoming\.[^.]+\.topics?$/, 'reads'],

@@ -1,6 +1,5 @@
 /** Placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
-import type { Role } from '../code/roles.ts';
-import type { Occurrence } from '../recogniser.ts';
+import type { Occurrence, Role } from '../recogniser.ts';
 import type { ConfigText, Setting } from './configTree.ts';
 import { namesInText } from './writtenText.ts';
 

@@ -1,5 +1,5 @@
 /** Spring Cloud Stream: the binder and the direction of each binding in a configuration file. */
-import type { Role } from '../code/roles.ts';
+import type { Role } from '../recogniser.ts';
 import { saysKafka, saysOther } from './brokers.ts';
 import type { Setting } from './configTree.ts';
 import { keyWords } from './topicKeys.ts';
