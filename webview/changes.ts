@@ -5,9 +5,9 @@
 import { effect } from '@preact/signals-core';
 import type { Announcer } from './announcer.ts';
 import { stateOf } from './groups/groupState.ts';
-import { live } from './groups/groupsState.ts';
 import { result as recordsResult } from './messages/recordsState.ts';
 import { resultWords } from './messages/statusLine.ts';
+import { live } from './practice/watchedGroup.ts';
 import { result } from './publish/publishState.ts';
 import { resultLine } from './publish/sendWords.ts';
 import * as state from './state.ts';

@@ -2,9 +2,9 @@
 import type { BrokerAction } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
-import { watchGroup } from '../groups/groupsActions.ts';
 import { post } from '../host.ts';
 import { read } from '../messages/recordsActions.ts';
+import { watchGroup } from '../practice/watchedGroup.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './clusterState.ts';
 import type { EventTarget } from './eventTarget.ts';

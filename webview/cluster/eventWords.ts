@@ -1,6 +1,8 @@
 /** Events in words: a kind, what happened, and why. Pure. */
 import type { ClusterEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import { drillWords } from '../drillWords.ts';
 import type { IconName } from '../icons.ts';
+import { reasonWords } from '../reasonWords.ts';
 import { fill } from '../words.ts';
 
 export interface EventWords {
@@ -69,49 +71,6 @@ function topicWords({ change, topic, again, client }: TopicEvent, strings: Panel
   return fill(again ? strings.eventTopicAgainBy : strings.eventTopicCreatedBy, topic, client);
 }
 
-type Drill = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
-
-export function drillWords(request: Drill, strings: PanelStrings): string {
-  switch (request.type) {
-    case 'killNode':
-      return fill(strings.eventKill, request.nodeId);
-    case 'stopNode':
-      return fill(strings.eventStop, request.nodeId);
-    case 'startNode':
-      return fill(strings.eventStart, request.nodeId);
-    case 'isolateNode':
-      return fill(strings.eventIsolate, request.nodeId);
-    case 'slowNode':
-      return fill(strings.eventSlow, request.nodeId, request.delayMs);
-    case 'injectFault':
-      return fill(strings.eventFault, request.nodeId, faultWords(request.fault, strings));
-    case 'healNode':
-      return fill(strings.eventHeal, request.nodeId);
-    case 'healAll':
-      return strings.eventHealAll;
-  }
-}
-
-type Fault = Extract<Drill, { readonly type: 'injectFault' }>['fault'];
-
-function faultWords({ api, effect, times }: Fault, strings: PanelStrings): string {
-  const what = effectWords(api, effect, strings);
-  return times === undefined ? what : `${what}, ${fill(strings.faultTimes, times)}`;
-}
-
-function effectWords(api: string, effect: Fault['effect'], strings: PanelStrings): string {
-  switch (effect.kind) {
-    case 'error':
-      return fill(strings.faultError, api, effect.error);
-    case 'cut':
-      return fill(strings.faultCut, api);
-    case 'lostAnswer':
-      return fill(strings.faultLost, api);
-    case 'delay':
-      return fill(strings.faultDelayed, api, effect.delayMs);
-  }
-}
-
 type LeaderEvent = Extract<ClusterEvent, { readonly type: 'leader' }>;
 
 function leaderReasonWords({ why, before, leader }: LeaderEvent, strings: PanelStrings): string {
@@ -155,38 +114,4 @@ function groupWords(event: GroupEvent, strings: PanelStrings): Pick<EventWords, 
     case 'removed':
       return { what: fill(strings.eventGroupRemoved, event.groupId), why: '' };
   }
-}
-
-type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];
-
-export function reasonWords(reason: Reason, strings: PanelStrings): string {
-  switch (reason.type) {
-    case 'memberJoined':
-      return fill(strings.whyJoined, memberName(reason.memberId));
-    case 'memberLeft':
-      return fill(strings.whyLeft, reason.memberIds.map(memberName).join(', '));
-    case 'sessionTimeout':
-      return fill(strings.whySessionTimeout, memberName(reason.memberId));
-    case 'syncTimeout':
-      return fill(strings.whySyncTimeout, reason.memberIds.map(memberName).join(', '));
-    case 'metadataChanged':
-      return fill(strings.whyMetadata, memberName(reason.memberId));
-    case 'leaderRejoined':
-      return fill(strings.whyLeader, memberName(reason.memberId));
-    case 'staticMemberReplaced':
-      return fill(strings.whyReplaced, reason.groupInstanceId);
-    case 'assignmentNotStored':
-      return strings.whyNotStored;
-    case 'topicsChanged':
-      return strings.whyTopics;
-    case 'revocationTimeout':
-      return fill(strings.whyRevocation, memberName(reason.memberId));
-    case 'overCapacity':
-      return strings.whyCapacity;
-  }
-}
-
-/** A member id is the client id and a UUID. */
-function memberName(memberId: string): string {
-  return memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, '');
 }

@@ -98,7 +98,7 @@ function story(view: ClusterView, strings: PanelStrings): TemplateResult {
       })}
       ${shows === 'zookeeper' ? faultChoice(strings) : listTools(shows, strings)}
     </div>
-    ${shows === 'zookeeper' ? comparisonView(view, strings) : lists[shows](strings)}`;
+    ${shows === 'zookeeper' ? comparisonView(view, strings, drill) : lists[shows](strings)}`;
 }
 
 function listTools(list: 'timeline' | 'requests', strings: PanelStrings): TemplateResult {

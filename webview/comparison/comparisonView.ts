@@ -2,13 +2,13 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import type {
+  BrokerAction,
   ClusterView,
   ComparedFault,
   Comparison,
   PanelStrings,
   PlayedFault,
 } from '../../src/dashboard/panelProtocol.ts';
-import { drill } from '../cluster/clusterActions.ts';
 import { dropdown } from '../controls.ts';
 import { emptyState } from '../emptyState.ts';
 import * as frame from '../state.ts';
@@ -17,11 +17,17 @@ import * as state from './comparisonState.ts';
 import { faultRows, outageRows, type Row } from './comparisonWords.ts';
 import { axis, lane, legend } from './lanes.ts';
 
-export function comparisonView(cluster: ClusterView, strings: PanelStrings): TemplateResult {
+type InjectFault = (request: BrokerAction) => void;
+
+export function comparisonView(
+  cluster: ClusterView,
+  strings: PanelStrings,
+  drill: InjectFault,
+): TemplateResult {
   const comparison = state.comparison.value;
   if (comparison === null) return html`<p class="muted nothing">${strings.loading}</p>`;
   const { played, sessionMs } = comparison;
-  if (played === null) return noFault(cluster, strings);
+  if (played === null) return noFault(cluster, strings, drill);
   const numbers = frame.numbers.value;
   const rows = played.kind === 'fault' ? faultRows(played, strings, numbers) : outageRows(strings);
   return html`<div class="comparison" tabindex="0" role="group" aria-label=${strings.zookeeper}>
@@ -35,7 +41,11 @@ export function comparisonView(cluster: ClusterView, strings: PanelStrings): Tem
   </div>`;
 }
 
-function noFault({ brokers, leader }: ClusterView, strings: PanelStrings): TemplateResult {
+function noFault(
+  { brokers, leader }: ClusterView,
+  strings: PanelStrings,
+  drill: InjectFault,
+): TemplateResult {
   if (brokers.length < 2) return emptyState({ sentence: strings.compareNeedsBrokers });
   const kill = () => drill({ type: 'killNode', nodeId: leader });
   const action = { label: strings.killController, icon: 'zap' as const, onPress: kill };

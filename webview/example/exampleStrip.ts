@@ -3,10 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
-import { practiceCount, practise } from '../groups/groupsActions.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
 import { mostConsumers } from '../practice/practice.ts';
+import { practiceCount, practise } from '../practice/practiceActions.ts';
 import { fill } from '../words.ts';
 import { example } from './exampleState.ts';
 

@@ -5,8 +5,9 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
-import { drillWords, reasonWords } from '../cluster/eventWords.ts';
+import { drillWords } from '../drillWords.ts';
 import { place } from '../place.ts';
+import { reasonWords } from '../reasonWords.ts';
 import { clock, fill } from '../words.ts';
 import { type Frame, percent } from './chartLabels.ts';
 

@@ -9,8 +9,8 @@ import { icon } from '../icons.ts';
 import { mark } from '../marks.ts';
 import { failuresOf } from '../practice/failures.ts';
 import { type PracticeInput, rateDropdown } from '../practice/practice.ts';
+import { killPractice } from '../practice/practiceActions.ts';
 import { fill } from '../words.ts';
-import { killPractice } from './groupsActions.ts';
 import { isIdle, splitConsumers } from './links.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;

@@ -26,21 +26,14 @@ import {
   protocolOf,
   runningHere,
 } from '../practice/practice.ts';
+import { practiceCount, practiceGroup, practise } from '../practice/practiceActions.ts';
+import type { LiveGroup } from '../practice/watchedGroup.ts';
+import { watchGroup } from '../practice/watchedGroup.ts';
 import { clock, fill, type Numbers } from '../words.ts';
 import { consumerList } from './consumerList.ts';
 import { groupState } from './groupState.ts';
-import {
-  actOnGroup,
-  practiceCount,
-  practiceGroup,
-  practise,
-  setSpan,
-  setUnit,
-  spans,
-  togglePause,
-  watchGroup,
-} from './groupsActions.ts';
-import type { LagUnit, LiveGroup, Span } from './groupsState.ts';
+import { actOnGroup, setSpan, setUnit, spans, togglePause } from './groupsActions.ts';
+import type { LagUnit, Span } from './groupsState.ts';
 import { LagChart, spanOf } from './lagChart.ts';
 import { linksOf, rowHeight, splitConsumers } from './links.ts';
 import { partitionTable } from './partitionTable.ts';

@@ -7,8 +7,8 @@ import type { GroupSnapshot, PanelStrings, PartitionRow, Trend } from '../../src
 import { icon } from '../icons.ts';
 import { lookClass, mark } from '../marks.ts';
 import { openMessage } from '../messages/openMessage.ts';
+import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { fill, type Numbers } from '../words.ts';
-import type { LiveGroup } from './groupsState.ts';
 import { sparkHeight, sparkPath, sparkWidth } from './sparkline.ts';
 
 /** Rows drawn; a topic with more says so. */

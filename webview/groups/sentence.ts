@@ -9,7 +9,7 @@ import type {
   PartitionRow,
   Reading,
 } from '../../src/dashboard/panelProtocol.ts';
-import { reasonWords } from '../cluster/eventWords.ts';
+import { reasonWords } from '../reasonWords.ts';
 import { fill, type Numbers } from '../words.ts';
 
 export interface Sentence {

@@ -2,6 +2,8 @@
 import { html, type TemplateResult } from 'lit-html';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
+import { practice, protocol, support } from '../practice/practiceState.ts';
+import * as watched from '../practice/watchedGroup.ts';
 import { draft } from '../publish/publishState.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
@@ -20,17 +22,17 @@ export const groupsTab: View = {
       strings,
       numbers: frame.numbers.value,
       cluster: frame.cluster.value,
-      watch: state.watch.value,
-      practice: state.practice.value,
-      protocol: state.protocol.value,
-      support: state.support.value,
-      group: state.held.value ?? state.live.value,
-      failure: state.failure.value,
-      paused: state.held.value !== null,
+      watch: watched.watch.value,
+      practice: practice.value,
+      protocol: protocol.value,
+      support: support.value,
+      group: watched.held.value ?? watched.live.value,
+      failure: watched.failure.value,
+      paused: watched.held.value !== null,
       theme: frame.theme.value,
       unit: state.unit.value,
       span: state.span.value,
-      isSilent: silentGroups.includes(state.watch.value.group) || frame.trouble.value?.of === 'poll',
+      isSilent: silentGroups.includes(watched.watch.value.group) || frame.trouble.value?.of === 'poll',
       firstTopic: firstTopic?.name ?? '',
     });
   },
@@ -51,7 +53,7 @@ function groupsStatus(strings: PanelStrings): TemplateResult {
   }
   const { at, coordinator, kind } = group.snapshot;
   const isShare = kind === 'share';
-  const paused = state.held.value !== null;
+  const paused = watched.held.value !== null;
   const stale = frame.trouble.value !== null;
   return html`<span
       >${icon(paused ? 'debug-pause' : stale ? 'history' : 'play')}${

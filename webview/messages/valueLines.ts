@@ -2,13 +2,7 @@
  * A value as numbered lines: as it is, or JSON set out so that it can be read. Lines come one at a time, so that who shows a
  * huge value can stop in between. Pure.
  */
-
-export interface Token {
-  readonly kind: 'key' | 'string' | 'number' | 'word' | 'plain';
-  readonly text: string;
-  /** Of a key or string in JSON: where it begins in the value. */
-  readonly at?: number;
-}
+import type { Token } from '../token.ts';
 
 export interface Line {
   /** undefined = goes on from the line above. */

@@ -1,12 +1,13 @@
 /** A value in the form one wants to see it in: as it is, set out, or its bytes. */
 import { html, type TemplateResult } from 'lit-html';
 import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/panelProtocol.ts';
+import type { Token } from '../token.ts';
 import { CodeView, LineMaker } from './codeView.ts';
 import { fieldAt } from './fieldAt.ts';
 import { hexLine, hexLineCount } from './hexLines.ts';
 import { addColumn } from './recordsActions.ts';
 import type { ValueFormat } from './recordsState.ts';
-import { type Line, prettyLines, rawLines, type Token } from './valueLines.ts';
+import { type Line, prettyLines, rawLines } from './valueLines.ts';
 
 const code = new CodeView();
 

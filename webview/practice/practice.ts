@@ -10,11 +10,11 @@ import type {
   Watch,
 } from '../../src/dashboard/panelProtocol.ts';
 import { choice, dropdown } from '../controls.ts';
-import { choosePracticeProtocol, setPracticeRate } from '../groups/groupsActions.ts';
 import { icon } from '../icons.ts';
 import { fill, type Numbers } from '../words.ts';
 import { consequenceOf } from './consequence.ts';
 import { failuresOf } from './failures.ts';
+import { choosePracticeProtocol, setPracticeRate } from './practiceActions.ts';
 
 export const mostConsumers = 5;
 

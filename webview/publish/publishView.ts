@@ -12,8 +12,8 @@ import type {
 } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
-import { practiceCount, practise } from '../groups/groupsActions.ts';
 import { practiceBar, protocolOf, runningHere } from '../practice/practice.ts';
+import { practiceCount, practise } from '../practice/practiceActions.ts';
 import { fill } from '../words.ts';
 import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
 import { type FormInput, publishForm } from './publishForm.ts';

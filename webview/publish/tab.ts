@@ -1,9 +1,10 @@
 /** The Publish view as the frame sees it: where its parts come from, and its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
-import { practiceTarget } from '../groups/groupsActions.ts';
-import { live, practice, protocol, support } from '../groups/groupsState.ts';
 import { icon } from '../icons.ts';
+import { practiceTarget } from '../practice/practiceActions.ts';
+import { practice, protocol, support } from '../practice/practiceState.ts';
+import { live } from '../practice/watchedGroup.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import { fill } from '../words.ts';

@@ -2,10 +2,12 @@ import assert from 'node:assert/strict';
 import type { Draft, PanelNews, PanelRequest, RecordsState } from '../../../src/dashboard/panelProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
-import { held, live, wantedPractice, watch } from '../../../webview/groups/groupsState.ts';
 import { openMessage } from '../../../webview/messages/openMessage.ts';
 import * as records from '../../../webview/messages/recordsActions.ts';
 import * as list from '../../../webview/messages/recordsState.ts';
+import { practiceCount, practiceTarget, practise } from '../../../webview/practice/practiceActions.ts';
+import { wantedPractice } from '../../../webview/practice/practiceState.ts';
+import { held, live, watch, watchGroup } from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishActions.ts';
 import {
   draft,
@@ -182,26 +184,26 @@ describe('what a person does in the panel', () => {
 
   it('sends practice consumers to the watched group if it reads the topic, else to a group of their own', () => {
     page.hear({ type: 'practice', practice: { group: '', topic: '', protocol: 'classic', consumers: [] } });
-    assert.deepEqual(groups.practiceTarget(topicName), practice);
-    assert.deepEqual(groups.practiceTarget('x.y'), { group: 'practice', topic: 'x.y' });
+    assert.deepEqual(practiceTarget(topicName), practice);
+    assert.deepEqual(practiceTarget('x.y'), { group: 'practice', topic: 'x.y' });
   });
 
   it('counts quick presses before the host has followed', () => {
-    assert.equal(groups.practiceCount(practice), 4);
-    groups.practise(practice, groups.practiceCount(practice) + 1);
-    assert.equal(groups.practiceCount(practice), 5);
+    assert.equal(practiceCount(practice), 4);
+    practise(practice, practiceCount(practice) + 1);
+    assert.equal(practiceCount(practice), 5);
     page.hear({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
-    assert.equal(groups.practiceCount(practice), 5);
+    assert.equal(practiceCount(practice), 5);
     page.hear({ type: 'trouble', trouble: { of: 'action', name: 'NETWORK', message: '', since: 0 } });
-    assert.equal(groups.practiceCount(practice), 0);
+    assert.equal(practiceCount(practice), 0);
   });
 
   it('counts no practice consumer that was not allowed to join', () => {
     const none = { group: '', topic: '', protocol: 'classic' as const, consumers: [] };
     page.hear({ type: 'practice', practice: none });
-    groups.practise(practice, 1);
+    practise(practice, 1);
     page.hear({ type: 'practice', practice: none, refused: true });
-    assert.equal(groups.practiceCount(practice), 0);
+    assert.equal(practiceCount(practice), 0);
   });
 
   it('holds the picture and lets it go on', () => {
@@ -213,20 +215,20 @@ describe('what a person does in the panel', () => {
 
   it('forgets a choice that a new cluster knows nothing of, and takes the first group there is', () => {
     page.hear({ type: 'practice', practice: { group: '', topic: '', protocol: 'classic', consumers: [] } });
-    groups.watchGroup({ group: 'gone', topic: 'gone.too' });
+    watchGroup({ group: 'gone', topic: 'gone.too' });
     page.hear({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
   it('keeps a group that nobody lists while its coordinator is gone', () => {
-    groups.watchGroup({ group: 'billing', topic: '' });
+    watchGroup({ group: 'billing', topic: '' });
     page.hear({ type: 'group', group: storySnapshot() });
     page.hear({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
     assert.deepEqual(watch.value, { group: 'billing', topic: '' });
   });
 
   it('keeps a group that has no consumer yet on a topic that exists', () => {
-    groups.watchGroup({ group: 'new', topic: topicName });
+    watchGroup({ group: 'new', topic: topicName });
     page.hear({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping', 'billing'] } });
     assert.deepEqual(watch.value, { group: 'new', topic: topicName });
   });

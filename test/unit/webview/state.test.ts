@@ -3,6 +3,7 @@ import type { GroupSnapshot, LagPoint } from '../../../src/dashboard/panelProtoc
 import { Announcer } from '../../../webview/announcer.ts';
 import * as groups from '../../../webview/groups/groupsState.ts';
 import { parseHostMessage } from '../../../webview/host.ts';
+import * as watched from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishState.ts';
 import { parseDraft } from '../../../webview/publish/savedDraft.ts';
 import { useFakeClock } from '../fakeClock.ts';
@@ -41,24 +42,24 @@ describe('messages of the host', () => {
 
 describe('the state of the panel', () => {
   beforeEach(() => {
-    groups.watch.value = { group: 'billing', topic: '' };
-    groups.live.value = undefined;
-    groups.held.value = null;
+    watched.watch.value = { group: 'billing', topic: '' };
+    watched.live.value = undefined;
+    watched.held.value = null;
   });
 
   it('adds points to what it has, and starts over when told', () => {
     const at = 1_000_000;
     groups.receive({ type: 'group', group: snapshot(at, true, [point(at - 1_000), point(at)]) });
     groups.receive({ type: 'group', group: snapshot(at + 1_000, false, [point(at + 1_000)]) });
-    assert.equal(groups.live.value?.points.length, 3);
+    assert.equal(watched.live.value?.points.length, 3);
     groups.receive({ type: 'group', group: snapshot(at + 2_000, true, [point(at + 2_000)]) });
-    assert.equal(groups.live.value?.points.length, 1);
+    assert.equal(watched.live.value?.points.length, 1);
   });
 
   it('keeps fifteen minutes of points', () => {
     groups.receive({ type: 'group', group: snapshot(1_000_000, true, [point(1_000), point(399_000)]) });
     assert.deepEqual(
-      groups.live.value?.points.map((one) => one.at),
+      watched.live.value?.points.map((one) => one.at),
       [399_000],
     );
   });
@@ -66,30 +67,30 @@ describe('the state of the panel', () => {
   it('knows why a group is not known until it is', () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '' };
     groups.receive({ type: 'group', group: null, failure });
-    assert.equal(groups.failure.value, failure);
+    assert.equal(watched.failure.value, failure);
     groups.receive({ type: 'group', group: storySnapshot() });
-    assert.equal(groups.failure.value, undefined);
+    assert.equal(watched.failure.value, undefined);
   });
 
   it('does not take the answer to an earlier choice', () => {
-    groups.watch.value = { group: 'shipping', topic: '' };
+    watched.watch.value = { group: 'shipping', topic: '' };
     groups.receive({ type: 'group', group: storySnapshot() });
-    assert.equal(groups.live.value, undefined);
-    groups.watch.value = { group: 'billing', topic: 'another' };
+    assert.equal(watched.live.value, undefined);
+    watched.watch.value = { group: 'billing', topic: 'another' };
     groups.receive({ type: 'group', group: storySnapshot() });
-    assert.equal(groups.live.value, undefined);
-    groups.watch.value = { group: 'billing', topic: topicName };
+    assert.equal(watched.live.value, undefined);
+    watched.watch.value = { group: 'billing', topic: topicName };
     groups.receive({ type: 'group', group: storySnapshot() });
-    assert.notEqual(groups.live.value, undefined);
+    assert.notEqual(watched.live.value, undefined);
   });
 
   it('holds the picture still while paused, and samples on', () => {
     groups.receive({ type: 'group', group: storySnapshot() });
-    groups.held.value = groups.live.value ?? null;
+    watched.held.value = watched.live.value ?? null;
     const held = groups.shown.value;
     groups.receive({ type: 'group', group: snapshot(storySnapshot().at + 1_000, false, []) });
     assert.equal(groups.shown.value, held);
-    assert.notEqual(groups.live.value, held);
+    assert.notEqual(watched.live.value, held);
   });
 
   it('shows the result of the publish that is under way, and no other', () => {

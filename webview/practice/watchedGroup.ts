@@ -1,0 +1,28 @@
+/** The watched consumer group. The Groups view shows it, and practice consumers join it. */
+import { signal } from '@preact/signals-core';
+import type { GroupFailure, GroupSnapshot, LagPoint, Watch } from '../../src/dashboard/panelProtocol.ts';
+import { post } from '../host.ts';
+
+export interface LiveGroup {
+  readonly snapshot: GroupSnapshot;
+  readonly points: readonly LagPoint[];
+}
+
+export const watch = signal<Watch>({ group: '', topic: '' });
+/** The latest snapshot with all points; null = nothing to show, undefined = no response yet. */
+export const live = signal<LiveGroup | null | undefined>(undefined);
+/** The reason why an existing group cannot be shown. */
+export const failure = signal<GroupFailure | undefined>(undefined);
+/** The snapshot that is shown while updates are paused. */
+export const held = signal<LiveGroup | null>(null);
+
+/** Watches another group or topic. An empty topic selects the first one that the group reads. */
+export function watchGroup(target: Watch): void {
+  watch.value = target;
+  held.value = null;
+  if (live.value?.snapshot.group !== target.group) {
+    live.value = undefined;
+    failure.value = undefined;
+  }
+  post({ type: 'watch', watch: target });
+}

@@ -1,0 +1,38 @@
+/** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
+import type { ClusterEvent, PanelStrings } from '../src/dashboard/panelProtocol.ts';
+import { fill } from './words.ts';
+
+type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
+type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];
+
+export function reasonWords(reason: Reason, strings: PanelStrings): string {
+  switch (reason.type) {
+    case 'memberJoined':
+      return fill(strings.whyJoined, memberName(reason.memberId));
+    case 'memberLeft':
+      return fill(strings.whyLeft, reason.memberIds.map(memberName).join(', '));
+    case 'sessionTimeout':
+      return fill(strings.whySessionTimeout, memberName(reason.memberId));
+    case 'syncTimeout':
+      return fill(strings.whySyncTimeout, reason.memberIds.map(memberName).join(', '));
+    case 'metadataChanged':
+      return fill(strings.whyMetadata, memberName(reason.memberId));
+    case 'leaderRejoined':
+      return fill(strings.whyLeader, memberName(reason.memberId));
+    case 'staticMemberReplaced':
+      return fill(strings.whyReplaced, reason.groupInstanceId);
+    case 'assignmentNotStored':
+      return strings.whyNotStored;
+    case 'topicsChanged':
+      return strings.whyTopics;
+    case 'revocationTimeout':
+      return fill(strings.whyRevocation, memberName(reason.memberId));
+    case 'overCapacity':
+      return strings.whyCapacity;
+  }
+}
+
+/** A member id is the client id and a UUID. */
+function memberName(memberId: string): string {
+  return memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, '');
+}

@@ -1,0 +1,7 @@
+/** A piece of a message value with one syntax colour. */
+export interface Token {
+  readonly kind: 'key' | 'string' | 'number' | 'word' | 'plain';
+  readonly text: string;
+  /** The start offset in the value, for a JSON key or string. */
+  readonly at?: number;
+}
