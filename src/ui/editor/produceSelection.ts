@@ -3,7 +3,9 @@
  * Several selections are several records.
  */
 import * as vscode from 'vscode';
-import { toKafkaError } from '../../client/errors.ts';
+import type { SentRecord } from '../../client/model.ts';
+import { Publisher } from '../../client/produce/publisher.ts';
+import type { RecordToSend } from '../../messages/message.ts';
 import { jsonLinesOf } from '../../messages/messageFile.ts';
 import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
@@ -43,32 +45,39 @@ export async function produceSelection(
       'Message key. Messages with the same key go to the same partition until partitions are added. Leave it empty for no key.',
     ),
   });
-  if (key !== undefined) {
-    await send(connection, picked.topic, key, values, failures);
-  }
+  if (key === undefined) return;
+  const { topic } = picked;
+  const keyBytes = key === '' ? undefined : Buffer.from(key);
+  const records = values.map((value) => ({ topic, key: keyBytes, value: Buffer.from(value) }));
+  await send(connection, topic, new Set(records), failures);
 }
 
+/** @param pending loses each record that is acknowledged, so that Retry does not publish it again */
 async function send(
   connection: ClusterConnection,
   topic: string,
-  key: string,
-  values: readonly string[],
+  pending: Set<RecordToSend>,
   failures: Failures,
 ): Promise<void> {
-  const keyBytes = key === '' ? undefined : Buffer.from(key);
-  const records = values.map((value) => ({ topic, key: keyBytes, value: Buffer.from(value) }));
-  try {
-    const title = vscode.l10n.t('Publishing to {0}…', topic);
-    const sent = await withLateProgress(title, (signal) => connection.service.produce(records, { signal }));
-    const summary = sentSummary(sent, vscode.l10n);
-    vscode.window.setStatusBarMessage(
-      `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, summary)}`,
-      8000,
+  const sent: SentRecord[] = [];
+  const onAcknowledged = (record: RecordToSend, result: SentRecord): void => {
+    pending.delete(record);
+    sent.push(result);
+  };
+  const failure = await withLateProgress(vscode.l10n.t('Publishing to {0}…', topic), async (signal) => {
+    const publisher = new Publisher(connection.service, { signal, onAcknowledged });
+    await publisher.send([...pending]);
+    return publisher.failure;
+  });
+  if (failure !== undefined) {
+    return await failures.showError(
+      failure.error,
+      topic,
+      () => void send(connection, topic, pending, failures),
     );
-  } catch (error) {
-    const retry = () => void send(connection, topic, key, values, failures);
-    await failures.showError(toKafkaError(error), topic, retry);
   }
+  const published = vscode.l10n.t('Published to {0}: {1}', topic, sentSummary(sent, vscode.l10n));
+  vscode.window.setStatusBarMessage(`$(check) ${published}`, 8000);
 }
 
 /** The selected texts; the whole document when nothing is selected. */
