@@ -9,7 +9,7 @@ import { tlsSteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
 /** @returns undefined when the user changes their mind */
-export function requestCluster(
+export function askForCluster(
   draft: ClusterDraft,
   isNew: boolean,
   words: Localizer,

@@ -11,7 +11,7 @@ import { elsewhereText } from '../../connection/savedPlace.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
-import { askForRegistry, askNameAndRights, requestCluster } from './askCluster.ts';
+import { askForCluster, askForRegistry, askNameAndRights } from './askCluster.ts';
 import type { Clusters } from './clusters.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
@@ -26,7 +26,7 @@ export function remoteCommands(clusters: Clusters, remotes: RemoteClusters, log:
     },
     'eddy.cluster.import': (uri) =>
       importOne(clusters, remotes, examine, uri instanceof vscode.Uri ? uri : undefined, log),
-    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, examine, requestCluster),
+    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, examine, askForCluster),
     async 'eddy.cluster.editRegistry'({ id = clusters.remote?.id }) {
       const saved = await findSavedCluster(remotes.list, id);
       if (saved !== undefined) await edit(clusters, remotes, saved, examine, askForRegistry);
@@ -107,7 +107,7 @@ async function edit(
   remotes: RemoteClusters,
   saved: SavedCluster,
   examine: Examine,
-  ask: typeof requestCluster,
+  ask: typeof askForCluster,
 ): Promise<void> {
   const start = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
   const draft = await askUntilItWorks(start, false, examine, ask);
@@ -124,7 +124,7 @@ async function askUntilItWorks(
   start: ClusterDraft,
   isNew: boolean,
   examine: Examine,
-  askFirst: typeof requestCluster = requestCluster,
+  askFirst: typeof askForCluster = askForCluster,
 ): Promise<ClusterDraft | undefined> {
   let ask = askFirst;
   for (let known = start; ; ) {
@@ -147,7 +147,7 @@ async function askUntilItWorks(
     if (choice === keep) return draft;
     if (choice !== change) return undefined;
     known = draft;
-    ask = failed === 'registry' ? askForRegistry : requestCluster;
+    ask = failed === 'registry' ? askForRegistry : askForCluster;
   }
 }
 
