@@ -131,7 +131,7 @@ ${connecting}`,
   --value-message NAME      the Protobuf message; --key-schema and --key-message are the same for keys
   --raw                     decodes nothing
 ${withRegistry}
-A time is 2026-11-22T14:05, 14:05 (today), -10m (ago; s, m, h or d) or milliseconds since 1970.
+A time is 2026-11-22T14:05, 14:05 (today), 10m or -1.5h (ago; ms, s, m, h or d) or milliseconds since 1970.
 `,
   },
   groups: {

@@ -1,4 +1,5 @@
 /** Where a reading begins or ends, as it is typed: `earliest`, an offset, a time, or the newest so many messages. Pure. */
+import { parseTimeAgo } from '../base/duration.ts';
 import { UsageError } from '../server/usageError.ts';
 
 export type Place =
@@ -8,8 +9,6 @@ export type Place =
   | { readonly kind: 'time'; readonly time: number }
   | { readonly kind: 'newest'; readonly count: number };
 
-const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-
 /** @throws {UsageError} */
 export function parsePlace(text: string, option: string, now: number): Place {
   if (text === 'earliest' || text === 'latest') return { kind: text };
@@ -17,7 +16,7 @@ export function parsePlace(text: string, option: string, now: number): Place {
   // As `read` writes timestamps; no partition has so many messages.
   const isTimestamp = /^\d{13}$/.test(text);
   if (/^\d{1,16}$/.test(text) && !isTimestamp) return { kind: 'offset', offset: Number(text) };
-  const time = isTimestamp ? Number(text) : parseTime(text, now);
+  const time = isTimestamp ? Number(text) : (parseTimeAgo(text, now) ?? parseTime(text, now));
   if (time !== undefined) return { kind: 'time', time };
   throw new UsageError(
     `${option} ${text}: expected an offset, a time such as 2026-11-22T14:05, 14:05 or -10m, or earliest, latest or -100`,
@@ -26,8 +25,6 @@ export function parsePlace(text: string, option: string, now: number): Place {
 
 /** In the time zone of this machine, unless the text names another. */
 function parseTime(text: string, now: number): number | undefined {
-  const [, ago, unit = ''] = /^-(\d+)([smhd])$/.exec(text) ?? [];
-  if (ago !== undefined) return now - Number(ago) * (units[unit] ?? 0);
   const [, date, clock, zone = ''] =
     /^(\d{4}-\d\d-\d\d)?(?:(?:^|[T ])(\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:?\d\d)?)?$/.exec(text) ??
     [];

@@ -1,4 +1,5 @@
 /** Reads `-- @do:`, what a run does between blocks, and the durations of steps and of `@within`. */
+import { parseDuration } from '../base/duration.ts';
 import { pragmasAbove } from './outerPragmas.ts';
 import { type KafkaFile, type Problem, problem, type Read, shifted } from './syntax.ts';
 
@@ -9,8 +10,7 @@ export type Step =
   | { readonly verb: 'heal'; readonly broker: number | undefined }
   | { readonly verb: 'wait'; readonly ms: number };
 
-const units: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
-const longest = 24 * 3_600_000;
+const maxDurationMs = 24 * 3_600_000;
 
 export function readStep(text: string): Read<Step> {
   const step = stepOf(text.split(/\s+/));
@@ -64,7 +64,6 @@ function stepOf([verb, first = '', ...rest]: readonly string[]): Step | undefine
 }
 
 function millisecondsOf(text: string): number | undefined {
-  const [, number, unit = ''] = /^(\d+(?:\.\d+)?)(ms|[smh])$/.exec(text) ?? [];
-  const ms = Math.round(Number(number) * (units[unit] ?? 0));
-  return ms <= longest ? ms : undefined;
+  const ms = parseDuration(text);
+  return ms !== undefined && ms <= maxDurationMs ? ms : undefined;
 }

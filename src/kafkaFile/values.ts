@@ -2,6 +2,7 @@
  * Reads the values of properties and pragmas: `from`, `partitions`, `every`, `headers`, `@partition`,
  * `@timestamp`, `@acks`. Lenient exactly where "Tools for Apache Kafka" is.
  */
+import { parseDuration } from '../base/duration.ts';
 import { changeTo, type Problem, problem, type Read, type Text } from './syntax.ts';
 import { meantName, plain } from './typed.ts';
 
@@ -53,16 +54,14 @@ export function readPartitions(text: string): Read<readonly number[]> {
   return { value: [...partitions].sort((a, b) => a - b) };
 }
 
-const unitMilliseconds: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
 /** Ten times a second: enough to watch a lag grow, and little enough for a cluster to take. */
 const shortestInterval = 100;
 /** The longest delay a timer of the host can wait. */
 const longestInterval = 2 ** 31 - 1;
 
-/** `500ms`, `3s`, `5m`, `1h` in milliseconds, from a tenth of a second to 24 days. */
+/** `500ms`, `1.5s`, `5m`, `1h` in milliseconds, from a tenth of a second to 24 days. */
 export function readInterval(text: string): Read<number> {
-  const match = /^(\d+)(ms|[smh])$/.exec(text);
-  const milliseconds = Number(match?.[1] ?? 0) * (unitMilliseconds[match?.[2] ?? ''] ?? 0);
+  const milliseconds = parseDuration(text) ?? 0;
   if (milliseconds >= shortestInterval && milliseconds <= longestInterval) {
     return { value: milliseconds };
   }

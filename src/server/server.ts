@@ -15,7 +15,7 @@ import { newClusterId } from './clusterId.ts';
 import { activeController, ClusterLog, straysInWords } from './clusterLog.ts';
 import type { Fault, Listening, MemoryStatus, NodeStatus, RegistryStatus, ServerOptions } from './control.ts';
 import { checkDelay, checkFault } from './drillChecks.ts';
-import { parseDuration } from './duration.ts';
+import { parseClockAdvance } from './duration.ts';
 import { makeTopics } from './firstTopics.ts';
 import { clientAt, clientIdsOf, close, host, type Listener, listen, onClient, write } from './listener.ts';
 import { logins } from './logins.ts';
@@ -251,7 +251,7 @@ export class KafkaServer {
    * brokers do not miss each other meanwhile. @throws RangeError for what is no duration
    */
   advance(by: string | number): void {
-    const ms = parseDuration(by);
+    const ms = parseClockAdvance(by);
     this.#run(() => {
       this.#clock.leap(ms);
       this.#cluster.leap(ms);

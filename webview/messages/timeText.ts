@@ -1,16 +1,13 @@
 /** Times of the Messages view as a person writes and reads them. Pure. */
+import { parseTimeAgo } from '../../src/base/duration.ts';
 import { momentOf, partsOf } from '../timeZone.ts';
 import { clock } from '../words.ts';
-
-const units: Readonly<Record<string, number>> = { s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /** `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ago), or milliseconds since the epoch; undefined for anything else. */
 export function parseTime(text: string, now: number): number | undefined {
   const trimmed = text.trim();
-  const ago = /^-?(\d+(?:\.\d+)?)\s*([smhd])$/.exec(trimmed);
-  if (ago !== null) {
-    return Math.round(now - Number(ago[1]) * (units[ago[2] ?? ''] ?? 0));
-  }
+  const past = parseTimeAgo(trimmed, now);
+  if (past !== undefined) return past;
   if (/^\d{11,14}$/.test(trimmed)) {
     return Number(trimmed);
   }

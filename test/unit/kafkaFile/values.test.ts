@@ -75,7 +75,7 @@ describe('every', () => {
       [100, 3000, 300_000, 3_600_000],
     );
   });
-  for (const text of ['10x', '', 's', '3', '3 s', '0s', '1.5s', '-1s', '99999h', '99ms', '3 ms']) {
+  for (const text of ['10x', '', 's', '3', '3 s', '0s', '-1s', '99999h', '99ms', '3 ms']) {
     it(`refuses ${JSON.stringify(text)}`, () =>
       assert.match(String(outcome(readInterval(text))), /" is not a valid interval\./));
   }
