@@ -1,6 +1,8 @@
 /** `broker`: a cluster in the foreground, steered by lines on standard input. */
+
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
+import { errorMessage, errorStack } from '../base/errors.ts';
 import { defaultConvention } from '../naming/convention.ts';
 import type { FlushPolicy, ListenerSecurity, StorageLoss, StorageOptions } from '../server/control.ts';
 import { startCluster } from '../server/hosting.ts';
@@ -90,7 +92,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
     }
     steer(server, line).then(
       (answer) => process.stdout.write(answer),
-      (error: unknown) => process.stderr.write(`eddy: ${error instanceof Error ? error.message : error}\n`),
+      (error: unknown) => process.stderr.write(`eddy: ${errorMessage(error)}\n`),
     );
   });
 }
@@ -98,7 +100,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
 /** What is broken inside needs its stack; what is wrong outside needs only saying. */
 function describe(error: unknown): string | undefined {
   if (error instanceof StorageError) return error.message;
-  return error instanceof Error ? error.stack : String(error);
+  return errorStack(error);
 }
 
 function parse(args: readonly string[]): BrokerArguments {
@@ -175,7 +177,7 @@ function parseOptions(args: readonly string[]): BrokerOptionTexts {
     });
     return values;
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
+    throw new UsageError(errorMessage(error));
   }
 }
 

@@ -1,4 +1,5 @@
 /** The command line: the same cluster without VS Code, and the messages of any other. Each command is a file; this one chooses. */
+import { errorMessage } from '../base/errors.ts';
 import { UsageError } from '../server/usageError.ts';
 import { helpText } from './help.ts';
 import { endWithReader, screen } from './output.ts';
@@ -35,7 +36,7 @@ async function main(args: readonly string[]): Promise<void> {
 }
 
 main(process.argv.slice(2)).catch((error: unknown) => {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   process.stderr.write(`eddy: ${message}\n`);
   if (error instanceof UsageError) process.stderr.write('Try --help.\n');
   process.exit(error instanceof UsageError ? 2 : 1);

@@ -1,5 +1,7 @@
 /** What all commands have in common that ask a cluster: how they are told of it, and what they say when it does not answer. */
+
 import { type ParseArgsConfig, parseArgs } from 'node:util';
+import { errorMessage } from '../base/errors.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { diagnose } from '../client/doctor.ts';
@@ -41,7 +43,7 @@ export function parseClusterArguments<Options extends NonNullable<ParseArgsConfi
     const all = { ...clusterOptions, ...options };
     return parseArgs({ args: [...args], allowPositionals: true, options: all });
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
+    throw new UsageError(errorMessage(error));
   }
 }
 

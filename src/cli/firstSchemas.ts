@@ -1,4 +1,5 @@
 /** `broker --schema`: files that the registry has from the start. What is kept on disk may hold them already. */
+import { errorMessage } from '../base/errors.ts';
 import { registerSource } from '../client/schemas/registerSource.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { readSchemaFile } from '../client/schemas/schemaFile.ts';
@@ -15,7 +16,7 @@ export async function registerSchemas(url: string, schemas: readonly FirstSchema
     try {
       await registerSource(registry, subject, await readSchemaFile(file));
     } catch (cause) {
-      throw new Error(`--schema ${subject}=${file}: ${(cause as Error).message}`, { cause });
+      throw new Error(`--schema ${subject}=${file}: ${errorMessage(cause)}`, { cause });
     }
   }
 }

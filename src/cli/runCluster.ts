@@ -1,4 +1,5 @@
 /** The cluster that `run` starts when it is told of none: in memory, with a schema registry, and open to faults. */
+import { errorStack } from '../base/errors.ts';
 import type { Brokers, FaultRequest } from '../run/faults.ts';
 import { startCluster } from '../server/hosting.ts';
 import type { KafkaServer } from '../server/server.ts';
@@ -48,7 +49,7 @@ export async function startRunCluster(texts: StartTexts): Promise<RunCluster> {
   };
   const server = await startCluster(options, {
     onFailure: (error) => {
-      complain(`the cluster failed: ${error instanceof Error ? error.stack : error}`);
+      complain(`the cluster failed: ${errorStack(error)}`);
       process.exit(3);
     },
     log: () => {},

@@ -2,6 +2,7 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { errorMessage } from '../base/errors.ts';
 import { printable } from '../base/textWidth.ts';
 import type { Brokers } from '../run/faults.ts';
 import { type FileResults, junitXml } from '../run/junit.ts';
@@ -30,7 +31,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   return await run(args).catch((error: unknown) => {
     if (error instanceof UsageError) throw error;
     // Exit code 1 is for expectations alone.
-    complain(error instanceof Error ? error.message : String(error));
+    complain(errorMessage(error));
     return 3;
   });
 }

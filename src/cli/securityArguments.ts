@@ -1,7 +1,9 @@
 /** What the command line says of TLS, logins and rights, read and checked: whatever is wrong is said with the next step. */
+
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';
 import { decodeText } from '../base/decodeText.ts';
+import { errorMessage } from '../base/errors.ts';
 import type { ListenerSecurity, SaslMechanismName } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type AuthorizerTexts, parseAuthorizer } from './authorizerArguments.ts';
@@ -50,7 +52,7 @@ function parseTls(texts: SecurityTexts): ListenerSecurity['tls'] {
   try {
     createSecureContext({ cert, key, ...(clientCa === undefined ? {} : { ca: clientCa }) });
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new UsageError(
       `--tls ${tls}: ${reason}. Use a certificate and its matching private key as PEM files without a passphrase.`,
     );
@@ -63,7 +65,7 @@ function readPem(file: string, option: string): string {
   try {
     bytes = readFileSync(file);
   } catch (error) {
-    throw new UsageError(`${option}: cannot read ${file}: ${error instanceof Error ? error.message : error}`);
+    throw new UsageError(`${option}: cannot read ${file}: ${errorMessage(error)}`);
   }
   const text = decodeText(bytes)?.text;
   if (text === undefined) throw new UsageError(`${option}: ${file} is not in PEM format`);

@@ -1,6 +1,8 @@
 /** Which tokens the command line lets in by OAUTHBEARER, read and checked. */
+
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../base/decodeText.ts';
+import { errorMessage } from '../base/errors.ts';
 import { tokenKeysIn } from '../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -55,7 +57,7 @@ function readKeys(file: string): NonNullable<TokenSettings['keys']> {
   try {
     return tokenKeysIn(decodeText(readFileSync(file))?.text ?? '');
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new UsageError(
       `--token-keys ${file}: ${reason}. Use a JWKS, or a public key or certificate as a PEM file.`,
     );

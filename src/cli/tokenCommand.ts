@@ -1,7 +1,9 @@
 /** `token`: prints a token for a test, as an identity provider would issue it. */
+
 import { createPrivateKey, createSecretKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { errorMessage } from '../base/errors.ts';
 import { signToken } from '../client/auth/signToken.ts';
 import { UsageError } from '../server/usageError.ts';
 import { write } from './output.ts';
@@ -43,7 +45,7 @@ function parse(args: readonly string[]) {
   try {
     return parseArgs({ args: [...args], options }).values;
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
+    throw new UsageError(errorMessage(error));
   }
 }
 
@@ -66,7 +68,7 @@ function keyOf({ secret, key }: { readonly secret?: string; readonly key?: strin
   try {
     return createPrivateKey(readFileSync(key));
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     throw new UsageError(`--key ${key}: ${reason}. Use a private key as a PEM file without a passphrase.`);
   }
 }

@@ -1,4 +1,5 @@
 /** A test of an added cluster: what is needed from this machine first, then what the doctor finds. It knows no VS Code. */
+import { errorMessage } from '../base/errors.ts';
 import { type CertificateFinding, diagnose, type Finding } from '../client/doctor.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
@@ -37,7 +38,7 @@ async function testRegistry(profile: RegistryProfile | undefined): Promise<reado
 }
 
 function resultOf(error: unknown): TestResult {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = errorMessage(error);
   const { path, code } = error as { readonly path?: unknown; readonly code?: unknown };
   if (typeof path !== 'string') return { kind: 'notTested', reason };
   return { kind: 'unreadableFile', file: path, reason: typeof code === 'string' ? code : reason };

@@ -3,6 +3,7 @@
  * from ordinary nested JSON, and fills them in; it does not know the functions themselves.
  */
 
+import { errorMessage } from '../base/errors.ts';
 import { readArguments } from './arguments.ts';
 import { formerCall, successorOf, withoutSuccessor } from './formerNames.ts';
 import { literalAt, lostCall } from './literal.ts';
@@ -172,7 +173,7 @@ function resultOf(
       ? functions?.call(now.module, now.method, [...values, ...now.defaults])
       : functions?.call(module, method, values);
   } catch (error) {
-    throw new TemplateFailure(`${module}.${method}`, error instanceof Error ? error.message : String(error));
+    throw new TemplateFailure(`${module}.${method}`, errorMessage(error));
   }
 }
 

@@ -1,8 +1,10 @@
 /** `eddy lint`: finds the topic names below some paths and says which break the rules. A bundle of its own. */
+
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { decodeText } from '../base/decodeText.ts';
+import { errorCode, errorMessage } from '../base/errors.ts';
 import type { LintThread } from '../host/lintThread.ts';
 import { asyncApiDocument } from '../naming/asyncApiDocument.ts';
 import { defaultConvention, type Severity } from '../naming/convention.ts';
@@ -142,7 +144,7 @@ function parsed(args: readonly string[]) {
       },
     });
   } catch (error) {
-    throw new BadUse(`${error instanceof Error ? error.message : String(error)}. Try --help.`);
+    throw new BadUse(`${errorMessage(error)}. Try --help.`);
   }
 }
 
@@ -286,7 +288,7 @@ async function fileOrFolder(path: string): Promise<boolean> {
   try {
     return !(await stat(path)).isDirectory();
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    const code = errorCode(error);
     if (code !== 'ENOENT' && code !== 'ENOTDIR') throw error;
     const isLink = await lstat(path).then(
       () => true,

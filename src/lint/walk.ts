@@ -2,8 +2,10 @@
  * The files of a folder that a linter may look at: what ignore files leave, without what others have written
  * (`node_modules`). It reads none of them.
  */
+
 import { type Dirent, readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { errorMessage } from '../base/errors.ts';
 import { type FolderRules, isIgnored, rulesAbove, rulesBelow, withFilesOf } from './ignoreRules.ts';
 
 /** Why something is not looked at. */
@@ -72,5 +74,5 @@ function entriesOf(path: string, folder: string, skip: (skipped: Skipped) => voi
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+  return errorMessage(error);
 }

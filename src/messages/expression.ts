@@ -2,8 +2,10 @@
  * Expressions over a record in CEL, the Common Expression Language: `value.amount > 30000 && headers.source == "app"`.
  * CEL has no loops but over lists there are, and no way out of itself.
  */
+
 import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
+import { errorMessage } from '../base/errors.ts';
 import { arithmetic } from './exactNumbers.ts';
 import { inexact, type Node, prepare } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
@@ -153,6 +155,6 @@ function matchesPattern(text: string, pattern: string): boolean {
 
 /** The library's messages go on with a drawing of the place; its first line says what is wrong. */
 function invalid(error: unknown): { readonly error: FilterError } {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   return { error: { kind: 'expression', detail: message.split('\n')[0] ?? '' } };
 }

@@ -2,7 +2,9 @@
  * Filters over key, value and headers: a text, a regular expression or an expression. Each is asked without a pause, so
  * none may take long: regular expressions run in linear time (RE2), and of a long value only the first megabyte is searched.
  */
+
 import { RE2JS } from 're2js';
+import { errorMessage } from '../base/errors.ts';
 import { textOf } from './bytes.ts';
 import type { Decoded } from './decoded.ts';
 import { compileExpression } from './expression.ts';
@@ -62,7 +64,7 @@ function compileRegex(text: string, matchCase: boolean): CompiledFilter {
     const regex = RE2JS.compile(text, matchCase ? 0 : RE2JS.CASE_INSENSITIVE);
     return { test: (record) => someText(record, (field) => regex.test(field)) };
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     return {
       error: { kind: 'regex', detail: message.replace(/^error parsing regexp: /, '').replace('`(?i)', '`') },
     };

@@ -2,6 +2,7 @@
  * The messages in a file's text: a JSON array, JSON Lines, or CSV whose first line names the columns. Exports are read back as they
  * were written. JSON that does not say what is key and value is a value by itself.
  */
+import { errorMessage } from '../base/errors.ts';
 import { csvReader } from './csvRow.ts';
 import { rowsOf } from './csvText.ts';
 import { isMessageLine, type ReadMessage, type Refusal, readJsonLine, readMessage } from './jsonLine.ts';
@@ -102,7 +103,7 @@ function faultIn(text: string): { readonly refusal: Refusal; readonly place: num
     JSON.parse(text);
     return undefined;
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = errorMessage(error);
     const place = Number(/position (\d+)/.exec(message)?.[1] ?? text.length);
     return { refusal: { template: 'This is not valid JSON: {0}', values: [message] }, place };
   }

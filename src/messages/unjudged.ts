@@ -1,5 +1,7 @@
 /** Why an expression says neither true nor false of a message, as the CEL library's errors tell it. Pure. */
+
 import { EvaluationError } from '@marcbachmann/cel-js';
+import { errorMessage } from '../base/errors.ts';
 
 /** What a part of an expression is in a message. */
 export type PartType = 'null' | 'text' | 'number' | 'bool' | 'list' | 'object' | 'time';
@@ -34,7 +36,7 @@ export function whyUnjudged(error: unknown, expression: string): Unjudged {
     return ofParts([error.part]);
   }
   if (!(error instanceof EvaluationError)) {
-    return { reason: error instanceof Error ? error.message : String(error), parts: [] };
+    return { reason: errorMessage(error), parts: [] };
   }
   const nodes = operandsOf(error);
   const parts = typesIn(error.summary).flatMap((name, index) => {

@@ -1,4 +1,5 @@
 /** What the registry holds, and how it is read from JSON. Requests and the records of `_schemas` use the same field names. */
+import { errorMessage } from '../base/errors.ts';
 import type { SchemaKind } from '../schema/schema.ts';
 import { Refusal } from './refusal.ts';
 
@@ -46,7 +47,7 @@ export function readFields(text: string): Fields {
   try {
     parsed = JSON.parse(text);
   } catch (error) {
-    throw new Refusal('badRequest', `The body is not valid JSON: ${(error as Error).message}`);
+    throw new Refusal('badRequest', `The body is not valid JSON: ${errorMessage(error)}`);
   }
   if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return parsed as Fields;
   throw new Refusal('badRequest', 'The body must be a JSON object.');

@@ -4,6 +4,7 @@
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '../base/errors.ts';
 import type { PartitionOffset } from '../client/model.ts';
 import { examine } from '../kafkaFile/diagnose.ts';
 import { readStep } from '../kafkaFile/steps.ts';
@@ -84,9 +85,7 @@ export function notRun(title: string, text: string, line = 0): Result {
 
 async function attempt(action: Action, run: Run): Promise<Outcome> {
   const { signal, l10n } = run.context;
-  const outcome = await perform(action, run).catch((error: unknown) =>
-    said('errored', error instanceof Error ? error.message : String(error)),
-  );
+  const outcome = await perform(action, run).catch((error: unknown) => said('errored', errorMessage(error)));
   return outcome.state === 'errored' && signal.aborted
     ? said('skipped', l10n.t('The run was cancelled.'))
     : outcome;

@@ -2,8 +2,10 @@
  * A data directory as it is found when a process starts: `node-1`, `node-2`, … with Kafka's files in each. It reads, and removes
  * only what a crash left half written; what replicas have in common is kept in memory once.
  */
+
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { errorCode } from '../base/errors.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { temporarySuffix } from './fileStorage.ts';
 
@@ -44,7 +46,7 @@ export async function readNodes(
 async function filesIn(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(
     (error: unknown) => {
-      if ((error as NodeJS.ErrnoException).code === 'ENOENT') return [];
+      if (errorCode(error) === 'ENOENT') return [];
       throw error;
     },
   );

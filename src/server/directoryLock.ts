@@ -1,8 +1,10 @@
 /** Keeps two processes from writing to one data directory: a `.lock` file, as Kafka has one, that names its holder. */
+
 import { writeFileSync } from 'node:fs';
 import { mkdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { errorCode } from '../base/errors.ts';
 import { describeProcess, isRunning, type ProcessName, parseProcess, thisProcess } from './processName.ts';
 import { StorageError } from './storageError.ts';
 
@@ -99,5 +101,5 @@ async function readHolder(
 }
 
 function isCode(error: unknown, code: string): boolean {
-  return (error as NodeJS.ErrnoException).code === code;
+  return errorCode(error) === code;
 }

@@ -1,4 +1,5 @@
 /** A fault in the words of the command line: `Produce NOT_ENOUGH_REPLICAS 3`, `Fetch delay=500`. */
+import { errorMessage } from '../base/errors.ts';
 import { type Fault, type FaultEffect, type FaultyApi, faultyApis } from '../broker/faults.ts';
 import { type ErrorName, errorCodes } from '../protocol/errors.ts';
 import { checkFault } from './drillChecks.ts';
@@ -51,7 +52,7 @@ function checked(api: FaultyApi, effect: FaultEffect, times: string | undefined)
   try {
     checkFault(fault);
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error));
+    throw new UsageError(errorMessage(error));
   }
   return fault;
 }

@@ -2,8 +2,10 @@
  * Does to files what the cluster's nodes ask for, in the background and in their order: one step after the other, so that
  * whenever the process dies, the files are as they were at one moment of the cluster's history. Must not decide what is written.
  */
+
 import { type FileHandle, mkdir, open, rename, rm, truncate } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { errorCode } from '../base/errors.ts';
 import type { FileOperation, StorageQueue, StorageStep } from '../broker/storage/storageQueue.ts';
 import type { FlushPolicy } from './control.ts';
 import { UnsyncedFiles } from './unsyncedFiles.ts';
@@ -160,7 +162,7 @@ export class FileStorage {
     try {
       return await open(file, flags);
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+      if (errorCode(error) !== 'ENOENT') throw error;
       await mkdir(dirname(file), { recursive: true });
       this.#unsynced.directoryChanged(dirname(dirname(path)));
       return await open(file, flags);

@@ -2,8 +2,10 @@
  * Where a cluster in memory outlives its process: a file that is written when its window closes, and that the next window's cluster
  * begins with. It is never a reason not to start: what cannot be read or written is told, and the cluster goes without.
  */
+
 import { existsSync, rmSync, statfsSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { errorMessage } from '../base/errors.ts';
 import type { Disk } from '../broker/disk.ts';
 import { LogMemory } from '../broker/log/logMemory.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
@@ -52,7 +54,7 @@ export class MemoryPlace {
       const lock = await DirectoryLock.take(dirname(file));
       return new MemoryPlace(file, lock, readDisks(file, nodeIds, log), log);
     } catch (error) {
-      log(`the cluster will not outlive its window: ${reasonOf(error)}`);
+      log(`the cluster will not outlive its window: ${errorMessage(error)}`);
       return undefined;
     }
   }
@@ -76,7 +78,7 @@ export class MemoryPlace {
       await this.#lock.release();
     } catch (error) {
       // The lock stays: without its process it says that a cluster was lost.
-      this.#log(`the cluster was not saved: ${reasonOf(error)}`);
+      this.#log(`the cluster was not saved: ${errorMessage(error)}`);
     }
   }
 
@@ -117,7 +119,7 @@ function readDisks(file: string, nodeIds: readonly number[], log: Log): Starting
       log(`${topic}: there was no time or room to save the oldest ${messages} messages`, 'gone');
     return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };
   } catch (error) {
-    log(`the cluster of before cannot be restored: ${reasonOf(error)}`, 'gone');
+    log(`the cluster of before cannot be restored: ${errorMessage(error)}`, 'gone');
     return undefined;
   }
 }
@@ -131,7 +133,3 @@ const nowhere: Storage = {
   rename: () => {},
   sync: () => {},
 };
-
-function reasonOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
-}

@@ -2,9 +2,11 @@
  * Names a process so that no other is taken for it: by its number, which is given again after its end, by when it began, and by
  * the machine or container whose numbers these are. A lock on a disk outlives all three.
  */
+
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { errorCode } from '../base/errors.ts';
 
 export interface ProcessName {
   readonly pid: number;
@@ -54,7 +56,7 @@ function exists(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
+    return errorCode(error) === 'EPERM';
   }
 }
 

@@ -1,8 +1,10 @@
 /** The schema registry's port: HTTP on 127.0.0.1, for programs and not for web pages. It decides nothing about schemas. */
+
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { errorMessage } from '../base/errors.ts';
 import { Refusal } from '../registry/refusal.ts';
 import { handle, needsTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemas.ts';
@@ -38,7 +40,7 @@ export class RegistryServer {
       await once(this.#server.listen(port, host), 'listening');
       this.#status = { url: `http://${host}:${(this.#server.address() as AddressInfo).port}` };
     } catch (error) {
-      this.#log(`the schema registry did not start: ${(error as Error).message}`);
+      this.#log(`the schema registry did not start: ${errorMessage(error)}`);
       this.#status = { takenPort: port };
     }
   }

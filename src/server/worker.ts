@@ -1,5 +1,7 @@
 /** The thread that holds the cluster: takes control messages from the host and answers each once. Records never pass here. */
+
 import { parentPort } from 'node:worker_threads';
+import { errorStack } from '../base/errors.ts';
 import type { ControlEvent, ControlMessage, ServerOptions, StorageLoss } from './control.ts';
 import { startCluster } from './hosting.ts';
 import { MemoryPlace } from './memoryPlace.ts';
@@ -111,7 +113,7 @@ function failure(id: number | undefined, error: unknown): ControlEvent {
     return { type: 'failed', ...asked, code: 'STORAGE', reason: error.message };
   }
   if (error instanceof RangeError && id !== undefined) return refusal(id, error.message);
-  const reason = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const reason = errorStack(error);
   return { type: 'failed', ...asked, code: 'INTERNAL', reason };
 }
 

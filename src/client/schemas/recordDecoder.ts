@@ -2,7 +2,9 @@
  * Decodes the keys and values of one topic: by the schema that a person has chosen, else by the one that each message names.
  * It never rejects: what cannot be decoded keeps its bytes and gets a reason.
  */
+
 import { setImmediate as turn } from 'node:timers/promises';
+import { errorMessage } from '../../base/errors.ts';
 import { bufferOf, textOf } from '../../messages/bytes.ts';
 import type { Decoded } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
@@ -214,7 +216,7 @@ function attempt(lookup: Lookup, bytes: Uint8Array, frame: Frame | undefined, me
     const json = frame?.json ? oneLine(body.bytes) : body.schema.decode(body.bytes);
     return { decoded: { json, schema }, body, frame };
   } catch (error) {
-    return { decoded: { reason: error instanceof Error ? error.message : String(error), schema }, body };
+    return { decoded: { reason: errorMessage(error), schema }, body };
   }
 }
 

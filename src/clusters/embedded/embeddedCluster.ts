@@ -2,7 +2,9 @@
  * The life of the embedded cluster: stopped → starting → running → failed, and the worker thread behind it.
  * It knows no VS Code and no settings; it never asks the user anything.
  */
+
 import { isDeepStrictEqual } from 'node:util';
+import { errorMessage } from '../../base/errors.ts';
 import {
   ControlChannel,
   ControlError,
@@ -151,7 +153,7 @@ export class EmbeddedCluster {
       this.#set({ kind: 'stopped' });
       return { kind: 'portInUse', port: failure.port };
     }
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     this.#set({ kind: 'failed', reason });
     return { kind: 'failed', reason };
   }

@@ -1,4 +1,5 @@
 /** An export from the wish to the last word about it. */
+import { errorMessage } from '../../base/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type ExportFormat, type ExportTarget, writeRecords } from './exportRecords.ts';
 import type { RecordsResult } from './recordsProtocol.ts';
@@ -56,6 +57,6 @@ export async function exportChosen(
     }
     say({ kind: 'exported', count: chosen.length, file: target.name });
   } catch (error) {
-    say({ kind: 'exportFailed', message: error instanceof Error ? error.message : String(error) });
+    say({ kind: 'exportFailed', message: errorMessage(error) });
   }
 }

@@ -1,6 +1,7 @@
 /** Commands that kill, stop and start a broker of the embedded cluster, and that inject and clear faults. */
 
 import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import type { NodeRequest } from '../../server/control.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -48,7 +49,7 @@ async function change(clusters: Clusters, request: NodeRequest): Promise<void> {
   try {
     await clusters.local.changeNode(request);
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     void vscode.window.showErrorMessage(
       'nodeId' in request ? vscode.l10n.t('Broker {0}: {1}', request.nodeId, reason) : reason,
     );

@@ -1,5 +1,7 @@
 /** Selects the cluster that all views of this window use: the local one, or one that the user has added. */
+
 import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import { Selection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
@@ -148,7 +150,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   }
 
   #reportFailure(saved: SavedCluster, error: unknown): void {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     this.#log.error(`${saved.name}: ${reason}`);
     const message = vscode.l10n.t('Cannot connect to {0}: {1}', saved.name, reason);
     const elsewhere = elsewhereText(saved, this.#remotes.here, vscode.l10n);

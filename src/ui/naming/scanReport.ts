@@ -1,5 +1,7 @@
 /** Records what the scans of one workspace folder left out, for the log and the status bar. */
+
 import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
 import type { FolderNames } from '../../lint/control.ts';
 
 export class ScanReport {
@@ -34,7 +36,7 @@ export class ScanReport {
   }
 
   failed(error: unknown): void {
-    this.failure = error instanceof Error ? error.message : String(error);
+    this.failure = errorMessage(error);
     this.#log.warn(`The search for topic names in ${this.#folder.fsPath} failed: ${this.failure}`);
   }
 }

@@ -2,7 +2,9 @@
  * What is known of the schema files that are shown. A file's own problems follow the typing; the registry is asked only about
  * saved text.
  */
+
 import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { type Standing, standingOf } from '../../client/schemas/standing.ts';
 import { chosenSubjects, SubjectSearch } from '../../client/schemas/subjectSearch.ts';
@@ -133,7 +135,7 @@ export class SchemaFiles {
       return { problems: [], subjects, standings };
     } catch (error) {
       this.#search = undefined;
-      return { problems: [], subjects, failure: (error as Error).message };
+      return { problems: [], subjects, failure: errorMessage(error) };
     }
   }
 }

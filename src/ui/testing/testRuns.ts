@@ -1,5 +1,7 @@
 /** Runs what the Test Explorer asks for on the selected cluster. One file runs at a time: files share topics and brokers. */
+
 import * as vscode from 'vscode';
+import { errorMessage } from '../../base/errors.ts';
 import { actionsOf } from '../../run/actions.ts';
 import type { Brokers } from '../../run/faults.ts';
 import { countOf, type Result, resultLines } from '../../run/outcome.ts';
@@ -56,9 +58,7 @@ export class TestRuns {
     for (const item of filesToRun(request, allFiles)) {
       this.#queue = this.#queue
         .then(() => this.#runFile(item, { request, run, connection, brokers, stop }))
-        .catch((error: unknown) =>
-          report(run, item, [], notRun(item.label, error instanceof Error ? error.message : String(error))),
-        );
+        .catch((error: unknown) => report(run, item, [], notRun(item.label, errorMessage(error))));
     }
     await this.#queue;
     subscriptions.dispose();

@@ -2,8 +2,10 @@
  * "Import a Cluster from a File…": which file, which cluster in it, and what it leaves open. The file is only read. Secrets go
  * from it into the draft and from there into the secret storage, never anywhere else.
  */
+
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
+import { errorMessage } from '../../../base/errors.ts';
 import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterDraft } from '../../../connection/clusterDraft.ts';
 import {
@@ -77,7 +79,7 @@ async function open(uri: vscode.Uri, file: string, places: Places): Promise<Open
     const imports = opened.notes.map((note) => noteText(note, vscode.l10n, placeOf(note)));
     void sayOfFile('warning', [none, ...imports].join(' '), { uri });
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     // The fault may be in a file that this one builds on.
     const where = error instanceof YamlFault ? error : { file, line: 1 };
     const message = vscode.l10n.t('Cannot read {0}: {1}', where.file, reason);
