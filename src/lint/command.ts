@@ -5,6 +5,7 @@ import { basename, dirname, join, posix, relative, resolve, sep } from 'node:pat
 import { parseArgs } from 'node:util';
 import { decodeText } from '../base/decodeText.ts';
 import { errorCode, errorMessage } from '../base/errors.ts';
+import { lineNumberAt } from '../base/lineIndex.ts';
 import type { LintThread } from '../host/lintThread.ts';
 import { asyncApiDocument } from '../naming/asyncApiDocument.ts';
 import { defaultConvention, type Severity } from '../naming/convention.ts';
@@ -326,7 +327,7 @@ async function load(file: string): Promise<LoadedConfig> {
   const reading = readTeamConfig(text, defaultConvention);
   if ('problems' in reading) {
     const said = reading.problems.map(({ start, path, sentence }) => {
-      const line = text.slice(0, start).split('\n').length;
+      const line = lineNumberAt(text, start);
       return `${file}:${line}: ${path === '' ? '' : `${path}: `}${english(sentence)}`;
     });
     throw new BadUse(`invalid configuration:\n${said.join('\n')}`);

@@ -1,4 +1,5 @@
 /** Analyses one file in its context, and converts the offsets of the result to lines and columns. */
+import { LineIndex } from '../base/lineIndex.ts';
 import type { ParsedFile, Project } from '../scan/code/crossFileResolver.ts';
 import type { TopicUse } from '../scan/code/findings.ts';
 import { type FileContext, type FileExports, findNames } from '../scan/code/findNames.ts';
@@ -6,7 +7,7 @@ import type { Dialect } from '../scan/code/rules.ts';
 import { WorkBudget } from '../scan/code/workBudget.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import type { FoundInFile, PassedBy } from './namesInFile.ts';
-import { lineFinder, type PlacedName, placedNames } from './placedName.ts';
+import { type PlacedName, placedNames } from './placedName.ts';
 import { type TopicSetting, topicSettingsIn, withSettingKeys } from './topicSettings.ts';
 
 /** A use whose topic may still have to be looked up in the configuration. */
@@ -62,20 +63,20 @@ export function toFileAnalysis(path: string, text: string, found: FoundInFile): 
     sinks = [],
     shared = [],
   } = found;
-  const lineAt = lineFinder(text);
+  const lines = new LineIndex(text);
   const placed = placedNames(text, names);
   const written = names.filter(({ mention }) => mention !== true);
   // The clone releases the text, which its substrings would otherwise keep in memory.
   return structuredClone({
     names: topicProperties.length === 0 ? placed : withSettingKeys(text, placed),
     uses:
-      uses?.map(({ at, ...use }): UnresolvedUse => ({ ...use, path, line: lineAt(at) })) ??
+      uses?.map(({ at, ...use }): UnresolvedUse => ({ ...use, path, line: lines.lineAt(at) })) ??
       written.map(
         ({ name, start, role }): UnresolvedUse => ({
           name,
           role,
           path,
-          line: lineAt(start),
+          line: lines.lineAt(start),
           isConfiguration: true,
         }),
       ),

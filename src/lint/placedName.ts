@@ -1,6 +1,6 @@
 /** A name by line and column, as editors and reports count: offsets mean nothing without the text. */
 
-import { partitionPoint } from '../base/partitionPoint.ts';
+import { LineIndex } from '../base/lineIndex.ts';
 import type { Occurrence, Role, Tentative } from '../scan/recogniser.ts';
 
 export interface PlacedName {
@@ -22,18 +22,12 @@ export interface PlacedName {
 }
 
 export function placedNames(text: string, names: readonly Occurrence[]): readonly PlacedName[] {
-  let line = 0;
-  let lineStart = 0;
-  let lineEnd = text.indexOf('\n');
+  const lines = new LineIndex(text);
   const byPlace = [...names].sort((a, b) => a.start - b.start);
   return byPlace.map(({ name, start, end, mention = false, through, tentative }) => {
-    while (lineEnd !== -1 && lineEnd < start) {
-      line += 1;
-      lineStart = lineEnd + 1;
-      lineEnd = text.indexOf('\n', lineStart);
-    }
+    const { line, column } = lines.positionAt(start);
     const isVerbatim = text.slice(start, end) === name;
-    const placed = { name, line, start: start - lineStart, end: end - lineStart, isVerbatim, mention };
+    const placed = { name, line, start: column, end: column + end - start, isVerbatim, mention };
     return { ...placed, ...(through && { through }), ...(tentative && { tentative }) };
   });
 }
@@ -49,13 +43,4 @@ export interface PlacedUse {
   readonly path: string;
   /** From 0 on. */
   readonly line: number;
-}
-
-/** The line of an offset, from 0 on. The text is read once, when the first is asked for. */
-export function lineFinder(text: string): (offset: number) => number {
-  let ends: readonly number[] | undefined;
-  return (offset) => {
-    ends ??= Array.from(text.matchAll(/\n/g), ({ index }) => index);
-    return partitionPoint(ends, (end) => end < offset);
-  };
 }

@@ -4,6 +4,7 @@
  */
 
 import { posix } from 'node:path';
+import { LineIndex } from '../base/lineIndex.ts';
 import { nearestTo, Services } from '../naming/services.ts';
 import { isTest } from '../naming/topicMap.ts';
 import { addTo } from '../scan/code/scopes.ts';
@@ -14,7 +15,7 @@ import { jsonTree } from '../scan/text/jsonTree.ts';
 import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
 import { normaliseKey } from '../scan/text/topicProperties.ts';
 import { yamlTrees } from '../scan/text/yamlTree.ts';
-import { lineFinder, type PlacedName } from './placedName.ts';
+import type { PlacedName } from './placedName.ts';
 
 /** A setting whose value is a topic name. */
 export interface TopicSetting {
@@ -154,7 +155,7 @@ export function topicSettingsIn(
   const settings = treesOf(path, text)
     .flatMap((tree) => settingsOf(tree))
     .sort((a, b) => a.text.start - b.text.start);
-  const lineAt = lineFinder(text);
+  const lines = new LineIndex(text);
   let index = 0;
   return names
     .toSorted((a, b) => a.start - b.start)
@@ -167,7 +168,7 @@ export function topicSettingsIn(
         end > setting.text.start + setting.text.value.length
       )
         return [];
-      return [{ key: setting.path.join('.'), name, path, line: lineAt(start) }];
+      return [{ key: setting.path.join('.'), name, path, line: lines.lineAt(start) }];
     });
 }
 

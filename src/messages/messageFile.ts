@@ -2,7 +2,9 @@
  * The messages in a file's text: a JSON array, JSON Lines, or CSV whose first line names the columns. Exports are read back as they
  * were written. JSON that does not say what is key and value is a value by itself.
  */
+
 import { errorMessage } from '../base/errors.ts';
+import { LineIndex, lineNumberAt } from '../base/lineIndex.ts';
 import { csvReader } from './csvRow.ts';
 import { rowsOf } from './csvText.ts';
 import { isMessageLine, type ReadMessage, type Refusal, readJsonLine, readMessage } from './jsonLine.ts';
@@ -26,14 +28,14 @@ export function* messagesIn(text: string): Generator<FileMessage> {
 }
 
 function* inArray(text: string): Generator<FileMessage> {
-  const lines = new LineCounter(text);
+  const lines = new LineIndex(text);
   const fault = faultIn(text);
-  if (fault !== undefined) return yield { line: lines.at(fault.place), refusal: fault.refusal };
+  if (fault !== undefined) return yield { line: lines.lineAt(fault.place) + 1, refusal: fault.refusal };
   let read: Reader | undefined;
   for (const { start, end } of piecesOf(text)) {
     const item = text.slice(start, end);
     read ??= readerFor(item);
-    yield { line: lines.at(start), ...read(item) };
+    yield { line: lines.lineAt(start) + 1, ...read(item) };
   }
 }
 
@@ -55,7 +57,7 @@ function* inLines(text: string): Generator<FileMessage> {
 /** An object over many lines. */
 function onlyOne(text: string, line: number): FileMessage {
   const fault = faultIn(text);
-  if (fault !== undefined) return { line: new LineCounter(text).at(fault.place), refusal: fault.refusal };
+  if (fault !== undefined) return { line: lineNumberAt(text, fault.place), refusal: fault.refusal };
   const item = text.trim();
   return { line, ...readerFor(item)(item) };
 }
@@ -106,25 +108,5 @@ function faultIn(text: string): { readonly refusal: Refusal; readonly place: num
     const message = errorMessage(error);
     const place = Number(/position (\d+)/.exec(message)?.[1] ?? text.length);
     return { refusal: { template: 'This is not valid JSON: {0}', values: [message] }, place };
-  }
-}
-
-/** Lines up to places that come in their order. */
-class LineCounter {
-  readonly #text: string;
-  #line = 1;
-  #next: number;
-
-  constructor(text: string) {
-    this.#text = text;
-    this.#next = text.indexOf('\n');
-  }
-
-  at(place: number): number {
-    while (this.#next !== -1 && this.#next < place) {
-      this.#line += 1;
-      this.#next = this.#text.indexOf('\n', this.#next + 1);
-    }
-    return this.#line;
   }
 }

@@ -1,4 +1,5 @@
 /** What a run of a file consists of: its blocks and steps in their order. Pure. */
+import { LineIndex } from '../base/lineIndex.ts';
 import { expects, isExpectation } from '../kafkaFile/expectation.ts';
 import { pragmasAbove } from '../kafkaFile/outerPragmas.ts';
 import {
@@ -25,13 +26,13 @@ interface BlockAction extends Placed {
 export type Action = BlockAction | (Placed & { readonly kind: 'step'; readonly pragma: Pragma });
 
 export function actionsOf(file: KafkaFile): readonly Action[] {
-  const lineAt = lineCounter(file.text);
+  const lines = LineIndex.forEditor(file.text);
   const titles = new Set<string>();
   const place = (name: string, offset: number): Placed => {
     let title = name;
     for (let number = 2; titles.has(title); number += 1) title = `${name} (${number})`;
     titles.add(title);
-    return { title, line: lineAt(offset) };
+    return { title, line: lines.lineAt(offset) };
   };
   const stepsAbove = (index: number): readonly Action[] =>
     pragmasAbove(file, index)
@@ -48,16 +49,6 @@ export function actionsOf(file: KafkaFile): readonly Action[] {
     ]),
     ...stepsAbove(file.blocks.length),
   ];
-}
-
-/** The line of each offset, for offsets that are asked for in their order. */
-export function lineCounter(text: string): (offset: number) => number {
-  let [at, line] = [0, 0];
-  return (offset) => {
-    line += text.slice(at, offset).match(/\r\n|\n|\r/g)?.length ?? 0;
-    at = offset;
-    return line;
-  };
 }
 
 function nameOf(block: KafkaFileBlock): string {

@@ -1,11 +1,13 @@
 /** Reads `.eddy/environments.json`: a set of variables for each cluster. Of a secret it holds only the name. */
+
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { lineNumberAt } from '../base/lineIndex.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { invalidName } from '../kafkaFile/variables/definitions.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
 import { type JsonNode, type JsonPlace, memberOf, parseJson, printJson } from '../schema/exactJson.ts';
-import { lineAt, readTextFile } from './textFile.ts';
+import { readTextFile } from './textFile.ts';
 
 export const environmentsPath = '.eddy/environments.json';
 /** The set that every cluster has. */
@@ -52,7 +54,7 @@ export async function readEnvironments(
 export function parseEnvironments(text: string, path: string, l10n: Localizer): Environments {
   const problems: string[] = [];
   const refuse = ({ start }: JsonPlace, message: string): [] => {
-    problems.push(`${path}:${lineAt(text, start)}: ${message}`);
+    problems.push(`${path}:${lineNumberAt(text, start)}: ${message}`);
     return [];
   };
   const membersOf = (node: JsonNode) =>

@@ -1,4 +1,5 @@
 /** Why a file is not run at all, found before anything is sent. A warning is among them where a part of the file would be left out. */
+import { LineIndex } from '../base/lineIndex.ts';
 import { diagnose } from '../kafkaFile/diagnose.ts';
 import { isExpectation } from '../kafkaFile/expectation.ts';
 import { readStep } from '../kafkaFile/steps.ts';
@@ -8,7 +9,7 @@ import { clusterAt } from '../kafkaFile/variables/definitions.ts';
 import { undefinedVariables } from '../kafkaFile/variables/problems.ts';
 import { mayBeText } from '../kafkaFile/variables/reference.ts';
 import type { Variables } from '../kafkaFile/variables/scope.ts';
-import { type Action, lineCounter } from './actions.ts';
+import type { Action } from './actions.ts';
 import { expressionProblems } from './expecting/expressions.ts';
 import { insistsOnAnother } from './preconditions.ts';
 import type { RunContext } from './runContext.ts';
@@ -33,7 +34,7 @@ export function refusalsOf(
   context: RunContext,
 ): readonly Refusal[] {
   const { l10n, variables } = context;
-  const lineAt = lineCounter(file.text);
+  const lines = LineIndex.forEditor(file.text);
   const problems = [
     ...diagnose(file, variables.functions),
     ...expressionProblems(file),
@@ -41,7 +42,7 @@ export function refusalsOf(
   ]
     .filter(({ severity, code }) => severity === 'error' || leavesOut.includes(code))
     .sort((one, other) => one.start - other.start)
-    .map(({ start, template, values }) => ({ line: lineAt(start), text: l10n.t(template, ...values) }));
+    .map(({ start, template, values }) => ({ line: lines.lineAt(start), text: l10n.t(template, ...values) }));
   if (problems.length > 0) return problems;
   const lost = lostLines(file, actions);
   if (lost.length > 0) {
@@ -82,10 +83,10 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
         : block.pragmas.filter(isExpectation).map((pragma) => start + pragma.start);
     }),
   );
-  const lineAt = lineCounter(text);
+  const lines = LineIndex.forEditor(text);
   return [...plain(text).matchAll(checkOrStep)]
     .filter(({ index, 1: indent = '' }) => !used.has(index + indent.length))
-    .map(({ index }) => lineAt(index));
+    .map(({ index }) => lines.lineAt(index));
 }
 
 function wrongCluster(

@@ -1,6 +1,8 @@
 /** The rows of a file that `-- @messages:` names: CSV with a header line, JSON Lines, or a JSON array. One bad row refuses the file. */
+
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
+import { LineIndex, lineNumberAt } from '../base/lineIndex.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { rowsOf } from '../messages/csvText.ts';
 import { type JsonNode, type JsonString, objectNode, parseJson, stringNode } from '../schema/exactJson.ts';
@@ -54,7 +56,7 @@ function* csvRows(text: string, l10n: Localizer): Rows {
   let names: readonly JsonString[] | undefined;
   // The separator is read from the header line, so Excel's "sep=;" and empty lines above it are left out.
   const table = text.replace(/^sep=.(?=\r?\n)/, '').replace(/^\s*\n/, '');
-  const skipped = lineAt(text, text.length - table.length) - 1;
+  const skipped = lineNumberAt(text, text.length - table.length) - 1;
   for (const { cells, isBroken, ...row } of rowsOf(table)) {
     const line = row.line + skipped;
     const texts = cells.map((cell) => cell.text);
@@ -99,12 +101,9 @@ function* lineRows(text: string): Rows {
 
 function* arrayRows(text: string): Rows {
   const { node, problem } = parseJson(text);
-  if (problem !== undefined) yield { line: lineAt(text, problem.start), mistake: problem.message };
-  let line = 1;
-  let at = 0;
+  if (problem !== undefined) yield { line: lineNumberAt(text, problem.start), mistake: problem.message };
+  const lines = new LineIndex(text);
   for (const data of node?.type === 'array' ? node.items : []) {
-    line += lineAt(text.slice(at), data.start - at) - 1;
-    at = data.start;
-    yield { line, data };
+    yield { line: lines.lineAt(data.start) + 1, data };
   }
 }

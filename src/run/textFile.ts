@@ -34,8 +34,3 @@ export async function readTextFile(
     return { failure: code === 'ENOENT' ? l10n.t('{0} does not exist. Check the path.', path) : message };
   }
 }
-
-/** From 1. */
-export function lineAt(text: string, offset: number): number {
-  return text.slice(0, offset).split('\n').length;
-}

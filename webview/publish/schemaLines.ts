@@ -1,5 +1,7 @@
 /** Under a key or value: its schema, examples of it, and what does not match it. Plain text is offered the topic's schema. */
+
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import type { PanelStrings, SchemaFacts } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -60,7 +62,7 @@ function problemLine(
   value: string,
   strings: PanelStrings,
 ): Shown {
-  const line = value.replaceAll('\r\n', '\n').slice(0, start).split('\n').length;
+  const line = lineNumberAt(value.replaceAll('\r\n', '\n'), start);
   const place =
     side === 'key' ? nothing : link(fill(strings.problemLine, line), () => selectIn('value', start, end));
   return html`<span class="fact bad">${icon('error')}<span>${place} ${message}</span></span>`;

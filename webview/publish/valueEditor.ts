@@ -2,9 +2,11 @@
  * The value as text with line numbers beside it: a textarea, since nothing but what a person types is in it. Its colours lie
  * over it in a layer of their own, which nobody can touch, focus or hear.
  */
+
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { ref } from 'lit-html/directives/ref.js';
+import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import { isLarge } from './largeValue.ts';
 import { valueTokens } from './valueTokens.ts';
 
@@ -84,8 +86,7 @@ export function selectIn(id: string, start: number, end: number): void {
 
 /** `1\n2\n3`; made anew only when there are more or fewer lines. */
 function lineNumbers(value: string): string {
-  let lines = 1;
-  for (let at = value.indexOf('\n'); at !== -1; at = value.indexOf('\n', at + 1)) lines++;
+  const lines = lineNumberAt(value, value.length);
   if (lines !== numbered.lines) {
     numbered = { lines, text: Array.from({ length: lines }, (_, index) => index + 1).join('\n') };
   }

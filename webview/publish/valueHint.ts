@@ -1,6 +1,7 @@
 /**
  * What the text in the value field is, said beside it. A hint only: any text may be sent. Pure.
  */
+import { LineIndex } from '../../src/base/lineIndex.ts';
 import { literalPattern, templatePattern } from './templates.ts';
 
 export type ValueHint =
@@ -41,6 +42,7 @@ function isJson(text: string): boolean {
 function placeOf(text: string, message: string): TextPlace | undefined {
   const position = /position (\d+)/.exec(message)?.[1];
   if (position === undefined && !/end of JSON/i.test(message)) return undefined;
-  const before = position === undefined ? text.trimEnd() : text.slice(0, Number(position));
-  return { line: before.split('\n').length, column: before.length - before.lastIndexOf('\n') };
+  const offset = position === undefined ? text.trimEnd().length : Number(position);
+  const { line, column } = new LineIndex(text).positionAt(offset);
+  return { line: line + 1, column: column + 1 };
 }

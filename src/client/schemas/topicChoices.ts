@@ -2,9 +2,11 @@
  * `.eddy/schemas.json`: which schema a team has chosen for the keys and values of its topics. The file may come with a
  * stranger's repository, so it is only data, and what it names is read inside its folder.
  */
+
 import { readFile, stat } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
+import { lineNumberAt } from '../../base/lineIndex.ts';
 import { type JsonNode, memberOf, parseJson, plainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
@@ -73,7 +75,7 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
   const problems: string[] = [];
   const refuse: Refuse = ({ start }, message) => {
     if (problems.length < mostProblems) {
-      problems.push(`${choicesPath}:${text.slice(0, start).split('\n').length}: ${message}`);
+      problems.push(`${choicesPath}:${lineNumberAt(text, start)}: ${message}`);
     }
     return [];
   };

@@ -2,7 +2,9 @@
  * Which convention holds where: the settings, and above them what the team has committed in `.eddy/naming.json`. A file
  * that cannot be used is a diagnostic on the file, and the last good one stays in force.
  */
+
 import * as vscode from 'vscode';
+import { LineIndex } from '../../base/lineIndex.ts';
 import { check } from '../../naming/check.ts';
 import type { Convention, Finding, NameContext, TopicOrigin } from '../../naming/convention.ts';
 import { isDeparture, type NamingPolicy } from '../../naming/policy.ts';
@@ -233,8 +235,9 @@ export class Conventions implements vscode.Disposable {
 }
 
 function positionsIn(text: string): (offset: number) => vscode.Position {
+  const lines = new LineIndex(text);
   return (offset) => {
-    const before = text.slice(0, offset).split('\n');
-    return new vscode.Position(before.length - 1, before.at(-1)?.length ?? 0);
+    const { line, column } = lines.positionAt(offset);
+    return new vscode.Position(line, column);
   };
 }
