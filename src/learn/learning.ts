@@ -1,5 +1,6 @@
 /** The lessons as they are taken: keeps the open one up to date with the live cluster, and carries out its buttons. It knows no VS Code. */
 
+import { Emitter } from '../base/emitter.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../client/errors.ts';
@@ -38,7 +39,8 @@ export class Learning {
   readonly #to: LearningDependencies;
   readonly #tools: LessonTools;
   readonly #written = new WrittenMessages();
-  readonly #listeners = new Set<() => void>();
+  readonly #changed = new Emitter();
+  readonly onDidChange = this.#changed.event;
   readonly #listening: Listening;
   /** The last that begins or ends a lesson: the next waits for it. */
   #turn: Promise<void> = Promise.resolve();
@@ -101,11 +103,6 @@ export class Learning {
     );
   }
 
-  onDidChange(listener: () => void): Listening {
-    this.#listeners.add(listener);
-    return { dispose: () => void this.#listeners.delete(listener) };
-  }
-
   setVisible(visible: boolean): void {
     this.#isVisible = visible;
     this.#attend();
@@ -143,7 +140,7 @@ export class Learning {
 
   dispose(): void {
     this.#listening.dispose();
-    this.#listeners.clear();
+    this.#changed.dispose();
     void this.close();
   }
 
@@ -252,7 +249,7 @@ export class Learning {
   }
 
   #tell(): void {
-    for (const listener of this.#listeners) listener();
+    this.#changed.fire();
   }
 }
 

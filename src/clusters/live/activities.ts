@@ -2,8 +2,8 @@
  * What goes on until somebody stops it, whether its view is open or not: the one list that the tree and the status bar show.
  * Whoever begins something enters it here. It knows no VS Code.
  */
+import { Emitter } from '../../base/emitter.ts';
 import type { GroupProtocol } from '../../client/groups/membership.ts';
-import type { Listening } from './liveCluster.ts';
 
 export type Activity =
   /** Publishing that repeats itself; the interval in milliseconds. */
@@ -28,16 +28,12 @@ export interface RunningActivity {
 
 export class Activities {
   readonly #running = new Map<string, RunningActivity>();
-  readonly #listeners = new Set<() => void>();
+  readonly #changed = new Emitter();
+  readonly onDidChange = this.#changed.event;
 
   /** In the order in which they have begun. */
   get running(): readonly RunningActivity[] {
     return [...this.#running.values()];
-  }
-
-  onDidChange(listener: () => void): Listening {
-    this.#listeners.add(listener);
-    return { dispose: () => void this.#listeners.delete(listener) };
   }
 
   /** Also when one that runs has changed: it keeps its place. */
@@ -55,6 +51,6 @@ export class Activities {
   }
 
   #tell(): void {
-    for (const listener of this.#listeners) listener();
+    this.#changed.fire();
   }
 }

@@ -2,10 +2,10 @@
  * A first look at Kafka: orders arrive in a topic of their own, and a practice consumer is too slow for them. It runs on the embedded
  * cluster only, and removes nothing but what it has made. It knows no VS Code.
  */
+import { Emitter } from '../../base/emitter.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import type { Listening } from '../../clusters/live/liveCluster.ts';
 import { planText } from '../../kafkaFile/producerText.ts';
 import type { Templates } from '../../run/templates.ts';
 import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
@@ -47,7 +47,8 @@ interface Traffic {
 
 export class Example {
   readonly #to: ExampleDependencies;
-  readonly #listeners = new Set<() => void>();
+  readonly #changed = new Emitter();
+  readonly onDidChange = this.#changed.event;
   #traffic: Traffic | undefined;
   #starting: Promise<ExampleView | null> | undefined;
   #sending: Promise<unknown> = Promise.resolve();
@@ -71,11 +72,6 @@ export class Example {
   get #connection(): ExampleConnection | undefined {
     const { own, current } = this.#to.clusters;
     return own === undefined ? undefined : current;
-  }
-
-  onDidChange(listener: () => void): Listening {
-    this.#listeners.add(listener);
-    return { dispose: () => void this.#listeners.delete(listener) };
   }
 
   /** Lets orders arrive and one consumer read them; the topic is made unless it is there. null without the embedded cluster. @throws {KafkaError} */
@@ -191,7 +187,7 @@ export class Example {
   }
 
   #tell(): void {
-    for (const listener of this.#listeners) listener();
+    this.#changed.fire();
   }
 }
 

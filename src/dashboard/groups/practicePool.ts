@@ -3,6 +3,7 @@
  * the wire; this only counts, names and stops them.
  */
 
+import { Emitter } from '../../base/emitter.ts';
 import {
   type PracticeConsumer,
   practiceName,
@@ -11,7 +12,7 @@ import {
 } from '../../client/consume/practiceConsumer.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { Practice, PracticeProtocol, PracticeRow, Watch } from '../panelProtocol.ts';
 import type { PracticeFacts } from './groupSnapshot.ts';
 import { maxPracticeConsumers } from './groupsRequests.ts';
@@ -36,7 +37,9 @@ const activityId = 'practice';
 export class PracticePool {
   readonly #activities: Activities;
   readonly #live: Pick<LiveCluster, 'reading'>;
-  readonly #listeners = new Set<() => void>();
+  readonly #changeEmitter = new Emitter();
+  /** Calls back when `view` has changed, not at every record. */
+  readonly onDidChange = this.#changeEmitter.event;
   /** The cluster that they run on. */
   #profile: ClusterProfile | undefined;
   #watch: Watch = { group: '', topic: '' };
@@ -52,12 +55,6 @@ export class PracticePool {
   constructor(activities: Activities, live: Pick<LiveCluster, 'reading'>) {
     this.#activities = activities;
     this.#live = live;
-  }
-
-  /** Calls back when `view` has changed, not at every record. */
-  onDidChange(listener: () => void): Listening {
-    this.#listeners.add(listener);
-    return { dispose: () => void this.#listeners.delete(listener) };
   }
 
   get view(): Practice {
@@ -226,7 +223,7 @@ export class PracticePool {
     if (shown !== this.#shown) {
       this.#shown = shown;
       this.#enter();
-      for (const listener of this.#listeners) listener();
+      this.#changeEmitter.fire();
     }
   }
 }

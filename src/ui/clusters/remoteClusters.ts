@@ -2,10 +2,12 @@
  * The clusters that the user has added: what is open about them in the editor's memory, their secrets in its secret storage and
  * nowhere else. Of VS Code it knows the types only, so that tests see what is stored where.
  */
+
 import { readFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import type * as vscode from 'vscode';
 import { decodeText } from '../../base/decodeText.ts';
+import { Emitter } from '../../base/emitter.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
   type ClusterSecrets,
@@ -23,7 +25,8 @@ const secretKey = (id: string): string => `eddy.cluster.${id}`;
 export class RemoteClusters {
   readonly #memory: vscode.Memento;
   readonly #secrets: vscode.SecretStorage;
-  readonly #listeners = new Set<() => void>();
+  readonly #changed = new Emitter();
+  readonly onDidChange = this.#changed.event;
   /** The place that this window works in, as `placeOf` names it. */
   readonly here: string;
 
@@ -35,11 +38,6 @@ export class RemoteClusters {
     this.here = placeOf(remoteName, hostname());
     this.#memory = globalState;
     this.#secrets = secrets;
-  }
-
-  onDidChange(listener: () => void): vscode.Disposable {
-    this.#listeners.add(listener);
-    return { dispose: () => this.#listeners.delete(listener) };
   }
 
   /** In the order in which they were added. */
@@ -89,7 +87,7 @@ export class RemoteClusters {
   }
 
   #tell(): void {
-    for (const listener of this.#listeners) listener();
+    this.#changed.fire();
   }
 }
 
