@@ -3,9 +3,11 @@
  * while the old extension host keeps running for hours. The new host requests the cluster, and the old host hands
  * it over unless its own window still responds.
  */
+
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
 /** The requester creates this file empty. An owner that keeps the cluster writes its bootstrap servers into it. */
@@ -19,7 +21,7 @@ export interface Owner {
   /** The data directory of the cluster that runs in this window, if one does. */
   readonly directory: string | undefined;
   readonly status: ClusterStatus;
-  onDidChangeStatus(listener: () => void): { dispose(): void };
+  onDidChangeStatus(listener: () => void): Disposable;
   /** Stops the cluster, so that another window can continue it. */
   handOver(): Promise<void>;
 }
@@ -52,10 +54,7 @@ export async function requestCluster(directory: string): Promise<readonly string
  * not do, because network file systems do not report writes of other machines.
  * @param pingWindow resolves when the window responds
  */
-export function serveClusterRequests(
-  owner: Owner,
-  pingWindow: () => PromiseLike<unknown>,
-): { dispose(): void } {
+export function serveClusterRequests(owner: Owner, pingWindow: () => PromiseLike<unknown>): Disposable {
   const disposed = new AbortController();
   const { signal } = disposed;
   let isPolling = false;

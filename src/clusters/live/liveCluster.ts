@@ -3,6 +3,7 @@
  * While nobody watches, nothing is asked. It knows no VS Code.
  */
 
+import { DisposableStore } from '../../base/disposable.ts';
 import { Poller, usualInterval } from '../../base/poller.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
@@ -43,7 +44,7 @@ export class LiveCluster {
   );
   readonly #watchers = new Set<{ readonly shows: ShownTopics }>();
   readonly #listeners = new Set<() => void>();
-  readonly #subscriptions: readonly Listening[];
+  readonly #disposables = new DisposableStore();
   #told: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
   /** undefined until somebody has watched. */
   #parts: ClusterParts | undefined;
@@ -55,10 +56,10 @@ export class LiveCluster {
 
   constructor(clusters: WatchedCluster) {
     this.#clusters = clusters;
-    this.#subscriptions = [
+    this.#disposables.addAll(
       clusters.onDidChange(() => this.#forget()),
       clusters.onDidChangeStatus(() => this.#tell()),
-    ];
+    );
   }
 
   /** Brokers and topics as they were told last, but for what is known better. */
@@ -128,7 +129,7 @@ export class LiveCluster {
 
   dispose(): void {
     this.#poller.dispose();
-    for (const subscription of this.#subscriptions) subscription.dispose();
+    this.#disposables.dispose();
     this.#listeners.clear();
   }
 

@@ -1,4 +1,5 @@
 /** The schemas of the topic that the Messages view reads: which decoder is in force, and what it says of one message. */
+import type { Disposable } from '../../base/disposable.ts';
 import type { Inspected, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -17,7 +18,7 @@ export interface TopicSchemas {
   choose(topic: string, side: Side, messages: readonly string[]): Promise<boolean>;
   open(schema: SchemaInfo): Promise<void>;
   /** The choices of the workspace or a schema file were saved. */
-  onDidSave(listener: () => void): { dispose(): void };
+  onDidSave(listener: () => void): Disposable;
 }
 
 export type InspectedSides = { readonly [side in Side]?: Inspected | undefined };

@@ -2,6 +2,7 @@
  * The host's side of the Messages view: holds the records, the filter and the selection, and tells the webview the stretch of
  * the list that it looks at. It reads while the view is in front of the user, and rests else.
  */
+import type { Disposable } from '../../base/disposable.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byOffset, byTime, type RecordBounds, type RecordOrder } from '../../messages/recordList.ts';
 import type { PanelView } from '../panelProtocol.ts';
@@ -47,7 +48,7 @@ export class RecordsSession implements ViewSession {
   readonly #frame: PanelFrame;
   readonly #shown: ShownInPanel;
   readonly #decoding: RecordsDecoding;
-  readonly #saves: { dispose(): void };
+  readonly #saves: Disposable;
   readonly #uses: RecordUses;
   readonly #deadLetters: DeadLetters;
   readonly #histogram: HistogramWatch;

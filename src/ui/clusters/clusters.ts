@@ -1,6 +1,7 @@
 /** Selects the cluster that all views of this window use: the local one, or one that the user has added. */
 
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { errorMessage } from '../../base/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import { Selection } from '../../clusters/selection.ts';
@@ -30,7 +31,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   readonly #selection = new Selection<RemoteConnection>();
   readonly #connectionChanged = new vscode.EventEmitter<ClusterConnection | undefined>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly onDidChange = this.#connectionChanged.event;
   /** Fires when the status of the local cluster or the selection changes. */
@@ -46,7 +47,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     this.#remotes = remotes;
     this.#workspaceState = workspaceState;
     this.#log = log;
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       this.#connectionChanged,
       this.#statusChanged,
       local.onDidChangeConnection(() => {
@@ -123,7 +124,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   /** @returns false if the connection failed, or if another cluster was selected in the meantime */

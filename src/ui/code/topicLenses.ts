@@ -2,7 +2,9 @@
  * Links above the topic names of source files: who reads the topic and how far behind, or that the cluster has no such
  * topic. `.kafka` files have links of their own, and documentation is left in peace.
  */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { joined, wordsFor } from '../../base/words.ts';
 import type { PlacedName } from '../../lint/control.ts';
 import { readersText } from '../../sidebar/topicFacts.ts';
@@ -20,7 +22,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #watch: TopicWatch;
   readonly #words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
   /** What is on the screen, to draw again only what has changed. */
   #drawn = '';
 
@@ -30,13 +32,14 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     this.#names = names;
     this.#watch = watch;
     const look = () => this.#look();
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       vscode.window.onDidChangeVisibleTextEditors(look),
       vscode.workspace.onDidChangeConfiguration((event) => {
         if (event.affectsConfiguration(section)) look();
       }),
       names.onDidChange(look),
       watch.onDidChange(look),
+      this.#changed,
     );
     look();
   }
@@ -48,8 +51,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
-    this.#changed.dispose();
+    this.#disposables.dispose();
   }
 
   #look(): void {

@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { wordsFor } from '../../base/words.ts';
 import { asyncApiDocument } from '../../naming/asyncApiDocument.ts';
 import { mermaidDiagram } from '../../naming/mermaidDiagram.ts';
@@ -26,7 +27,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   readonly #sources: NameSources;
   readonly #pane = new TreePane(viewId);
   readonly #words = wordsFor(vscode.l10n, vscode.env.language);
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly commands = {
     'eddy.workspaceTopics.open': open,
@@ -46,7 +47,7 @@ export class WorkspaceTopics implements vscode.Disposable {
       if (explorer.isVisible) sources.names.begin();
     };
     const draw = () => this.#draw();
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       this.#pane,
       this.#pane.view.onDidChangeVisibility(draw),
       explorer.onDidChangeVisibility(begin),
@@ -58,7 +59,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   /** Opens a new document with what is known of the topics once all files have been looked at. */

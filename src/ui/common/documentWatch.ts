@@ -2,7 +2,9 @@
  * Calls back for every open document that somebody cares for: when it opens, a typing pause after it changes, when it
  * closes, and for all of them on request.
  */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 
 const typingPause = 250;
 
@@ -17,11 +19,11 @@ interface DocumentWatcher {
 export class DocumentWatch implements vscode.Disposable {
   readonly #watcher: DocumentWatcher;
   readonly #timers = new Map<string, NodeJS.Timeout>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   constructor(watcher: DocumentWatcher) {
     this.#watcher = watcher;
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       vscode.workspace.onDidOpenTextDocument((document) => this.#look(document)),
       vscode.workspace.onDidChangeTextDocument(({ document }) => this.#lookSoon(document)),
       vscode.workspace.onDidCloseTextDocument((document) => this.#forget(document)),
@@ -36,7 +38,7 @@ export class DocumentWatch implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
     for (const timer of this.#timers.values()) {
       clearTimeout(timer);
     }

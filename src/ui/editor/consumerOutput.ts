@@ -2,7 +2,9 @@
  * Where consumers' records are read: a read-only document per consumer, beside the file, which follows its
  * end while the reader is there. What it holds is `recordHistory.ts`'s matter.
  */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import { RecordHistory } from '../../run/recordHistory.ts';
 import type { RecordFormats } from '../../run/recordText.ts';
@@ -82,14 +84,15 @@ export class ConsumerOutput {
 export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #outputs = new Map<string, ConsumerOutput>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly onDidChange = this.#changed.event;
 
   constructor() {
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       vscode.workspace.registerTextDocumentContentProvider(scheme, this),
       vscode.workspace.onDidChangeTextDocument((event) => followEnd(event)),
+      this.#changed,
     );
   }
 
@@ -113,8 +116,7 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
-    this.#changed.dispose();
+    this.#disposables.dispose();
     for (const output of this.#outputs.values()) {
       output.dispose();
     }

@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { inSlices } from '../../base/slices.ts';
 import { callsFunctions, diagnose, examine } from '../../kafkaFile/diagnose.ts';
 import { fixes } from '../../kafkaFile/service/fixes.ts';
@@ -40,7 +41,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   readonly #owner: LensOwner;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile');
   readonly #watch: DocumentWatch;
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   constructor(dependencies: KafkaFileDependencies, templates: Templates, owner: LensOwner) {
     this.#dependencies = dependencies;
@@ -52,10 +53,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       forget: (document) => this.#collection.delete(document.uri),
     });
     const lookAtAll = () => this.#watch.lookAtAll();
-    this.#subscriptions = vscode.Disposable.from(
-      dependencies.topics.onDidChange(lookAtAll),
-      owner.onDidChange(lookAtAll),
-    );
+    this.#disposables.addAll(dependencies.topics.onDidChange(lookAtAll), owner.onDidChange(lookAtAll));
   }
 
   provideCodeActions(
@@ -74,7 +72,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
     this.#watch.dispose();
     this.#collection.dispose();
   }

@@ -2,7 +2,9 @@
  * The variables of the selected cluster in the editor. A secret is asked for when a block first needs it, and is stored for that
  * environments file and that cluster alone.
  */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock, PlacedBlock } from '../../kafkaFile/syntax.ts';
@@ -36,7 +38,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   /** Of blocks that were run one by one, by document. */
   readonly #results = new Map<string, Map<string, BlockResult>>();
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   /** Fires when an environments file or the cluster has changed. */
   readonly onDidChange = this.#changed.event;
@@ -46,7 +48,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     this.#dependencies = dependencies;
     const fire = () => this.#changed.fire();
     const watcher = vscode.workspace.createFileSystemWatcher(`**/${environmentsPath}`);
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       watcher,
       watcher.onDidChange(fire),
       watcher.onDidCreate(fire),
@@ -57,6 +59,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
         this.#results.clear();
         fire();
       }),
+      this.#changed,
     );
   }
 
@@ -128,8 +131,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
-    this.#changed.dispose();
+    this.#disposables.dispose();
   }
 
   #selected(): ClusterName {

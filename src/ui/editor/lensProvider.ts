@@ -1,5 +1,7 @@
 /** Hands the lenses of a `.kafka` file to the editor, and asks it to draw them anew when their state changes. */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { type KafkaFile, placed } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
@@ -27,7 +29,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   readonly #files: OtherFiles;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #timer: NodeJS.Timeout;
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
   #scrolling: NodeJS.Timeout | undefined;
 
   readonly onDidChangeCodeLenses = this.#changed.event;
@@ -46,7 +48,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     this.#owner = owner;
     const fire = () => this.#changed.fire();
     this.#timer = setTimeout(fire, settleMilliseconds);
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       clusters.onDidChange(fire),
       producers.onDidChange(fire),
       consumers.onDidChange(fire),
@@ -59,6 +61,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
       vscode.window.onDidChangeVisibleTextEditors((editors) => {
         for (const { document } of editors) this.#scrolled(document);
       }),
+      this.#changed,
     );
   }
 
@@ -112,8 +115,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   dispose(): void {
     clearTimeout(this.#scrolling);
     clearTimeout(this.#timer);
-    this.#subscriptions.dispose();
-    this.#changed.dispose();
+    this.#disposables.dispose();
   }
 }
 

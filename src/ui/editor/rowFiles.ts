@@ -1,7 +1,9 @@
 /** What lenses and checks say of the files that `-- @messages:` names. A file is read again only when it has changed. */
+
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { readRowFile } from '../../run/rowFile.ts';
 import { fileAccessOf } from '../schemas/encoders.ts';
 
@@ -12,7 +14,7 @@ type RowSummary =
 export class RowFiles implements vscode.Disposable {
   readonly #known = new Map<string, { readonly stamp: string; readonly summary: Promise<RowSummary> }>();
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   /** Fires when a file that was asked about has changed. */
   readonly onDidChange = this.#changed.event;
@@ -20,10 +22,11 @@ export class RowFiles implements vscode.Disposable {
   constructor() {
     const watcher = vscode.workspace.createFileSystemWatcher('**/*.{csv,tsv,jsonl,ndjson,json}');
     const changed = ({ fsPath }: vscode.Uri) => this.#known.has(fsPath) && this.#changed.fire();
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       watcher,
       ...[watcher.onDidChange, watcher.onDidCreate, watcher.onDidDelete].map((event) => event(changed)),
       vscode.workspace.onDidSaveTextDocument(({ uri }) => changed(uri)),
+      this.#changed,
     );
   }
 
@@ -43,7 +46,6 @@ export class RowFiles implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
-    this.#changed.dispose();
+    this.#disposables.dispose();
   }
 }

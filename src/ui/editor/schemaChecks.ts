@@ -5,6 +5,7 @@
 
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { EncoderFailure, TopicEncoder, ToRegister } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
@@ -52,7 +53,7 @@ export class SchemaChecks
   readonly #recent = new RecentEncoders();
   /** The last look at each document: an earlier one may end after it. */
   readonly #looks = new WeakMap<vscode.TextDocument, symbol>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly commands: Required<Pick<Handlers, typeof registerCommand | typeof openCommand>>;
 
@@ -73,7 +74,7 @@ export class SchemaChecks
       [openCommand]: (start, side) => this.#open(start, side),
     };
     const language = { language: languageId };
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       watch,
       this.#collection,
       owner.onDidChange(lookAnew),
@@ -116,7 +117,7 @@ export class SchemaChecks
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   async #open(start: unknown, side: unknown): Promise<void> {

@@ -2,7 +2,9 @@
  * The views of the side bar: watches the cluster while one of them is visible. What their rows show is decided by `clusterTree` and
  * `groupsTree`; what can be done with them by the topic, group and cluster commands.
  */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { type Words, wordsFor } from '../../base/words.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
@@ -49,7 +51,7 @@ export class Explorer implements vscode.Disposable {
   readonly #words: Words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
   readonly #clusterPane = new TreePane(viewId);
   readonly #groupPane = new TreePane(groupsViewId);
-  readonly #disposables: vscode.Disposable[];
+  readonly #disposables = new DisposableStore();
   /** While one of the views is visible. */
   #watching: Listening | undefined;
   #showInternal: boolean;
@@ -78,7 +80,7 @@ export class Explorer implements vscode.Disposable {
       sort: memory.get(sortKey, 'name'),
       pinned: new Set(memory.get<readonly string[]>(pinnedKey, [])),
     };
-    this.#disposables = [
+    this.#disposables.addAll(
       this.#clusterPane,
       this.#groupPane,
       this.#clusterPane.view.onDidChangeVisibility(() => this.#watch()),
@@ -99,7 +101,7 @@ export class Explorer implements vscode.Disposable {
       this.#clusterPane.onDidList(({ id, subject }) => {
         if (id === schemasId || id === `subject ${subject}`) void this.registry.open(subject);
       }),
-    ];
+    );
     void vscode.commands.executeCommand('setContext', internalKey, this.#showInternal);
     this.#draw();
     this.#watch();
@@ -173,7 +175,7 @@ export class Explorer implements vscode.Disposable {
 
   dispose(): void {
     this.#watching?.dispose();
-    vscode.Disposable.from(...this.#disposables).dispose();
+    this.#disposables.dispose();
   }
 
   async #arrange(change: Partial<Arrangement>): Promise<void> {

@@ -1,5 +1,7 @@
 /** Says once when a topic comes back that was deleted here, and who had it created. */
+
 import * as vscode from 'vscode';
+import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { ReturnedTopics } from '../../clusters/live/returnedTopics.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -7,11 +9,11 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 export class ReturnNotice implements vscode.Disposable {
   readonly #live: LiveCluster;
   readonly #returned = new ReturnedTopics();
-  readonly #subscriptions: readonly { dispose(): void }[];
+  readonly #disposables = new DisposableStore();
 
   constructor(live: LiveCluster, clusters: ClusterAccess) {
     this.#live = live;
-    this.#subscriptions = [
+    this.#disposables.addAll(
       clusters.onDidChange(() => this.#returned.clear()),
       live.onDidChange(() => {
         const own = clusters.current?.service.ownTopics;
@@ -29,7 +31,7 @@ export class ReturnNotice implements vscode.Disposable {
           );
         }
       }),
-    ];
+    );
   }
 
   /** To be called before they are gone. */
@@ -38,6 +40,6 @@ export class ReturnNotice implements vscode.Disposable {
   }
 
   dispose(): void {
-    for (const subscription of this.#subscriptions) subscription.dispose();
+    this.#disposables.dispose();
   }
 }

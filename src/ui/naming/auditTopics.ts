@@ -5,6 +5,7 @@
 
 import { setImmediate as turn } from 'node:timers/promises';
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { wordsFor } from '../../base/words.ts';
 import { type Audit, auditing } from '../../naming/audit.ts';
 import { type AuditFormat, type AuditSource, auditText } from '../../naming/auditExport.ts';
@@ -30,7 +31,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
   /** By the document's path: the last one of each cluster. */
   readonly #reports = new Map<string, Report>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly onDidChange = this.#changed.event;
   readonly commands = {
@@ -40,7 +41,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
 
   constructor(conventions: Conventions) {
     this.#conventions = conventions;
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       this.#changed,
       vscode.workspace.registerTextDocumentContentProvider(scheme, this),
     );
@@ -66,7 +67,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   async #run({ service }: TargetOf<'cluster'>): Promise<void> {

@@ -4,6 +4,7 @@
  */
 
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { LineIndex } from '../../base/lineIndex.ts';
 import { check } from '../../naming/check.ts';
 import type { Convention, Finding, NameContext, TopicOrigin } from '../../naming/convention.ts';
@@ -29,7 +30,7 @@ export class Conventions implements vscode.Disposable {
   readonly #settings = new Map<string, Convention>();
   readonly #problems = vscode.languages.createDiagnosticCollection('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
   /** Until the first scan, only the name of the workspace folder is known. */
   #origins = new TopicOrigins(
     (vscode.workspace.workspaceFolders ?? []).map((folder) => scannedFolder(folder)),
@@ -47,7 +48,7 @@ export class Conventions implements vscode.Disposable {
   readonly onDidChange = this.#changed.event;
 
   constructor() {
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       this.#changed.event(() => {
         this.#said = undefined;
       }),
@@ -158,7 +159,7 @@ export class Conventions implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
     for (const { watcher } of this.#folders.values()) watcher.dispose();
     this.#problems.dispose();
     this.#changed.dispose();

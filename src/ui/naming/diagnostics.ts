@@ -1,5 +1,7 @@
 /** What the linter says, in the editor and in Problems: every finding where its segment stands. It decides nothing. */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { Finding, Severity } from '../../naming/convention.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
@@ -13,7 +15,7 @@ export class NamingDiagnostics implements vscode.Disposable {
   readonly #sources: NameSources;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.naming');
   readonly #watch: DocumentWatch;
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   constructor(sources: NameSources) {
     this.#sources = sources;
@@ -22,7 +24,7 @@ export class NamingDiagnostics implements vscode.Disposable {
       look: (document) => this.#look(document),
       forget: ({ uri }) => this.#show(uri),
     });
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       sources.topics.onDidChange(() => this.#watch.lookAtAll()),
       sources.conventions.onDidChange(() => this.#watch.lookAtAll()),
       sources.names.onDidChange((files) => {
@@ -32,7 +34,7 @@ export class NamingDiagnostics implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
     this.#watch.dispose();
     this.#collection.dispose();
   }

@@ -1,6 +1,7 @@
 /** Shows in the status bar that the search for topic names failed or left files out. It is hidden otherwise. */
 
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
@@ -13,7 +14,7 @@ export class IncompleteStatus implements vscode.Disposable {
     'eddy.naming.incomplete',
     vscode.StatusBarAlignment.Left,
   );
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly commands = { [command]: () => this.#showDetails() } satisfies Handlers;
 
@@ -21,14 +22,14 @@ export class IncompleteStatus implements vscode.Disposable {
     this.#names = names;
     this.#item.name = vscode.l10n.t('Topic names');
     this.#item.command = command;
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       this.#item,
       names.onDidChange(() => this.#update()),
     );
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   #gaps(): { readonly files: readonly vscode.Uri[]; readonly failure: string | undefined } {

@@ -1,15 +1,17 @@
 /** Says in the status of the language, where one looks who misses a warning, that the file in front is not looked through. */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 export class UncheckedStatus implements vscode.Disposable {
   readonly #names: WorkspaceNames;
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
   #item: vscode.LanguageStatusItem | undefined;
 
   constructor(names: WorkspaceNames) {
     this.#names = names;
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       names.onDidChange(() => this.#show()),
       vscode.window.onDidChangeActiveTextEditor(() => this.#show()),
     );
@@ -17,7 +19,7 @@ export class UncheckedStatus implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
     this.#item?.dispose();
   }
 

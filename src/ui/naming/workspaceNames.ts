@@ -2,7 +2,9 @@
  * The topic names of the workspace: what the linter's thread finds in open documents as they are typed, and in all other
  * files. A folder is looked through once something in it names a topic, a team config says so, or somebody asks.
  */
+
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../base/disposable.ts';
 import { inSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
 import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
@@ -69,7 +71,7 @@ export class WorkspaceNames implements vscode.Disposable {
   readonly #log: vscode.LogOutputChannel;
   readonly #folders = new Map<string, KnownFolder>();
   readonly #changed = new vscode.EventEmitter<readonly vscode.Uri[]>();
-  readonly #subscriptions: vscode.Disposable[] = [];
+  readonly #disposables = new DisposableStore();
   readonly #watch: DocumentWatch;
   /** Of all folders: one may publish what another one reads. */
   #oneSided: ReturnType<typeof oneSidedTopics> = new Map();
@@ -90,12 +92,13 @@ export class WorkspaceNames implements vscode.Disposable {
     });
     const files = vscode.workspace.createFileSystemWatcher('**/*');
     const changed = (uri: vscode.Uri) => this.#changedOnDisk(uri);
-    this.#subscriptions.push(
+    this.#disposables.addAll(
       files,
       files.onDidChange(changed),
       files.onDidCreate(changed),
       files.onDidDelete(changed),
       conventions.onDidChange(() => this.#judgeAnew()),
+      this.#changed,
     );
     this.#judgeAnew();
   }
@@ -190,8 +193,7 @@ export class WorkspaceNames implements vscode.Disposable {
   dispose(): void {
     clearTimeout(this.#timer);
     this.#watch.dispose();
-    vscode.Disposable.from(...this.#subscriptions).dispose();
-    this.#changed.dispose();
+    this.#disposables.dispose();
     void this.#thread.close();
   }
 

@@ -12,7 +12,7 @@ const typingPauseMs = 300;
 
 export class TestTree implements vscode.Disposable {
   readonly #controller: vscode.TestController;
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
   readonly #edited = new Set<vscode.Uri>();
   #timer: NodeJS.Timeout | undefined;
 
@@ -22,7 +22,7 @@ export class TestTree implements vscode.Disposable {
     const watcher = workspace.createFileSystemWatcher(pattern);
     // A folder that is deleted or renamed is one event, with the name of the folder.
     const deletions = workspace.createFileSystemWatcher('**', true, true, false);
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       watcher,
       deletions,
       watcher.onDidCreate((uri) => this.#read(uri)),
@@ -67,7 +67,7 @@ export class TestTree implements vscode.Disposable {
 
   dispose(): void {
     clearTimeout(this.#timer);
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   #readSoon(document: vscode.TextDocument): void {

@@ -2,8 +2,10 @@
  * Fetches the facts for a place in a `.kafka` file from the block's cluster and the workspace. Answers are kept for a moment, and
  * typing never waits long for one: what is late or fails is left out. The tree tells when a cluster does not answer.
  */
+
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
+import { DisposableStore } from '../../../base/disposable.ts';
 import { wordsFor } from '../../../base/words.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
@@ -46,7 +48,7 @@ export class FactFinder implements vscode.Disposable {
   readonly #dependencies: KafkaFileDependencies;
   readonly #environments: WorkspaceEnvironments;
   readonly #recent = new Map<string, Promise<unknown>>();
-  readonly #subscriptions: vscode.Disposable;
+  readonly #disposables = new DisposableStore();
 
   readonly #finders: Finders = {
     now: () => Date.now(),
@@ -77,7 +79,7 @@ export class FactFinder implements vscode.Disposable {
     this.#dependencies = dependencies;
     this.#environments = environments;
     const forget = () => this.#recent.clear();
-    this.#subscriptions = vscode.Disposable.from(
+    this.#disposables.addAll(
       dependencies.clusters.onDidChange(forget),
       dependencies.topics.onDidChange(forget),
     );
@@ -103,7 +105,7 @@ export class FactFinder implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#subscriptions.dispose();
+    this.#disposables.dispose();
   }
 
   #question(uri: vscode.Uri, context: Context): Question {
