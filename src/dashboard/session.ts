@@ -3,9 +3,10 @@
  * visible. It outlives a panel that is closed, and all that goes on in it. It knows VS Code only through `SessionDependencies`,
  * so that it runs in a plain test.
  */
+import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { ClusterInfo } from '../client/model.ts';
-import type { Listening, LiveCluster } from '../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import { withPatience } from '../clusters/live/patience.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
 import { summaryOf } from './clusterSummary.ts';
@@ -49,9 +50,9 @@ interface SessionDependencies
 export class PanelSession implements PanelFrame {
   readonly #to: SessionDependencies;
   readonly #views: readonly ViewSession[];
-  readonly #listening: Listening;
+  readonly #listening: Disposable;
   /** While the panel is visible. */
-  #watching: Listening | undefined;
+  #watching: Disposable | undefined;
   #connection: SessionConnection | undefined;
   #view: PanelView = 'publish';
   #visible = true;

@@ -1,10 +1,11 @@
 /** The lessons as they are taken: keeps the open one up to date with the live cluster, and carries out its buttons. It knows no VS Code. */
 
+import type { Disposable } from '../base/disposable.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../client/errors.ts';
-import type { Listening, LiveCluster } from '../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import type { Memory } from '../dashboard/messages/savedFilters.ts';
 import type { ShownInPanel } from '../dashboard/shownInPanel.ts';
 import type { LearnRequest } from './learnProtocol.ts';
@@ -41,7 +42,7 @@ export class Learning {
   readonly #written = new WrittenMessages();
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
-  readonly #listening: Listening;
+  readonly #listening: Disposable;
   /** The last that begins or ends a lesson: the next waits for it. */
   #turn: Promise<void> = Promise.resolve();
   #run: LessonRun | undefined;
@@ -50,7 +51,7 @@ export class Learning {
   #seenAt = 0;
   /** Nobody has seen the lesson for a while. */
   #isTrafficPaused = false;
-  #watching: Listening | undefined;
+  #watching: Disposable | undefined;
   #endLooks: (() => void) | undefined;
 
   constructor(dependencies: LearningDependencies) {

@@ -6,7 +6,7 @@ import { LineIndex, lineNumberAt } from '../base/lineIndex.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { rowsOf } from '../messages/csvText.ts';
 import { type JsonNode, type JsonString, objectNode, parseJson, stringNode } from '../schema/exactJson.ts';
-import { lineAt, readTextFile } from './textFile.ts';
+import { readTextFile } from './textFile.ts';
 
 interface FileRow {
   /** From 1. */

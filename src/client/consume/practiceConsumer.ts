@@ -3,6 +3,7 @@
  * its time, so that lag, rebalances and idle members can be seen without writing an application.
  */
 
+import { Emitter, type Event } from '../../base/emitter.ts';
 import { byTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { GroupProtocol } from '../groups/membership.ts';
@@ -60,7 +61,7 @@ export interface PracticeConsumer {
   readonly options: PracticeConsumerOptions;
   readonly state: PracticeState;
   /** Called after every change of `state` (many times a second while consuming). Returns how to stop that. */
-  onChange(listener: (state: PracticeState) => void): () => void;
+  readonly onChange: Event<PracticeState>;
   setMessagesPerSecond(rate: number): void;
   /** Stops like a crash: no LeaveGroup, nothing more committed; the coordinator notices by session timeout. */
   kill(): Promise<void>;
@@ -76,7 +77,8 @@ export const startPracticeConsumer: StartPracticeConsumer = (options) => new Run
 class RunningPracticeConsumer implements PracticeConsumer {
   readonly options: PracticeConsumerOptions;
   readonly #pacer: Pacer;
-  readonly #listeners = new Set<(state: PracticeState) => void>();
+  readonly #changed = new Emitter<PracticeState>();
+  readonly onChange = this.#changed.event;
   readonly #reader: Promise<GroupReader | undefined>;
   #state: PracticeState;
 
@@ -97,11 +99,6 @@ class RunningPracticeConsumer implements PracticeConsumer {
 
   get state(): PracticeState {
     return this.#state;
-  }
-
-  onChange(listener: (state: PracticeState) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
   }
 
   setMessagesPerSecond(rate: number): void {
@@ -185,8 +182,6 @@ class RunningPracticeConsumer implements PracticeConsumer {
 
   #update(change: Partial<PracticeState>): void {
     this.#state = { ...this.#state, ...change };
-    for (const listener of this.#listeners) {
-      listener(this.#state);
-    }
+    this.#changed.fire(this.#state);
   }
 }

@@ -3,7 +3,8 @@
  * While nobody watches, nothing is asked. It knows no VS Code.
  */
 
-import { DisposableStore } from '../../base/disposable.ts';
+import { type Disposable, DisposableStore } from '../../base/disposable.ts';
+import { Emitter } from '../../base/emitter.ts';
 import { Poller, usualInterval } from '../../base/poller.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
@@ -19,13 +20,9 @@ export interface WatchedCluster {
   readonly remote: object | undefined;
   /** Set while it is the embedded one. */
   readonly own: { readonly nodes: readonly NodeStatus[] } | undefined;
-  onDidChange(listener: () => void): Listening;
+  onDidChange(listener: () => void): Disposable;
   /** The embedded one has started or ended, or one of its nodes has. */
-  onDidChangeStatus(listener: () => void): Listening;
-}
-
-export interface Listening {
-  dispose(): void;
+  onDidChangeStatus(listener: () => void): Disposable;
 }
 
 /** The topics whose offsets somebody shows: there may be ten thousand. */
@@ -43,7 +40,7 @@ export class LiveCluster {
     () => (this.#clusters.remote === undefined ? usualInterval : remoteInterval),
   );
   readonly #watchers = new Set<{ readonly shows: ShownTopics }>();
-  readonly #listeners = new Set<() => void>();
+  readonly #changed = new Emitter();
   readonly #disposables = new DisposableStore();
   #told: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
   /** undefined until somebody has watched. */
@@ -78,13 +75,10 @@ export class LiveCluster {
   }
 
   /** Calls back when something was read or could not be, when the cluster is another one, or none, and when its status changes. */
-  readonly onDidChange = (listener: () => void): Listening => {
-    this.#listeners.add(listener);
-    return { dispose: () => void this.#listeners.delete(listener) };
-  };
+  readonly onDidChange = this.#changed.event;
 
   /** Reads at once, and then again and again until the answer is disposed of. */
-  watch(shows: ShownTopics = () => []): Listening {
+  watch(shows: ShownTopics = () => []): Disposable {
     const watcher = { shows };
     this.#watchers.add(watcher);
     this.#poller.setActive(true);
@@ -130,7 +124,7 @@ export class LiveCluster {
   dispose(): void {
     this.#poller.dispose();
     this.#disposables.dispose();
-    this.#listeners.clear();
+    this.#changed.dispose();
   }
 
   async #look(): Promise<boolean> {
@@ -205,6 +199,6 @@ export class LiveCluster {
         at: this.#told.at,
         withoutMajority: !hasMajority(cluster, nodes),
       };
-    for (const listener of this.#listeners) listener();
+    this.#changed.fire();
   }
 }

@@ -1,7 +1,7 @@
 /** What went on when the window closed or was reloaded, which ends it: the next window can say so. It knows no VS Code. */
 
+import type { Disposable } from '../../base/disposable.ts';
 import type { Activities, Activity } from './activities.ts';
-import type { Listening } from './liveCluster.ts';
 
 const key = 'eddy.activities';
 
@@ -14,7 +14,7 @@ interface Memory {
 export class StoppedActivities {
   /** Those of the window before. */
   readonly stopped: readonly Activity[];
-  readonly #listening: Listening;
+  readonly #listening: Disposable;
 
   constructor(activities: Activities, memory: Memory) {
     this.stopped = memory.get<readonly Activity[]>(key) ?? [];

@@ -1,5 +1,5 @@
 /** The host's side of the strip that says what the example does. */
-import type { Listening } from '../../clusters/live/liveCluster.ts';
+import type { Disposable } from '../../base/disposable.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
 import type { Example } from './example.ts';
 import { type ExampleAction, exampleRequest } from './exampleProtocol.ts';
@@ -13,7 +13,7 @@ export interface ExampleSessionDependencies {
 export class ExampleSession implements ViewSession {
   readonly #frame: PanelFrame;
   readonly #to: ExampleSessionDependencies;
-  readonly #listening: Listening;
+  readonly #listening: Disposable;
 
   constructor(frame: PanelFrame, dependencies: ExampleSessionDependencies) {
     this.#frame = frame;

@@ -1,9 +1,10 @@
 /** The host's side of the Groups view: samples the watched group, and holds the practice consumers. */
+import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
-import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { Watch } from '../panelProtocol.ts';
 import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import type { ProtocolSupport } from './groupsProtocol.ts';
@@ -41,7 +42,7 @@ export class GroupsSession implements ViewSession {
   readonly #to: GroupsDependencies;
   readonly #watcher = new GroupWatcher();
   readonly #pool: PracticePool;
-  readonly #listening: Listening;
+  readonly #listening: Disposable;
   /** Groups that practice consumers may join without asking again: their own, and those that somebody has agreed to. */
   readonly #agreed = new Set<string>();
   #watch: Watch = { group: '', topic: '' };

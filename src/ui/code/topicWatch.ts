@@ -2,9 +2,11 @@
  * What the connected cluster knows of the topics that are on the screen. It never creates a topic, and asks nothing while no source
  * file that names one is visible.
  */
+
 import * as vscode from 'vscode';
+import type { Disposable } from '../../base/disposable.ts';
 import { asOfText, noMajorityText, type Words } from '../../base/words.ts';
-import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { factsOf, type TopicFacts } from '../../sidebar/topicFacts.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
@@ -12,9 +14,9 @@ export class TopicWatch implements vscode.Disposable {
   readonly #live: LiveCluster;
   readonly #clusters: ClusterAccess;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscription: Listening;
+  readonly #subscription: Disposable;
   /** While any topic is wanted. */
-  #watching: Listening | undefined;
+  #watching: Disposable | undefined;
   #wanted: ReadonlySet<string> = new Set();
   #facts: ReadonlyMap<string, TopicFacts> | undefined;
 

@@ -4,12 +4,12 @@
  */
 
 import * as vscode from 'vscode';
-import { DisposableStore } from '../../base/disposable.ts';
+import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { type Words, wordsFor } from '../../base/words.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { RegistryWatch, schemasTopic } from '../../clusters/live/registryWatch.ts';
 import type { KnownAcls } from '../../sidebar/aclItems.ts';
 import {
@@ -53,7 +53,7 @@ export class Explorer implements vscode.Disposable {
   readonly #groupPane = new TreePane(groupsViewId);
   readonly #disposables = new DisposableStore();
   /** While one of the views is visible. */
-  #watching: Listening | undefined;
+  #watching: Disposable | undefined;
   #showInternal: boolean;
   #arrangement: Arrangement;
   /** By the row they are below. */

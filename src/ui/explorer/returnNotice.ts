@@ -1,7 +1,7 @@
 /** Says once when a topic comes back that was deleted here, and who had it created. */
 
 import * as vscode from 'vscode';
-import { type Disposable, DisposableStore } from '../../base/disposable.ts';
+import { DisposableStore } from '../../base/disposable.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { ReturnedTopics } from '../../clusters/live/returnedTopics.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';

@@ -2,16 +2,18 @@
  * The topic names of the connected cluster: collisions, near-duplicates, unknown topics and pick lists are answered from here. It
  * never creates a topic, and asks only when somebody wants to know.
  */
+
 import * as vscode from 'vscode';
+import type { Disposable } from '../../base/disposable.ts';
 import type { TopicInfo } from '../../client/model.ts';
-import type { Listening, LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 
 const freshMilliseconds = 3000;
 
 export class KnownTopics implements vscode.Disposable {
   readonly #live: LiveCluster;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #subscription: Listening;
+  readonly #subscription: Disposable;
   #names: readonly string[] | undefined;
 
   /** Fires when the set of names has changed. */
