@@ -2,7 +2,7 @@
  * The open connections to a cluster, and what it looked like a moment ago. Everything the client does builds
  * on this; it must not know what it is asked for.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { pollUntil, retry } from '../base/retry.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
 import { describeEveryTopic } from './connection/everyTopic.ts';
@@ -76,23 +76,22 @@ export class OpenCluster {
     isQuestion = false,
   ): Promise<Answer> {
     let mayBeDone = false;
-    for (let attempt = 0; ; attempt++) {
-      const known = isQuestion && attempt === 0 ? this.#recent?.cluster : undefined;
-      const cluster = known ?? (await this.metadata());
-      const controller =
-        cluster.brokers.find((broker) => broker.id === cluster.controllerId) ?? cluster.brokers[0];
-      try {
-        return await send(controller ?? { host: '', port: 0 }, mayBeDone);
-      } catch (error) {
-        const moved =
-          error instanceof KafkaError && (error.name === 'NOT_CONTROLLER' || error.name === 'NETWORK');
-        if (!moved || attempt >= 4) {
-          throw error;
-        }
-        mayBeDone ||= error.name === 'NETWORK';
-        await sleep(300);
-      }
-    }
+    let isSent = false;
+    const sendOnce = async (attempt: number): Promise<Answer> => {
+      isSent = false;
+      const known = isQuestion && attempt === 1 ? this.#recent?.cluster : undefined;
+      const { brokers, controllerId } = known ?? (await this.metadata());
+      const controller = brokers.find((broker) => broker.id === controllerId) ?? brokers[0];
+      isSent = true;
+      return await send(controller ?? { host: '', port: 0 }, mayBeDone);
+    };
+    const isRetriable = (error: unknown): boolean => {
+      // A failed metadata request has already tried every broker.
+      if (!isSent || !(error instanceof KafkaError)) return false;
+      mayBeDone ||= error.name === 'NETWORK';
+      return error.name === 'NOT_CONTROLLER' || error.name === 'NETWORK';
+    };
+    return await retry(sendOnce, { maxAttempts: 5, delayMs: 300, signal: this.wire.signal, isRetriable });
   }
 
   /**
@@ -100,12 +99,8 @@ export class OpenCluster {
    * answers now.
    */
   async settled(done: (cluster: ClusterInfo) => boolean): Promise<void> {
-    const deadline = Date.now() + settleTimeout;
-    while (Date.now() < deadline) {
-      const cluster = await this.metadata().catch(() => undefined);
-      if (cluster !== undefined && done(cluster)) return;
-      await sleep(50);
-    }
+    const isSettled = () => this.metadata().then(done, () => false);
+    await pollUntil(isSettled, { timeoutMs: settleTimeout, delayMs: 50, signal: this.wire.signal });
   }
 
   async close(): Promise<void> {

@@ -1,5 +1,5 @@
 /** Configs of topics and brokers: what holds, where it comes from, and how to change it. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { pollUntil } from '../../base/retry.ts';
 import { describeConfigsApi } from '../../protocol/messages/describeConfigs.ts';
 import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
@@ -224,8 +224,7 @@ async function seen(
   const ofBroker = resourceName === '' ? 'dynamic-default-broker' : 'dynamic-broker';
   const source = resourceType === resourceTypes.topic ? 'dynamic-topic' : ofBroker;
   const names = [...Object.keys(change.set ?? {}), ...(change.delete ?? [])];
-  const deadline = Date.now() + settleTimeout;
-  while (Date.now() < deadline) {
+  const isApplied = async (): Promise<boolean> => {
     const [result] = await describe(wire, from, resourceType, [resourceName], { names });
     const own = new Map(
       configEntries(result?.configs ?? [])
@@ -235,9 +234,9 @@ async function seen(
     const isSet = ([name, value]: readonly [string, string]): boolean =>
       own.get(name)?.sensitive === true || own.get(name)?.value === value;
     const isDeleted = (name: string): boolean => !own.has(name);
-    if (Object.entries(change.set ?? {}).every(isSet) && (change.delete ?? []).every(isDeleted)) return;
-    await sleep(50);
-  }
+    return Object.entries(change.set ?? {}).every(isSet) && (change.delete ?? []).every(isDeleted);
+  };
+  await pollUntil(isApplied, { timeoutMs: settleTimeout, delayMs: 50, signal: wire.signal });
 }
 
 async function brokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {

@@ -1,5 +1,5 @@
 /** Transactions that have not ended: which there are, told by their coordinators, and how one is ended from outside. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
 import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
@@ -24,9 +24,7 @@ const transactionKey = 1;
 /** Of the producer that takes the place of the old one, and never writes. So long Kafka's coordinator also waits for its own log. */
 const transactionTimeoutMs = 30_000;
 
-const attempts = 40;
-/** Milliseconds. */
-const retryDelay = 250;
+const retryLimits = { maxAttempts: 40, delayMs: 250 };
 
 export async function describeOpenTransactions(
   open: OpenCluster,
@@ -66,16 +64,13 @@ async function openAt(
 
 /** As Kafka's `forceTerminateTransaction`: a new producer begins with the transactional id, which ends what the old one has left. */
 export async function abortTransaction({ wire }: OpenCluster, transactionalId: string): Promise<void> {
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await replaceProducer(wire, transactionalId);
-    } catch (reason) {
-      const error = toKafkaError(reason);
-      // The coordinator says CONCURRENT_TRANSACTIONS until every partition has the end of the transaction.
-      if (!error.retriable || attempt >= attempts) throw error;
-      await sleep(retryDelay);
-    }
-  }
+  // The coordinator returns CONCURRENT_TRANSACTIONS until every partition has the transaction marker.
+  const isRetriable = (error: unknown) => toKafkaError(error).retriable;
+  await retry(() => replaceProducer(wire, transactionalId), {
+    ...retryLimits,
+    signal: wire.signal,
+    isRetriable,
+  });
 }
 
 async function replaceProducer(wire: Wire, transactionalId: string): Promise<void> {

@@ -2,7 +2,7 @@
  * Asks each partition's leader, all leaders at once, and puts the answers together. A partition whose leader
  * moves meanwhile is asked again; one that fails for good does not keep the others from answering.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { pollUntil } from '../../base/retry.ts';
 import type { PartitionFailure, PartitionParts } from '../adminService.ts';
 import { type Operation, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, TopicPartition } from '../model.ts';
@@ -10,9 +10,7 @@ import type { OpenCluster } from '../openCluster.ts';
 import { byBroker, leaderOf, partitionKey, topicInfoOf } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
-const attempts = 4;
-/** Milliseconds. */
-const retryDelay = 250;
+const retryLimits = { maxAttempts: 4, delayMs: 250 };
 const unknownTopicOrPartition = 3;
 const leaderNotAvailable = 5;
 
@@ -25,23 +23,23 @@ export async function askLeaders<Item extends TopicPartition, Answer extends Top
   const answers: Answer[] = [];
   const failures: PartitionFailure[] = [];
   let waiting = items;
-  for (let attempt = 1; waiting.length > 0; attempt++) {
+  const runRound = async (attempt: number): Promise<boolean> => {
+    if (attempt > 1) await open.metadata();
     const round = await askOnce(open, waiting, ask);
     answers.push(...round.items);
     const again = new Set<string>();
     for (const failure of round.failures) {
-      if (failure.error.retriable && attempt < attempts) {
+      if (failure.error.retriable && attempt < retryLimits.maxAttempts) {
         again.add(partitionKey(failure.topic, failure.partition));
       } else {
         failures.push(failure);
       }
     }
     waiting = waiting.filter((item) => again.has(partitionKey(item.topic, item.partition)));
-    if (waiting.length > 0) {
-      await sleep(retryDelay);
-      await open.metadata();
-    }
-  }
+    return waiting.length === 0;
+  };
+  const { signal } = open.wire;
+  if (items.length > 0 && !(await pollUntil(runRound, { ...retryLimits, signal }))) signal.throwIfAborted();
   return { items: answers, failures };
 }
 

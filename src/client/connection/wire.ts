@@ -2,6 +2,7 @@
  * Requests to brokers over one connection to each, at the highest version that both sides know. An answer that carries error
  * codes is still an answer: it is returned, and who asked reads the codes. It does not retry.
  */
+import { setMaxListeners } from 'node:events';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { brokerError, type KafkaError, localError, type Permission, toKafkaError } from '../errors.ts';
 import type { ClusterProfile } from '../model.ts';
@@ -30,7 +31,9 @@ export class Wire {
   readonly #options: WireOptions;
   readonly #connections = new Map<string, BrokerConnection>();
   readonly #unreachable = new Set<string>();
-  #closed = false;
+  readonly #closing = new AbortController();
+  /** Aborted with the error `CLOSED` when the wire is closed. It cancels retries. */
+  readonly signal = this.#closing.signal;
   /** Where requests to any broker go first. */
   preferred: BrokerAddress | undefined;
   /** The one that was reached last. */
@@ -39,6 +42,8 @@ export class Wire {
   constructor(profile: ClusterProfile, options: WireOptions) {
     this.#profile = profile;
     this.#options = options;
+    // Any number of requests may wait for a retry at the same time.
+    setMaxListeners(0, this.signal);
   }
 
   /**
@@ -102,12 +107,12 @@ export class Wire {
   }
 
   get closed(): boolean {
-    return this.#closed;
+    return this.signal.aborted;
   }
 
   /** Requests that wait for an answer fail with `CLOSED`. */
   async close(): Promise<void> {
-    this.#closed = true;
+    this.#closing.abort(localError('CLOSED', 'The connection to the cluster was closed.'));
     for (const connection of this.#connections.values()) connection.close();
     this.#connections.clear();
   }
@@ -142,7 +147,7 @@ export class Wire {
   }
 
   async #connectTo(address: BrokerAddress): Promise<BrokerConnection> {
-    if (this.#closed) throw localError('CLOSED', 'The connection to the cluster was closed.');
+    this.signal.throwIfAborted();
     const key = keyOf(address);
     const known = this.#connections.get(key);
     const connection = known?.isUsable === true ? known : this.#open(address);

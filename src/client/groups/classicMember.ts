@@ -2,6 +2,7 @@
  * A member of a classic group: JoinGroup, SyncGroup and Heartbeat. The members assign the partitions among themselves, and
  * all of them stop for that.
  */
+import { pause } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../protocol/messages/joinGroup.ts';
@@ -16,7 +17,7 @@ import {
   encodeAssignment,
   encodeSubscription,
 } from './consumerProtocol.ts';
-import { Heartbeats, type MemberLink, type MemberProtocol, pause } from './memberProtocol.ts';
+import { Heartbeats, type MemberLink, type MemberProtocol } from './memberProtocol.ts';
 import { rangeAssign } from './rangeAssignor.ts';
 
 /** Only `range`: every client that lets its users choose has it, so it can share a group with them. */

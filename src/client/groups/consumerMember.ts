@@ -2,12 +2,14 @@
  * A member of a group of the new protocol (KIP-848): one request, ConsumerGroupHeartbeat, says what it has and hears what it
  * shall have. The coordinator assigns, and gives a partition to its next owner when the one before has said that it is free.
  */
+
 import { randomUUID } from 'node:crypto';
+import { pause } from '../../base/retry.ts';
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { describeCluster } from '../connection/metadata.ts';
 import type { TopicPartition } from '../model.ts';
-import { Heartbeats, type MemberLink, type MemberProtocol, pause } from './memberProtocol.ts';
+import { Heartbeats, type MemberLink, type MemberProtocol } from './memberProtocol.ts';
 
 type Answer = Decoded<typeof consumerGroupHeartbeatApi.response>;
 type Assigned = NonNullable<Answer['assignment']>['topicPartitions'];

@@ -1,7 +1,7 @@
 /**
  * What changes groups from outside: their offsets, their members, their existence. It acts as nobody's member.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
@@ -16,9 +16,7 @@ import { KafkaError, type Operation, toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { Coordinator, coordinatorErrors } from './coordinator.ts';
 
-const attempts = 8;
-/** Milliseconds. */
-const retryDelay = 300;
+const retryLimits = { maxAttempts: 8, delayMs: 300 };
 
 /** Somebody who is no member: Kafka then wants the group to have none at all. */
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
@@ -117,17 +115,16 @@ export async function atCoordinator<Answer>(
 ): Promise<Answer> {
   const coordinator = new Coordinator(wire, groupId, operation);
   let mayBeDone = false;
-  for (let attempt = 1; ; attempt++) {
-    try {
-      return await ask(coordinator, mayBeDone);
-    } catch (reason) {
-      const error = toKafkaError(reason);
-      const moved = coordinatorErrors.has(error.name) || error.name === 'NETWORK';
-      if (!moved || attempt >= attempts) throw error;
-      mayBeDone ||= error.name === 'NETWORK';
-      await sleep(retryDelay);
-    }
-  }
+  const isRetriable = (error: unknown): boolean => {
+    const { name } = toKafkaError(error);
+    mayBeDone ||= name === 'NETWORK';
+    return coordinatorErrors.has(name) || name === 'NETWORK';
+  };
+  return await retry(() => ask(coordinator, mayBeDone), {
+    ...retryLimits,
+    signal: wire.signal,
+    isRetriable,
+  }).catch((error: unknown) => Promise.reject(toKafkaError(error)));
 }
 
 /** Kafka speaks of a member id that nobody gave: it means that the group is in use. */

@@ -2,7 +2,6 @@
  * The seam between the two protocols of consumer groups: what a member says to its coordinator is in `classicMember.ts` and
  * `consumerMember.ts`, and what it does in both, `membership.ts` does.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Wire } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
@@ -66,9 +65,4 @@ export class Heartbeats {
       return undefined;
     }
   }
-}
-
-/** Shorter when the member ends meanwhile. */
-export async function pause(milliseconds: number, end: AbortSignal): Promise<void> {
-  await sleep(milliseconds, undefined, { signal: end }).catch(() => undefined);
 }

@@ -2,7 +2,9 @@
  * One member of a consumer group, in either of Kafka's protocols: it joins, stays, and joins again when it has to. It reads no
  * records; it tells its owner which partitions it gains, and which it is about to lose.
  */
+
 import { setTimeout as sleep } from 'node:timers/promises';
+import { pause } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { byTopic, partitionKey } from '../connection/metadata.ts';
@@ -12,7 +14,7 @@ import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { ClassicMember } from './classicMember.ts';
 import { ConsumerMember } from './consumerMember.ts';
 import { Coordinator } from './coordinator.ts';
-import { type MemberLink, type MemberProtocol, type MembershipOptions, pause } from './memberProtocol.ts';
+import type { MemberLink, MemberProtocol, MembershipOptions } from './memberProtocol.ts';
 
 /** Kafka's `group.protocol`. */
 export type GroupProtocol = 'classic' | 'consumer';

@@ -12,7 +12,7 @@ import type { RunContext } from '../runContext.ts';
 import { decodingFor } from './decoding.ts';
 import { readConditions } from './expressions.ts';
 import { Tally } from './tally.ts';
-import { offsetsOf, patiently } from './topicEnds.ts';
+import { offsetsOf, retryRequest } from './topicEnds.ts';
 import { TopicWatch } from './topicWatch.ts';
 
 type Offsets = readonly PartitionOffset[];
@@ -103,7 +103,7 @@ function offsetsNow(
   place: 'earliest' | 'latest',
   { service, signal }: RunContext,
 ): Promise<Offsets> {
-  return patiently(async () => {
+  return retryRequest(async () => {
     const { topics } = await service.metadata();
     return await offsetsOf(
       service,
@@ -119,7 +119,7 @@ async function committedBy(
   { service, signal, l10n }: RunContext,
 ): Promise<Offsets> {
   if (group === undefined) return [];
-  const { members, partitions } = await patiently(() => service.describeGroup(group), signal);
+  const { members, partitions } = await retryRequest(() => service.describeGroup(group), signal);
   if (members.length > 0) {
     throw new RunError(
       l10n.t('Consumer group "{0}" has members. Stop them, or use another name after "@group:".', group),
@@ -134,7 +134,7 @@ async function committedBy(
 
 async function commit(group: string, positions: Offsets, { service, signal }: RunContext): Promise<void> {
   if (positions.length === 0) return;
-  await patiently(async () => {
+  await retryRequest(async () => {
     const [failure] = (await service.admin.alterGroupOffsets(group, positions)).failures;
     if (failure !== undefined) throw failure.error;
   }, signal);

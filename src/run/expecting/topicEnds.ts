@@ -1,5 +1,5 @@
 /** Where topics end. An answer has every partition or is an error: a partition that is left out could hide a message. */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { retry } from '../../base/retry.ts';
 import type { Isolation } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError, localError } from '../../client/errors.ts';
@@ -28,23 +28,15 @@ export async function offsetsOf(
   return known;
 }
 
-/** Tries again while the failure is one that passes. */
-export async function patiently<T>(
+/** Retries a request while it fails with a retriable Kafka error. */
+export async function retryRequest<T>(
   work: () => Promise<T>,
   signal: AbortSignal,
-  patienceMs = usualPatienceMs,
+  timeoutMs = usualPatienceMs,
 ): Promise<T> {
-  const deadline = performance.now() + patienceMs;
-  for (;;) {
-    try {
-      return await work();
-    } catch (error) {
-      if (!mayPass(error) || performance.now() > deadline) throw error;
-    }
-    await sleep(lookEveryMs, undefined, { signal });
-  }
+  return await retry(work, { timeoutMs, delayMs: lookEveryMs, signal, isRetriable });
 }
 
-export function mayPass(error: unknown): boolean {
+export function isRetriable(error: unknown): boolean {
   return error instanceof KafkaError && error.retriable;
 }

@@ -13,7 +13,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { RunError } from '../outcome.ts';
 import { missingPartitions } from '../preconditions.ts';
 import type { Tally } from './tally.ts';
-import { lookEveryMs, mayPass, offsetsOf, patiently, usualPatienceMs } from './topicEnds.ts';
+import { isRetriable, lookEveryMs, offsetsOf, retryRequest, usualPatienceMs } from './topicEnds.ts';
 
 export interface WatchOptions {
   readonly service: ClusterService;
@@ -51,14 +51,14 @@ export class TopicWatch {
     const deadline = performance.now() + ms;
     while (performance.now() < deadline) {
       await this.#catchUp('read_committed').catch((error: unknown) => {
-        if (!mayPass(error)) throw error;
+        if (!isRetriable(error)) throw error;
       });
       if (tally.isDecided) return;
       await sleep(lookEveryMs, undefined, { signal });
     }
     // Behind an open transaction there may be committed messages: the last look waits for it.
     this.#topic = undefined;
-    if (await patiently(() => this.#catchUp('read_uncommitted'), signal, patienceMs)) return;
+    if (await retryRequest(() => this.#catchUp('read_uncommitted'), signal, patienceMs)) return;
     throw new RunError(
       l10n.t('Topic "{0}" does not exist. Check its name, or create it before the run.', topic),
     );
