@@ -3,6 +3,7 @@
  * renders; it decides nothing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../src/base/localizer.ts';
 import type { ClusterSummary, PanelStrings, Trouble } from '../src/dashboard/panelProtocol.ts';
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
@@ -13,7 +14,7 @@ import { icon } from './icons.ts';
 import * as state from './state.ts';
 import type { View } from './view.ts';
 import { views } from './views.ts';
-import { clock, fill } from './words.ts';
+import { clock } from './words.ts';
 
 /** The whole panel; nothing until the host has said its words. */
 export function app(announcer: Announcer): TemplateResult | typeof nothing {

@@ -3,6 +3,7 @@
  * end of a send. Never a number that ticks.
  */
 import { effect } from '@preact/signals-core';
+import { fill } from '../src/base/localizer.ts';
 import type { Announcer } from './announcer.ts';
 import { stateOf } from './groups/groupState.ts';
 import { result as recordsResult } from './messages/recordsState.ts';
@@ -11,7 +12,6 @@ import { live } from './practice/watchedGroup.ts';
 import { result } from './publish/publishState.ts';
 import { resultLine } from './publish/sendWords.ts';
 import * as state from './state.ts';
-import { fill } from './words.ts';
 
 export function announceChanges(announcer: Announcer): void {
   announceEach(announcer, false, () => {

@@ -1,6 +1,7 @@
 /** Describes an injected fault, for the cluster timeline and the lag chart. */
+
+import { fill } from '../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../src/dashboard/panelProtocol.ts';
-import { fill } from './words.ts';
 
 type Drill = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
 

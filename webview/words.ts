@@ -4,13 +4,6 @@
  */
 import { partsOf } from './timeZone.ts';
 
-/** Puts values where `{0}`, `{1}` … stand. */
-export function fill(template: string, ...values: readonly (string | number)[]): string {
-  return template.replace(/\{(\d+)\}/g, (placeholder, index: string) =>
-    String(values[Number(index)] ?? placeholder),
-  );
-}
-
 /** Formats of one language; counts get separators, offsets never do (they are identifiers). */
 export class Numbers {
   readonly #locale: string;

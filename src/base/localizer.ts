@@ -1,6 +1,18 @@
-/** Puts values into a sentence, in the language of whoever reads it. */
+/** The interface for translation, and its English implementation for code that runs without VS Code. */
 
-/** `vscode.l10n`, or a stand-in for it. */
+type Value = string | number | boolean;
+
+/** `vscode.l10n`, or a substitute for it. */
 export interface Localizer {
-  t(message: string, ...values: readonly (string | number | boolean)[]): string;
+  t(message: string, ...values: readonly Value[]): string;
 }
+
+/** Replaces `{0}`, `{1}` and so on with the values. A placeholder without a value stays in the text. */
+export function fill(template: string, ...values: readonly Value[]): string {
+  return template.replace(/\{(\d+)\}/g, (placeholder, index: string) =>
+    String(values[Number(index)] ?? placeholder),
+  );
+}
+
+/** Fills in the placeholders without translating. */
+export const inEnglish: Localizer = { t: fill };

@@ -2,6 +2,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
+import { inEnglish } from '../base/localizer.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import {
   type ImportedCluster,
@@ -17,7 +18,6 @@ import { readProperties } from '../connection/import/propertiesFile.ts';
 import type { Document } from '../connection/import/settings.ts';
 import { mergedSecrets, profileOf, usesSasl } from '../connection/savedCluster.ts';
 import { UsageError } from '../server/usageError.ts';
-import { inEnglish } from './english.ts';
 
 /** With these the connection would be another one than the file describes. The others are told, and no more. */
 const grave: ReadonlySet<Note['kind']> = new Set([

@@ -2,6 +2,7 @@
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
+import { inEnglish } from '../base/localizer.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { diagnose } from '../client/doctor.ts';
@@ -14,7 +15,6 @@ import { parseServers } from '../connection/savedCluster.ts';
 import { parseRegistryUrl } from '../connection/savedRegistry.ts';
 import { UsageError } from '../server/usageError.ts';
 import { readClientConfig } from './clientConfig.ts';
-import { inEnglish } from './english.ts';
 import { complain } from './output.ts';
 
 const defaultServers = ['127.0.0.1:9092'];

@@ -1,6 +1,7 @@
 /** Which schemas `read` decodes with, and what it says where it cannot. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { inEnglish } from '../base/localizer.ts';
 import { printable } from '../base/textWidth.ts';
 import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
@@ -9,7 +10,6 @@ import type { StoredRecord } from '../messages/message.ts';
 import { readOrigin } from '../schema/origin.ts';
 import type { Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { inEnglish } from './english.ts';
 import { complain } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
 import { nearestChoices } from './schemaOptions.ts';

@@ -1,5 +1,6 @@
 /** `publish --value-schema`: the schemas that the options name, and the bytes that they make of a line's JSON. */
 import { isUtf8 } from 'node:buffer';
+import { inEnglish } from '../base/localizer.ts';
 import { printable } from '../base/textWidth.ts';
 import { loadEncoder, type TopicEncoder } from '../client/schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
@@ -9,7 +10,6 @@ import { membersOf } from '../messages/rawJson.ts';
 import { readOrigin } from '../schema/origin.ts';
 import { readFrame, type Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { inEnglish } from './english.ts';
 import { nearestChoices } from './schemaOptions.ts';
 
 export type LineEncoders = ReadonlyMap<Side, TopicEncoder>;

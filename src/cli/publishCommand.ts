@@ -1,11 +1,11 @@
 /** `publish`: a message for each line of a file or of standard input, in order. What cannot be sent ends it, and is told. */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { inEnglish } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { failureOf } from '../connection/failure.ts';
 import { UsageError } from '../server/usageError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { inEnglish } from './english.ts';
 import { formatOf } from './formats.ts';
 import { loadLineEncoders } from './lineEncoders.ts';
 import { type LineFault, type LineFormat, LineReader } from './lineReader.ts';

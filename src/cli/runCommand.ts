@@ -3,6 +3,7 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
+import { inEnglish } from '../base/localizer.ts';
 import { printable } from '../base/textWidth.ts';
 import type { Brokers } from '../run/faults.ts';
 import { type FileResults, junitXml } from '../run/junit.ts';
@@ -11,7 +12,6 @@ import { insistsOnAnother } from '../run/preconditions.ts';
 import { notRun, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { inEnglish } from './english.ts';
 import { complain, outliveReader, screen, write } from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';
 import { type RunInput, readInputs } from './runInputs.ts';

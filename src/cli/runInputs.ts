@@ -1,6 +1,7 @@
 /** The files that `run` is given, each with its variables and schemas. All are read before the first one runs. */
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
+import { inEnglish } from '../base/localizer.ts';
 import { callsFunctions } from '../kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../kafkaFile/parse.ts';
 import type { KafkaFile } from '../kafkaFile/syntax.ts';
@@ -12,7 +13,6 @@ import { Templates } from '../run/templates.ts';
 import { readTextFile } from '../run/textFile.ts';
 import { newVariables } from '../run/variables.ts';
 import { UsageError } from '../server/usageError.ts';
-import { inEnglish } from './english.ts';
 import { nearestChoices } from './schemaOptions.ts';
 
 export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'folder'> {

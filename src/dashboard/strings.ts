@@ -2,17 +2,13 @@
  * Every word of the panel. The host translates them and hands the table to the webview, which fills in the
  * placeholders; so no word of a person's language stands in `webview/`.
  */
+import type { Localizer } from '../base/localizer.ts';
 import { clusterStrings } from './cluster/clusterStrings.ts';
 import { comparisonStrings } from './comparison/comparisonStrings.ts';
 import { exampleStrings } from './example/exampleStrings.ts';
 import { groupsStrings } from './groups/groupsStrings.ts';
 import { recordsStrings } from './messages/recordsStrings.ts';
 import { publishStrings } from './publish/publishStrings.ts';
-
-/** The part of `vscode.l10n` that is needed: placeholders stay when no values are given. */
-export interface Localizer {
-  t(message: string): string;
-}
 
 export type PanelStrings = ReturnType<typeof panelStrings>;
 

@@ -2,6 +2,7 @@
  * Sentences with numbered placeholders: English here, translatable in the user interface.
  * It must not decide what is said.
  */
+import { fill } from '../base/localizer.ts';
 
 /** A sentence with `{0}` placeholders and what fills them. */
 export interface Sentence {
@@ -15,5 +16,5 @@ export function sentence(template: string, ...values: readonly string[]): Senten
 
 /** The English text of a sentence. */
 export function english({ template, values }: Sentence): string {
-  return template.replace(/\{(\d+)\}/g, (whole, index: string) => values[Number(index)] ?? whole);
+  return fill(template, ...values);
 }

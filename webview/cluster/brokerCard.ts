@@ -1,5 +1,6 @@
 /** One broker as a card: the same rows for each, so that cards compare as columns; its menu of drills. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   BrokerCard,
   ClusterView,
@@ -10,7 +11,6 @@ import type {
 import { button } from '../controls.ts';
 import { type IconName, icon } from '../icons.ts';
 import * as frame from '../state.ts';
-import { fill } from '../words.ts';
 import { chooseFault, drill } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 

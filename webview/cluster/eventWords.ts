@@ -1,9 +1,10 @@
 /** Events in words: a kind, what happened, and why. Pure. */
+
+import { fill } from '../../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { drillWords } from '../drillWords.ts';
 import type { IconName } from '../icons.ts';
 import { reasonWords } from '../reasonWords.ts';
-import { fill } from '../words.ts';
 
 export interface EventWords {
   readonly icon: IconName;

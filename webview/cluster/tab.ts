@@ -1,13 +1,14 @@
 /** The Cluster view as the frame sees it: quorum, broker cards, timeline and requests, its status line and keys. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { fill } from '../../src/base/localizer.ts';
 import type { ClusterView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { comparisonView, faultChoice } from '../comparison/comparisonView.ts';
 import { button, checkbox, choice, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
-import { clock, fill } from '../words.ts';
+import { clock } from '../words.ts';
 import { brokerCard, chip, isDrilled } from './brokerCard.ts';
 import { clusterModel, drill, exportEvents, show, toggleHold } from './clusterActions.ts';
 import * as state from './clusterState.ts';

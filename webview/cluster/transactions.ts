@@ -1,9 +1,9 @@
 /** Transactions that stay open, above the brokers; nothing while there are none. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, TransactionRow } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import * as frame from '../state.ts';
-import { fill } from '../words.ts';
 import { abortTransaction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 

@@ -1,6 +1,7 @@
 /** The same fault with KRaft and with ZooKeeper: two lanes on one time axis, and a table that says what happens in them. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   BrokerAction,
   ClusterView,
@@ -12,7 +13,7 @@ import type {
 import { dropdown } from '../controls.ts';
 import { emptyState } from '../emptyState.ts';
 import * as frame from '../state.ts';
-import { clock, fill } from '../words.ts';
+import { clock } from '../words.ts';
 import * as state from './comparisonState.ts';
 import { faultRows, outageRows, type Row } from './comparisonWords.ts';
 import { axis, lane, legend } from './lanes.ts';

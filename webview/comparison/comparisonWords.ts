@@ -1,6 +1,8 @@
 /** What the table says of a fault: a row for each question, with KRaft's answer and ZooKeeper's. Pure. */
+
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, PlayedFault } from '../../src/dashboard/panelProtocol.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 
 export interface Row {
   readonly name: string;

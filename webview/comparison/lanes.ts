@@ -1,8 +1,9 @@
 /** A time axis, and lanes on it: where a cluster waits, where it works, and from when on all is led again. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { Lane, PanelStrings, Stretch } from '../../src/dashboard/panelProtocol.ts';
 import * as frame from '../state.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 
 export function axis(endMs: number, numbers: Numbers): TemplateResult {
   const ticks = [0, 1, 2, 3].map((part) => (endMs * part) / 4);

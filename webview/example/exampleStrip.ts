@@ -1,5 +1,6 @@
 /** One line above every view while there is an example: what runs, how to end it, and what to try next. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
@@ -7,7 +8,6 @@ import { post } from '../host.ts';
 import { icon } from '../icons.ts';
 import { mostConsumers } from '../practice/practice.ts';
 import { practiceCount, practise } from '../practice/practiceActions.ts';
-import { fill } from '../words.ts';
 import { example } from './exampleState.ts';
 
 export function exampleStrip(strings: PanelStrings): TemplateResult | typeof nothing {

@@ -4,11 +4,12 @@
  * beside the chart tells it to those who do not see it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { GroupEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { drillWords } from '../drillWords.ts';
 import { place } from '../place.ts';
 import { reasonWords } from '../reasonWords.ts';
-import { clock, fill } from '../words.ts';
+import { clock } from '../words.ts';
 import { type Frame, percent } from './chartLabels.ts';
 
 /** Narrower plots (px) have room for the time of an event, not for what happened. */

@@ -3,6 +3,7 @@
  * says why. Each keeps its place by name. Practice consumers are slowed and killed here.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -10,7 +11,6 @@ import { mark } from '../marks.ts';
 import { failuresOf } from '../practice/failures.ts';
 import { type PracticeInput, rateDropdown } from '../practice/practice.ts';
 import { killPractice } from '../practice/practiceActions.ts';
-import { fill } from '../words.ts';
 import { isIdle, splitConsumers } from './links.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;

@@ -1,8 +1,9 @@
 /** The state of a group in words: what is known of it while its coordinator is silent is from earlier, and never green. */
 import { html, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { type IconName, icon } from '../icons.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 
 export function groupState(
   { state, rebalancingSince: since, at }: GroupSnapshot,

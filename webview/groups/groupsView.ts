@@ -3,6 +3,7 @@
  * themselves.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   GroupFailure,
@@ -29,7 +30,7 @@ import {
 import { practiceCount, practiceGroup, practise } from '../practice/practiceActions.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import { clock, fill, type Numbers } from '../words.ts';
+import { clock, type Numbers } from '../words.ts';
 import { consumerList } from './consumerList.ts';
 import { groupState } from './groupState.ts';
 import { actOnGroup, setSpan, setUnit, spans, togglePause } from './groupsActions.ts';

@@ -4,11 +4,12 @@
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { LagPoint, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { lookOf, mark } from '../marks.ts';
 import { place } from '../place.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
-import { clock, fill, type Numbers } from '../words.ts';
+import { clock, type Numbers } from '../words.ts';
 import { flagLines, flags } from './chartFlags.ts';
 import { type Frame, gridlines, markers, percent, timeLabels, yLabel } from './chartLabels.ts';
 import type { LagUnit, Span } from './groupsState.ts';

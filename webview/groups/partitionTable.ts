@@ -3,12 +3,13 @@
  * order of number, whatever happens; the last row adds up what may be added up (offsets may not).
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings, PartitionRow, Trend } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { lookClass, mark } from '../marks.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 import { sparkHeight, sparkPath, sparkWidth } from './sparkline.ts';
 
 /** Rows drawn; a topic with more says so. */

@@ -2,6 +2,8 @@
  * The reading of a group as a sentence: what happens, and why or what to do next. Pure: the words are the
  * host's, the numbers are formatted here.
  */
+
+import { fill } from '../../src/base/localizer.ts';
 import type {
   GroupEvent,
   GroupSnapshot,
@@ -10,7 +12,7 @@ import type {
   Reading,
 } from '../../src/dashboard/panelProtocol.ts';
 import { reasonWords } from '../reasonWords.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 
 export interface Sentence {
   /** In bold. */

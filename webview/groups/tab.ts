@@ -1,5 +1,6 @@
 /** The Groups view as the frame sees it: where its parts come from, its status line and keys. */
 import { html, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
@@ -7,7 +8,7 @@ import * as watched from '../practice/watchedGroup.ts';
 import { draft } from '../publish/publishState.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
-import { clock, fill } from '../words.ts';
+import { clock } from '../words.ts';
 import { groupsModel, togglePause } from './groupsActions.ts';
 import * as state from './groupsState.ts';
 import { groupsView } from './groupsView.ts';

@@ -1,9 +1,9 @@
 /** The table's header: names of the columns, and between them what makes them wider. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsOrder } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
-import { fill } from '../words.ts';
 import { chooseColumn, removeColumn, resize, sortBy } from './recordsActions.ts';
 import { type ColumnName, type FixedColumn, widths } from './recordsState.ts';
 

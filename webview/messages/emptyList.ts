@@ -1,10 +1,11 @@
 /** The Messages view without a message: what hides them all, and one button that shows them again. */
 import type { TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsState } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyOptions, emptyState } from '../emptyState.ts';
 import { changeDraft } from '../publish/publishActions.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 import { changeFilter, read, startFrom } from './recordsActions.ts';
 import { showUnjudged, unjudgedWords } from './unjudged.ts';
 

@@ -3,6 +3,7 @@
  * from offsets: nothing is read for them.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   Histogram,
   PanelStrings,
@@ -12,7 +13,7 @@ import type {
 } from '../../src/dashboard/panelProtocol.ts';
 import { iconButton } from '../controls.ts';
 import { place } from '../place.ts';
-import { clock, fill, type Numbers } from '../words.ts';
+import { clock, type Numbers } from '../words.ts';
 import { type Brush, brushBetween, brushOf, moveEdge, niceTop, rangeOf } from './brush.ts';
 import { readTime, showTime } from './recordsActions.ts';
 import { brushing } from './recordsState.ts';

@@ -1,10 +1,10 @@
 /** Which partitions to read: a button with a list of checkboxes. */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { fill } from '../words.ts';
 
 interface PickerOptions {
   readonly strings: PanelStrings;

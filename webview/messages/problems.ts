@@ -1,9 +1,9 @@
 /** What could not be read as asked, at the foot of the view; what works goes on above it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsProblem, RecordsState } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { fill } from '../words.ts';
 import { readAgain } from './recordsActions.ts';
 
 /** The reading as a whole; partitions that are read from elsewhere are a word in the status line. */

@@ -1,5 +1,6 @@
 /** One record in full: what is known of it, its key, its headers and its value. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   PanelStrings,
   RecordBytes,
@@ -8,7 +9,7 @@ import type {
 } from '../../src/dashboard/panelProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { isUtc } from '../timeZone.ts';
-import { fill, type Numbers, size, timestampText } from '../words.ts';
+import { type Numbers, size, timestampText } from '../words.ts';
 import {
   addColumn,
   chooseFormat,

@@ -1,5 +1,6 @@
 /** The Messages view: toolbar, histogram, table and detail. It arranges; the parts draw themselves. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   Histogram,
@@ -14,7 +15,7 @@ import { openView } from '../actions.ts';
 import { emptyState } from '../emptyState.ts';
 import { island } from '../island.ts';
 import * as frame from '../state.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 import { emptyList } from './emptyList.ts';
 import { histogramView } from './histogram.ts';
 import { problemBand } from './problems.ts';

@@ -1,5 +1,6 @@
 /** What is said of schemas: which one has decoded a key or value, why none has, and the way to another. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   PanelStrings,
   RecordBytes,
@@ -10,7 +11,6 @@ import type {
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
-import { fill } from '../words.ts';
 
 export const kindNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
 

@@ -1,8 +1,9 @@
 /** The status line of the Messages view: how much is shown of what was read, and why the list stands still. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsResult, RecordsState } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
-import { fill, type Numbers, size } from '../words.ts';
+import { type Numbers, size } from '../words.ts';
 import { problemWords } from './problems.ts';
 import { cancel, follow } from './recordsActions.ts';
 import type { HoldReason } from './recordsState.ts';

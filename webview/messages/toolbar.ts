@@ -1,6 +1,7 @@
 /** What to read and what of it to show: topic, start, partitions, filter, and beside them pause and export. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   PanelStrings,
@@ -12,7 +13,7 @@ import type {
 import { Combobox } from '../combobox.ts';
 import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { clock, fill, timestampText } from '../words.ts';
+import { clock, timestampText } from '../words.ts';
 import { PartitionPicker } from './partitionPicker.ts';
 import {
   changeFilter,

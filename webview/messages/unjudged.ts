@@ -1,5 +1,6 @@
 /** What is said of the records that the filter could not judge, and the way to them and back. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   PanelStrings,
   RecordsState,
@@ -7,7 +8,7 @@ import type {
   UnjudgedRecords,
 } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 
 export function unjudgedPart(
   { unjudged }: RecordsState,

@@ -1,8 +1,9 @@
 /**
  * What a number of consumers means for a number of partitions, in the few words that stand beside it. Pure.
  */
+
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
-import { fill } from '../words.ts';
 
 /** `own` are members of the group that are no practice consumers. */
 export function consequenceOf(

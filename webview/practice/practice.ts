@@ -1,5 +1,6 @@
 /** Practice consumers: how many and how fast. The same line stands at the top of Publish and of Groups. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   GroupSnapshot,
   PanelStrings,
@@ -11,7 +12,7 @@ import type {
 } from '../../src/dashboard/panelProtocol.ts';
 import { choice, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 import { consequenceOf } from './consequence.ts';
 import { failuresOf } from './failures.ts';
 import { choosePracticeProtocol, setPracticeRate } from './practiceActions.ts';

@@ -1,8 +1,8 @@
 /** The headers of the form: a row each, and an empty one to type the next into. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
-import { fill } from '../words.ts';
 import { problemLines } from './draftProblems.ts';
 import { formatChoice } from './formatChoice.ts';
 import { nullFormat } from './formats.ts';

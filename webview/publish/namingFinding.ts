@@ -3,10 +3,10 @@
  * one can do. It informs; only Kafka's own rule takes the way to send away.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { NameFinding, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { fill } from '../words.ts';
 import { changeDraft, explainNaming, keepName } from './publishActions.ts';
 
 export function namingFinding(name: string, finding: NameFinding, strings: PanelStrings): TemplateResult {

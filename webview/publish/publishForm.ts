@@ -3,6 +3,7 @@
  * and nothing is sent without a press.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   Draft,
@@ -16,7 +17,7 @@ import { startCluster } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 import { problemLines } from './draftProblems.ts';
 import { formatChoice } from './formatChoice.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';

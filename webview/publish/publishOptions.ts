@@ -1,8 +1,8 @@
 /** The options of the form: where a record goes, when, how often, and who has to have it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
-import { fill } from '../words.ts';
 import { problemLines } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';

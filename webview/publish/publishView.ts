@@ -2,6 +2,7 @@
  * The Publish view: the practice consumers that read the topic, the form, and what was sent. It arranges the parts.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type {
   GroupSnapshot,
   Practice,
@@ -14,7 +15,6 @@ import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { practiceBar, protocolOf, runningHere } from '../practice/practice.ts';
 import { practiceCount, practise } from '../practice/practiceActions.ts';
-import { fill } from '../words.ts';
 import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
 import { type FormInput, publishForm } from './publishForm.ts';
 import { recentSends } from './recentSends.ts';

@@ -3,10 +3,11 @@
  * the form again and sends nothing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { clock, fill, type Numbers } from '../words.ts';
+import { clock, type Numbers } from '../words.ts';
 import { clearSends, refill } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { milliseconds, outcomeOf, placeWords, replicaWords } from './sendWords.ts';

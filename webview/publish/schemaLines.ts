@@ -2,10 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, SchemaFacts } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { fill } from '../words.ts';
 import { schemaFormatIn } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';

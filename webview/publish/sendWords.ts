@@ -1,9 +1,11 @@
 /**
  * What became of a send: how it is marked, one short line under the form, two in the list. Pure.
  */
+
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
 import type { IconName } from '../icons.ts';
-import { fill, type Numbers } from '../words.ts';
+import type { Numbers } from '../words.ts';
 
 /** Nobody has confirmed what went out with acks=0; what needed a second try has arrived, but not smoothly. */
 export function outcomeOf(send: Send): {

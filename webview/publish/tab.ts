@@ -1,5 +1,6 @@
 /** The Publish view as the frame sees it: where its parts come from, and its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { practiceTarget } from '../practice/practiceActions.ts';
@@ -7,7 +8,6 @@ import { practice, protocol, support } from '../practice/practiceState.ts';
 import { live } from '../practice/watchedGroup.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
-import { fill } from '../words.ts';
 import { publishModel } from './publishActions.ts';
 import * as state from './publishState.ts';
 import { publishView } from './publishView.ts';

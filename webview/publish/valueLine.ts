@@ -1,9 +1,10 @@
 /** The value with what is said of it: its size, whether it is JSON, in which form it is written. */
 import { html, nothing, type TemplateResult } from 'lit-html';
+import { fill } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { byteLength, fill, type Numbers } from '../words.ts';
+import { byteLength, type Numbers } from '../words.ts';
 import { problemLines } from './draftProblems.ts';
 import { formatChoice } from './formatChoice.ts';
 import { bytesIn, schemaFormatIn, schemaFormats } from './formats.ts';

@@ -2,7 +2,9 @@
  * Finds the schema that a key or value is to be written with, in a file or a registry, and frames what it encodes. It only reads:
  * a schema that is not registered is a failure, which says what could be registered.
  */
+
 import { basename } from 'node:path';
+import type { Localizer } from '../../base/localizer.ts';
 import { formatOfKind, type WantedSchema } from '../../schema/origin.ts';
 import { type Encoded, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { confluentFrame, type Side } from '../../schema/wire.ts';
@@ -24,7 +26,7 @@ export interface EncoderContext {
   readonly folder: string;
   /** No file is read outside it. */
   readonly root?: string | undefined;
-  readonly l10n: { t(message: string, ...values: readonly (string | number)[]): string };
+  readonly l10n: Localizer;
 }
 
 export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 'example' | 'fieldsAt'> {

@@ -2,7 +2,9 @@
  * The schemas of one reading, from a registry or from files. Each is asked for once, and a registry that fails is left alone for
  * a while: no message waits for what the one before it did not get.
  */
+
 import { basename } from 'node:path';
+import type { Localizer } from '../../base/localizer.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
@@ -12,7 +14,7 @@ import type { SchemaChoice } from './topicChoices.ts';
 
 export interface CacheOptions {
   readonly registry: RegistryService | undefined;
-  readonly l10n: { t(message: string, ...values: readonly (string | number)[]): string };
+  readonly l10n: Localizer;
   readonly now?: () => number;
 }
 

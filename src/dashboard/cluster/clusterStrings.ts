@@ -1,5 +1,5 @@
 /** The words of the Cluster view. */
-import type { Localizer } from '../strings.ts';
+import type { Localizer } from '../../base/localizer.ts';
 
 export function clusterStrings(l10n: Localizer) {
   return {

@@ -1,5 +1,5 @@
 /** The words of the comparison with ZooKeeper. */
-import type { Localizer } from '../strings.ts';
+import type { Localizer } from '../../base/localizer.ts';
 
 export function comparisonStrings(l10n: Localizer) {
   return { ...choices(l10n), ...lanes(l10n), ...table(l10n) };

@@ -1,5 +1,5 @@
 /** The words of the strip that says what the example does. */
-import type { Localizer } from '../strings.ts';
+import type { Localizer } from '../../base/localizer.ts';
 
 export function exampleStrings(l10n: Localizer) {
   return {

@@ -1,5 +1,5 @@
 /** The words of the Groups view, and of practice consumers wherever they show. */
-import type { Localizer } from '../strings.ts';
+import type { Localizer } from '../../base/localizer.ts';
 
 export function groupsStrings(l10n: Localizer) {
   return {

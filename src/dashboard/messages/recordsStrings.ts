@@ -1,5 +1,5 @@
 /** The words of the Messages view. */
-import type { Localizer } from '../strings.ts';
+import type { Localizer } from '../../base/localizer.ts';
 
 export function recordsStrings(l10n: Localizer) {
   return { ...choosing(l10n), ...listing(l10n), ...detail(l10n), ...states(l10n) };

@@ -1,5 +1,5 @@
 /** The words of the Publish view. */
-import type { Localizer } from '../strings.ts';
+import type { Localizer } from '../../base/localizer.ts';
 
 export function publishStrings(l10n: Localizer) {
   return { ...publishing(l10n), ...choosing(l10n), ...sending(l10n), ...schemas(l10n) };

@@ -1,9 +1,10 @@
 /** When it matters that a cluster was saved in another window. */
+
 import assert from 'node:assert/strict';
+import { inEnglish as words } from '../../../src/base/localizer.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { elsewhereText, placeOf } from '../../../src/connection/savedPlace.ts';
 
-const words = { t: (text: string, ...values: readonly unknown[]) => text.replace('{0}', String(values[0])) };
 const cluster: SavedCluster = {
   id: 'x1',
   name: 'staging',

@@ -1,5 +1,7 @@
 /** What the editor says about a `.kafka` file, and what it must not say. */
+
 import assert from 'node:assert/strict';
+import { fill } from '../../../src/base/localizer.ts';
 import { callsFunctions, diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { Problem } from '../../../src/kafkaFile/syntax.ts';
@@ -20,9 +22,7 @@ function summary(...lines: readonly string[]): readonly string[] {
 }
 
 function sentences(...lines: readonly string[]): readonly string[] {
-  return found(lines.join('\n')).map(({ template, values }) =>
-    template.replace(/\{(\d)\}/g, (_, at: string) => values[Number(at)] ?? '?'),
-  );
+  return found(lines.join('\n')).map(({ template, values }) => fill(template, ...values));
 }
 
 const producer = ['PRODUCER p', 'topic: a'];

@@ -1,6 +1,8 @@
 /** Values of properties and pragmas, and the formats of keys and values. */
+
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
+import { fill } from '../../../src/base/localizer.ts';
 import { decode, encode, type Format, readFormat } from '../../../src/kafkaFile/formats.ts';
 import type { Problem, Read } from '../../../src/kafkaFile/syntax.ts';
 import {
@@ -14,7 +16,7 @@ import {
 } from '../../../src/kafkaFile/values.ts';
 
 function sentence(problem: Problem): string {
-  return problem.template.replace(/\{(\d+)\}/g, (_, index: string) => problem.values[Number(index)] ?? '?');
+  return fill(problem.template, ...problem.values);
 }
 
 /** The value, or the sentence that says why there is none. */

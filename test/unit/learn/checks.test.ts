@@ -1,5 +1,7 @@
 /** What lessons say when something else was done, or not enough. That their buttons lead to the end is shown on a live cluster. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { learnTopic } from '../../../src/learn/lesson.ts';
 import { controller } from '../../../src/learn/lessons/controller.ts';
 import { coordinator } from '../../../src/learn/lessons/coordinator.ts';
@@ -10,7 +12,6 @@ import { names } from '../../../src/learn/lessons/names.ts';
 import { partitions } from '../../../src/learn/lessons/partitions.ts';
 import { resuming } from '../../../src/learn/lessons/resuming.ts';
 import { sharing } from '../../../src/learn/lessons/sharing.ts';
-import { english } from '../ui/editor/localizer.ts';
 import { checkOf, factsOf, runOf } from './classFacts.ts';
 
 const killed = (nodeId: number, at: number) =>
@@ -25,7 +26,7 @@ const read = (partition: number, first: number, next: number) => ({
 
 describe('Checks of the lessons', () => {
   it('want three partitions, and messages in several of them', () => {
-    const lesson = partitions(english);
+    const lesson = partitions(inEnglish);
     assert.equal(checkOf(lesson, 1, runOf([{ leaders: [] }])), 'waiting: The topic does not exist yet.');
     assert.equal(
       checkOf(lesson, 1, runOf([{ leaders: [1] }])),
@@ -44,19 +45,19 @@ describe('Checks of the lessons', () => {
   it('take no old messages for new ones where a leader was away when the step opened', () => {
     const start = factsOf({ ends: [4, 5, 6] });
     const check = (...ends: readonly number[]) =>
-      checkOf(leader(english), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
+      checkOf(leader(inEnglish), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
     assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
     assert.match(check(4, 5, 7), /^seen: Yes/);
   });
 
   it('count from the first end offset that is known, and from 0 in a new topic', () => {
     const run = runOf([{ ends: [] }, { ends: [4, 5, 6] }]);
-    assert.match(checkOf(partitions(english), 2, run), /0 of 12/);
-    assert.match(checkOf(partitions(english), 2, { ...run, start: factsOf({ leaders: [] }) }), /^seen/);
+    assert.match(checkOf(partitions(inEnglish), 2, run), /0 of 12/);
+    assert.match(checkOf(partitions(inEnglish), 2, { ...run, start: factsOf({ leaders: [] }) }), /^seen/);
   });
 
   it('look at keys, whoever has written them', () => {
-    const lesson = keys(english);
+    const lesson = keys(inEnglish);
     const message = (key: string | null, partition: number, offset = 0) => ({ key, partition, offset });
     const wrote = (...written: readonly ReturnType<typeof message>[]) => runOf([{}, { written }]);
     assert.match(checkOf(lesson, 1, wrote(message('order-17', 0))), /1 of 3/);
@@ -66,7 +67,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('measure lag over seconds', () => {
-    const lesson = lag(english);
+    const lesson = lag(inEnglish);
     const at = (seconds: number, end: number, committed: number) => ({
       seconds,
       ends: [end],
@@ -93,7 +94,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('tell a consumer that was killed from one that was stopped, and from an idle one', () => {
-    const lesson = sharing(english);
+    const lesson = sharing(inEnglish);
     const dead = (name: string) => [{ name, isKilled: true, read: [] }];
     assert.match(
       checkOf(lesson, 4, runOf([{ members: five }, { members: { a: [0], b: [1] } }])),
@@ -113,7 +114,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('count what was read twice by where the next consumer began', () => {
-    const lesson = resuming(english);
+    const lesson = resuming(inEnglish);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
     assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first] }])), /No other consumer/);
@@ -131,7 +132,7 @@ describe('Checks of the lessons', () => {
   it('tell the wrong broker from the right one, and a stop from a crash', () => {
     const down = (state: 'killed' | 'stopped', nodeId: number) =>
       ([1, 2, 3] as const).map((id) => (id === nodeId ? state : 'running'));
-    const lesson = leader(english);
+    const lesson = leader(inEnglish);
     assert.equal(
       checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
       'astray: Broker 2 is down, not broker 1.',
@@ -153,13 +154,13 @@ describe('Checks of the lessons', () => {
       'seen: Broker 3 is the new leader after 900 ms.',
     );
     assert.match(
-      checkOf(coordinator(english), 2, runOf([{ members: five }, { nodes: down('killed', 3) }])),
+      checkOf(coordinator(inEnglish), 2, runOf([{ members: five }, { nodes: down('killed', 3) }])),
       /^astray/,
     );
   });
 
   it('wait until nobody can be elected', () => {
-    const lesson = controller(english);
+    const lesson = controller(inEnglish);
     const nodes = ['killed', 'running', 'killed'] as const;
     assert.match(
       checkOf(lesson, 2, runOf([{ nodes: ['killed', 'running', 'running'] }])),
@@ -174,7 +175,7 @@ describe('Checks of the lessons', () => {
 
   it('never ask to delete a topic that was there before', () => {
     const rules = { check: () => null, refusal: () => undefined };
-    const lesson = names(english, rules);
+    const lesson = names(inEnglish, rules);
     const start = runOf([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
     const later = { ...runOf([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };

@@ -1,10 +1,11 @@
 /** Lessons begin and end one after the other, however fast somebody chooses, and leave nothing running that no lesson shows. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import { Learning } from '../../../src/learn/learning.ts';
 import type { Lesson } from '../../../src/learn/lesson.ts';
-import { english } from '../ui/editor/localizer.ts';
 import { factsOf } from './classFacts.ts';
 
 describe('Learning', () => {
@@ -40,7 +41,7 @@ describe('Learning', () => {
       lessons: [],
       memory,
       workspace: memory,
-      l10n: english,
+      l10n: inEnglish,
       shown: { view: undefined, topic: undefined, comparedPartitions: undefined },
       now: () => 0,
       connection: () => undefined,

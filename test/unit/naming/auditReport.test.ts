@@ -1,16 +1,13 @@
 /** The audit as people and programs read it. */
+
 import assert from 'node:assert/strict';
+import { inEnglish as l10n } from '../../../src/base/localizer.ts';
 import { wordsFor } from '../../../src/base/words.ts';
 import { type Audit, auditing } from '../../../src/naming/audit.ts';
 import { auditText } from '../../../src/naming/auditExport.ts';
 import { auditReport } from '../../../src/naming/auditReport.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { english, sentence } from '../../../src/naming/sentence.ts';
 
-const l10n = {
-  t: (template: string, ...values: readonly (string | number | boolean)[]) =>
-    english(sentence(template, ...values.map(String))),
-};
 const head = { cluster: 'staging', time: 'November 27, 2026', template: defaultConvention.template };
 const source = { cluster: 'staging', at: '2026-11-27T02:00:00.000Z', convention: defaultConvention };
 

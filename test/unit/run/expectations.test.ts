@@ -1,6 +1,6 @@
 /** Expectations without a cluster: what is counted, what a failure says, and that a reading with a gap never passes. */
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/cli/english.ts';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import type { ClusterService, ReadHandlers } from '../../../src/client/clusterService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import { compileConditions } from '../../../src/messages/conditions.ts';

@@ -1,9 +1,11 @@
 /** What PRODUCER blocks send with variables and rows, and what keeps them from sending. */
+
 import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fastCheck from 'fast-check';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -18,7 +20,6 @@ import {
 import { newVariables, type VariableSources } from '../../../src/run/variables.ts';
 import { sentList, startOf } from '../../../src/ui/editor/sentList.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
-import { english } from '../ui/editor/localizer.ts';
 
 const head = 'PRODUCER\ntopic: t\n';
 const environment = { name: 'dev', values: new Map([['a', 'environment']]), secrets: ['token'] };
@@ -35,17 +36,19 @@ async function run(text: string, options: RunOptions = {}) {
   const service: ProducingContext['service'] = {
     profile: { id: '1', name: 'dev', bootstrapServers: [] },
     metadata: () => assert.fail('Publishing does not need it.'),
-    produce: options.produce ?? (async (batch) =>
-      batch.map((one) => ({
-        topic: one.topic,
-        partition: 0,
-        offset: records.push(one) - 1,
-        inSync: 1,
-        replicas: 1,
-      }))),
+    produce:
+      options.produce ??
+      (async (batch) =>
+        batch.map((one) => ({
+          topic: one.topic,
+          partition: 0,
+          offset: records.push(one) - 1,
+          inSync: 1,
+          replicas: 1,
+        }))),
   };
   const choices = { choices: [], protoPaths: [], problems: [] };
-  const context = { service, choices, folder, root: options.root, registry: undefined, l10n: english };
+  const context = { service, choices, folder, root: options.root, registry: undefined, l10n: inEnglish };
   const file = parseKafkaFile(text);
   const variables = newVariables({ functions: countingFunctions(), environment, ...options });
   const published: Published[] = [];
@@ -137,7 +140,7 @@ describe('publishing a block', () => {
     } = await run(text, { processEnvironment: { token } });
     assert.deepEqual(values, [JSON.stringify([token])]);
     assert.equal(
-      first && sentList(first, true, english),
+      first && sentList(first, true, inEnglish),
       'partition 0  offset 0  1970-01-01 00:00:00.000 UTC\n    headers: a=••••\n    value: ["••••"]',
     );
     assert.match(failure, /••••/);
@@ -197,11 +200,20 @@ describe('publishing a block', () => {
 
   it('reports the messages that were acknowledged in a batch that partly failed', async () => {
     const at = (offset: number) => ({ topic: 't', partition: 0, offset, inSync: 1, replicas: 1 });
-    const error = new SendError(localError('NETWORK', 'Connection lost.'), undefined, [at(7), undefined, at(8)]);
-    const { published } = await run(`${head}-- @messages: lines\na\nb\nc`, { produce: () => Promise.reject(error) });
+    const error = new SendError(localError('NETWORK', 'Connection lost.'), undefined, [
+      at(7),
+      undefined,
+      at(8),
+    ]);
+    const { published } = await run(`${head}-- @messages: lines\na\nb\nc`, {
+      produce: () => Promise.reject(error),
+    });
     const [result] = published;
     assert.deepEqual(result?.sent, [at(7), at(8)]);
-    assert.deepEqual(result.messages.map(({ value, offset }) => `${value} ${offset}`), ['a 7', 'c 8']);
+    assert.deepEqual(
+      result.messages.map(({ value, offset }) => `${value} ${offset}`),
+      ['a 7', 'c 8'],
+    );
     assert.equal(result.failure?.error?.name, 'NETWORK');
   });
 

@@ -1,12 +1,13 @@
 /** How a consumer block reads, what must hold before it does, and what is said when something fails. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { KafkaError } from '../../../src/client/errors.ts';
 import { failureOf } from '../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../src/kafkaFile/record.ts';
 import { insistsOnAnother, missingPartitions } from '../../../src/run/preconditions.ts';
 import { joinsGroup, readingHeader, readingOptions } from '../../../src/run/reading.ts';
-import { english } from '../ui/editor/localizer.ts';
 
 function plan(...lines: readonly string[]): ConsumerPlan {
   const [block] = parseKafkaFile(lines.join('\n')).blocks.map(({ block }) => block);
@@ -75,12 +76,12 @@ describe('reading', () => {
   });
 
   it('names partitions the topic lacks', () => {
-    assert.match(missingPartitions([1, 2, 3, 4], topic, english) ?? '', /no partition 3, 4\./);
-    assert.equal(missingPartitions(undefined, topic, english), undefined);
+    assert.match(missingPartitions([1, 2, 3, 4], topic, inEnglish) ?? '', /no partition 3, 4\./);
+    assert.equal(missingPartitions(undefined, topic, inEnglish), undefined);
   });
 
   it('says in its head what it does to the group', () => {
-    const head = (...lines: readonly string[]) => readingHeader(plan(...lines), 'Embedded', english);
+    const head = (...lines: readonly string[]) => readingHeader(plan(...lines), 'Embedded', inEnglish);
     assert.equal(
       head('CONSUMER g', 'topic: t'),
       'Reading t on Embedded, all partitions, starting at latest. Joined group "g". Reading resumes at its committed offsets.',
@@ -100,25 +101,25 @@ describe('preconditions', () => {
   const profile = { id: 'embedded', name: 'Embedded cluster', bootstrapServers: [] };
 
   it('a block that names a cluster runs on no other', () => {
-    assert.equal(insistsOnAnother(undefined, profile, english), undefined);
-    assert.equal(insistsOnAnother('Embedded', profile, english), undefined);
-    assert.equal(insistsOnAnother('embedded cluster', profile, english), undefined);
+    assert.equal(insistsOnAnother(undefined, profile, inEnglish), undefined);
+    assert.equal(insistsOnAnother('Embedded', profile, inEnglish), undefined);
+    assert.equal(insistsOnAnother('embedded cluster', profile, inEnglish), undefined);
     assert.match(
-      insistsOnAnother('staging', profile, english) ?? '',
+      insistsOnAnother('staging', profile, inEnglish) ?? '',
       /This block is for cluster "staging", but "Embedded cluster" is selected\./,
     );
   });
 
   it('a partition must exist, as far as the topic is known', () => {
-    assert.equal(missingPartitions(2, topic, english), undefined);
-    assert.equal(missingPartitions(9, undefined, english), undefined);
-    assert.match(missingPartitions(3, topic, english) ?? '', /Topic "t" has no partition 3\./);
+    assert.equal(missingPartitions(2, topic, inEnglish), undefined);
+    assert.equal(missingPartitions(9, undefined, inEnglish), undefined);
+    assert.match(missingPartitions(3, topic, inEnglish) ?? '', /Topic "t" has no partition 3\./);
   });
 });
 
 describe('failures', () => {
   const failure = (name: string) =>
-    failureOf(new KafkaError({ code: 1, name, retriable: false, message: 'why' }), 'orders', english);
+    failureOf(new KafkaError({ code: 1, name, retriable: false, message: 'why' }), 'orders', inEnglish);
 
   it('say what to do next', () => {
     assert.deepEqual(failure('UNKNOWN_TOPIC_OR_PARTITION'), {

@@ -1,6 +1,6 @@
 /** A file with a mistake is not run: the service here has no method to call. */
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/cli/english.ts';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { RunContext } from '../../../src/run/runContext.ts';
 import { runFile } from '../../../src/run/runFile.ts';

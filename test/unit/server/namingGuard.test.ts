@@ -1,18 +1,14 @@
 /** The convention as the cluster enforces it: the same verdict and the same sentence as in Create Topic, changed while it runs. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { wordsFor } from '../../../src/base/words.ts';
 import { check } from '../../../src/naming/check.ts';
 import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingGuard } from '../../../src/server/namingGuard.ts';
 import { nameChoices } from '../../../src/sidebar/nameChoices.ts';
 
-const english = wordsFor(
-  {
-    t: (template: string, ...values: readonly unknown[]) =>
-      template.replace(/\{(\d+)\}/g, (_, index) => String(values[Number(index)])),
-  } as never,
-  'en',
-);
+const english = wordsFor(inEnglish, 'en');
 
 function guarded(
   change: Partial<Convention> = {},

@@ -1,17 +1,12 @@
 /** A cluster reading to draw trees from, and words without a language. */
 
+import { inEnglish } from '../../../src/base/localizer.ts';
 import { type Words, wordsFor } from '../../../src/base/words.ts';
 import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
 import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
 import type { HeldPartition } from '../../../src/clusters/live/transactionReading.ts';
 
-export const words: Words = wordsFor(
-  {
-    t: (message, ...values) =>
-      message.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)])),
-  },
-  'en',
-);
+export const words: Words = wordsFor(inEnglish, 'en');
 
 export const orders = 'ecommerce.order.event.created.v1';
 

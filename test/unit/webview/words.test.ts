@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { fill } from '../../../src/base/localizer.ts';
 import { filterOptions, shownOptions } from '../../../webview/filter.ts';
-import { byteLength, clock, fill, knownLanguage, Numbers } from '../../../webview/words.ts';
+import { byteLength, clock, knownLanguage, Numbers } from '../../../webview/words.ts';
 
 describe('words', () => {
   it('fill placeholders, and leave those without a value', () => {

@@ -1,9 +1,10 @@
 /** Messages of a file: read whole first, then sent in pieces that can be stopped. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../../src/base/localizer.ts';
 import { wordsFor } from '../../../../src/base/words.ts';
 import { firstRows, readMessages, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
-import { english } from '../../ui/editor/localizer.ts';
 
 const message = (value: string | null, parts: Partial<MessageToSend> = {}): MessageToSend => ({
   value: value === null ? null : Buffer.from(value),
@@ -73,7 +74,7 @@ describe('messages of a file', () => {
   });
 
   it('show their first rows', () => {
-    const words = wordsFor(english, 'en');
+    const words = wordsFor(inEnglish, 'en');
     const rows = firstRows([message('a\n  b', { key: Buffer.from('k') }), message(null), ...many], words);
     assert.deepEqual(rows.split('\n'), ['k → a b', '(tombstone)', '0', '1', '2', '…']);
   });

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
-import { inEnglish } from '../../../../src/cli/english.ts';
+import { inEnglish } from '../../../../src/base/localizer.ts';
 import { RecordDecoder, undecoded } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';

@@ -1,5 +1,5 @@
 /** A cluster without a registry, in a workspace without choices. */
-import { inEnglish } from '../../../../src/cli/english.ts';
+import { inEnglish } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/recordsDecoding.ts';
 

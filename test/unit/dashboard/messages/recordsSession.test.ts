@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../../src/cli/english.ts';
+import { inEnglish } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { ExportOffer } from '../../../../src/dashboard/messages/exportChosen.ts';
 import type { RecordsState } from '../../../../src/dashboard/messages/recordsProtocol.ts';

@@ -1,10 +1,11 @@
 /** What helps to read a file: hover, folds and outline. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { neededToHover } from '../../../../src/kafkaFile/service/facts.ts';
 import { hover } from '../../../../src/kafkaFile/service/hover.ts';
 import { folds, outline } from '../../../../src/kafkaFile/service/structure.ts';
-import { english } from '../../ui/editor/localizer.ts';
 import { at, consumer, only, producer } from './support.ts';
 
 describe('hover', () => {
@@ -28,7 +29,10 @@ describe('hover', () => {
   for (const [text, expected] of rows) {
     it(JSON.stringify(text), () => {
       const { sentences = [], code = '' } = hover(at(text), only(neededToHover(at(text)))) ?? {};
-      assert.match([...sentences.map((sentence) => english.t(...sentence)), code].join(' ').trim(), expected);
+      assert.match(
+        [...sentences.map((sentence) => inEnglish.t(...sentence)), code].join(' ').trim(),
+        expected,
+      );
     });
   }
 });

@@ -1,16 +1,17 @@
 /** What the links above a block say and run, whatever the block is doing. */
+
 import assert from 'node:assert/strict';
+import { inEnglish } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { asReference, idOf, keyedBlocks } from '../../../../src/ui/common/blocks.ts';
 import { type BlockState, idleProducer, lensesOf } from '../../../../src/ui/editor/lenses.ts';
-import { english } from './localizer.ts';
 
 const idle: BlockState = { producer: idleProducer, consumer: 'stopped', cluster: 'Embedded cluster' };
 
 function lenses(text: string, state: Partial<BlockState> = {}) {
   const [keyed] = keyedBlocks(parseKafkaFile(text));
   assert.ok(keyed);
-  return lensesOf(keyed.block, { uri: 'file:///a.kafka', key: keyed.key }, { ...idle, ...state }, english);
+  return lensesOf(keyed.block, { uri: 'file:///a.kafka', key: keyed.key }, { ...idle, ...state }, inEnglish);
 }
 
 /** Titles without their icons. */
