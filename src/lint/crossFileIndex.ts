@@ -1,10 +1,10 @@
 /** Collects what the analysed files export, and selects the part that concerns one file. The index only grows during a scan. */
 
+import { addTo } from '../base/multimap.ts';
 import { expressionKey } from '../scan/code/crossFileResolver.ts';
 import type { ExternalUse, FileContext, FileExports } from '../scan/code/findNames.ts';
 import { type Family, familyOf } from '../scan/code/outline.ts';
 import { said } from '../scan/code/program.ts';
-import { addTo } from '../scan/code/scopes.ts';
 import { type Sink, sinkId, wordsOfSink } from '../scan/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../scan/code/wordSet.ts';
 import { type FileRecord, hashOf, type SourceFile } from './sourceFile.ts';

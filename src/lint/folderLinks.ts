@@ -1,8 +1,8 @@
 /** Completes the result of each file with the facts that only the whole folder has: settings, bindings and callers. */
 
+import { addTo } from '../base/multimap.ts';
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
 import { isTest } from '../naming/topicMap.ts';
-import { addTo } from '../scan/code/scopes.ts';
 import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
 import type { Role } from '../scan/recogniser.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';

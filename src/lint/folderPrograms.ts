@@ -1,4 +1,6 @@
 /** The programs of one scan, as the cross-file analysis sees them. A program is parsed when an analysis first refers to it. */
+
+import { addTo } from '../base/multimap.ts';
 import type { Language } from '../scan/code/codeRecogniser.ts';
 import type { ParsedFile, Project, Resolution } from '../scan/code/crossFileResolver.ts';
 import { fileKeyPrefix, outlineKey, wholeProjectKey } from '../scan/code/dependencies.ts';
@@ -6,7 +8,7 @@ import type { Excerpt } from '../scan/code/excerpt.ts';
 import type { Outlines } from '../scan/code/imports.ts';
 import { type Family, familyOf, type Outline } from '../scan/code/outline.ts';
 import { readProgram } from '../scan/code/readProgram.ts';
-import { addTo, Scopes } from '../scan/code/scopes.ts';
+import { Scopes } from '../scan/code/scopes.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';

@@ -5,9 +5,9 @@
 
 import { posix } from 'node:path';
 import { LineIndex } from '../base/lineIndex.ts';
+import { addTo } from '../base/multimap.ts';
 import { nearestTo, Services } from '../naming/services.ts';
 import { isTest } from '../naming/topicMap.ts';
-import { addTo } from '../scan/code/scopes.ts';
 import { unknownPrefix } from '../scan/code/sections.ts';
 import type { Occurrence } from '../scan/recogniser.ts';
 import { type ConfigNode, settingsOf } from '../scan/text/configTree.ts';

@@ -2,7 +2,9 @@
  * Adds texts to a list of `.eddy/naming.json` where they belong by the alphabet. What people have written there stays as it
  * is, comments beside the list's elements too: `modify` of the JSON library would move those to a neighbour.
  */
+
 import { applyEdits, type Edit, findNodeAtLocation, modify, type Node, parseTree } from 'jsonc-parser';
+import { addTo } from '../base/multimap.ts';
 
 /** The text of the file once the list under `key` holds these, too. */
 export function withListed(text: string, key: string, added: readonly string[]): string {
@@ -17,7 +19,7 @@ export function withListed(text: string, key: string, added: readonly string[]):
   const byNext = new Map<Node | undefined, string[]>();
   for (const one of missing) {
     const next = elements.find(({ value }) => value > one);
-    byNext.set(next, [...(byNext.get(next) ?? []), one]);
+    addTo(byNext, next, one);
   }
   const edits = [...byNext].flatMap(([next, texts]) =>
     next === undefined ? atTheEnd(text, list, texts) : [before(text, list, next, texts)],

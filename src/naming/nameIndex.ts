@@ -2,6 +2,7 @@
  * Many names, so that those which bear upon one are found without looking at all: its twins in metrics, its other
  * versions, other spellings and typos. What is to be said of them is `check.ts`'s matter.
  */
+import { addTo } from '../base/multimap.ts';
 import { versionStem } from './neighbours.ts';
 import { spelling } from './typos.ts';
 
@@ -116,10 +117,4 @@ function editsOf(name: string): ReadonlySet<string> {
   for (let index = 0; index < text.length; index += 1)
     edits.add(text.slice(0, index) + text.slice(index + 1));
   return edits;
-}
-
-function addTo(map: Map<string, string[]>, key: string, name: string): void {
-  const same = map.get(key);
-  if (same === undefined) map.set(key, [name]);
-  else same.push(name);
 }

@@ -6,6 +6,7 @@
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { errorCode } from '../base/errors.ts';
+import { addTo } from '../base/multimap.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { temporarySuffix } from './fileStorage.ts';
 
@@ -24,7 +25,7 @@ export async function readNodes(
   for (const nodeId of nodeIds) {
     nodes.set(nodeId, new Map());
     for (const path of await filesIn(join(directory, nodeDirectory(nodeId)))) {
-      owners.set(path, [...(owners.get(path) ?? []), nodeId]);
+      addTo(owners, path, nodeId);
     }
   }
   for (const [path, holders] of owners) {

@@ -1,5 +1,6 @@
 /** Rows of access rights, resource by resource: who may do what, and who may not. Pure. */
 
+import { addTo } from '../base/multimap.ts';
 import { joined, list, type Words } from '../base/words.ts';
 import type { AclResource, AclRule } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
@@ -45,7 +46,7 @@ function resourceNode(resource: AclResource, words: Words): TreeNode {
   const holders = new Map<string, AclRule[]>();
   for (const rule of rules) {
     const key = `${rule.principal} ${rule.host} ${rule.isDenied}`;
-    holders.set(key, [...(holders.get(key) ?? []), rule]);
+    addTo(holders, key, rule);
   }
   return {
     id,

@@ -1,5 +1,6 @@
 /** Rows of a schema registry: subjects, their versions, and what those refer to. Pure. */
 
+import { addTo } from '../base/multimap.ts';
 import { joined, type Words } from '../base/words.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicOfSubject } from '../client/schemas/schemaNames.ts';
@@ -75,7 +76,7 @@ export function subjectsOfTopics(
   const byTopic = new Map<string, readonly string[]>();
   for (const subject of known?.list?.subjects ?? []) {
     const topic = topicOfSubject(subject);
-    if (topic !== undefined) byTopic.set(topic, [...(byTopic.get(topic) ?? []), subject]);
+    if (topic !== undefined) addTo(byTopic, topic, subject);
   }
   return (topic) =>
     (byTopic.get(topic) ?? []).map((subject) => {

@@ -1,6 +1,7 @@
 /**
  * What Spring Boot's `spring.kafka.*` means to a Kafka client, by profile and by client. Pure.
  */
+import { addTo } from '../../base/multimap.ts';
 import { isOfRegistry, registryUrlKey } from './importRegistry.ts';
 import { writeJaas } from './jaas.ts';
 import { keyword } from './oddValues.ts';
@@ -70,7 +71,7 @@ function normalNames(document: Document): Document {
     const name = normalName(key.replaceAll(/\.?\[([^\]\d][^\]]*)\]/g, '.$1'));
     const [, list] = /^(.*)\[\d+\]$/.exec(name) ?? [];
     if (list === undefined) normal.set(name, value);
-    else lists.set(list, [...(lists.get(list) ?? []), value]);
+    else addTo(lists, list, value);
   }
   for (const [key, values] of lists) {
     normal.set(key, { text: values.map(({ text }) => text).join(','), where: values[0]?.where ?? '' });

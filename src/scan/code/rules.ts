@@ -3,6 +3,7 @@
  * and structs take a topic name, and where in them. What a name stands for is `values.ts`'s matter.
  */
 
+import { addTo } from '../../base/multimap.ts';
 import { illegality } from '../../naming/legality.ts';
 import type { Found, Occurrence, Role, Tentative } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
@@ -20,7 +21,6 @@ import {
   type Text,
 } from './program.ts';
 import { isAdministrative, roleOf } from './roles.ts';
-import { addTo } from './scopes.ts';
 import type { Types } from './types.ts';
 import type { Values } from './values.ts';
 

@@ -1,5 +1,6 @@
 /** Which declarations a name means where it is said, and which calls hand something to a parameter. */
 
+import { addTo } from '../../base/multimap.ts';
 import { propertyKey } from './access.ts';
 import { adds, isItself, isModule, putsIn } from './callWords.ts';
 import { Namesakes } from './namesakes.ts';
@@ -313,10 +314,4 @@ function widest(declarations: readonly Declaration[]): Declaration | undefined {
   for (const one of declarations)
     if (found === undefined || one.to - one.from > found.to - found.from) found = one;
   return found;
-}
-
-export function addTo<Key, T>(map: Map<Key, T[]>, key: Key, value: T): void {
-  const same = map.get(key);
-  if (same === undefined) map.set(key, [value]);
-  else same.push(value);
 }

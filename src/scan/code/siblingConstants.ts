@@ -1,8 +1,8 @@
 /** Finds topic names that nothing uses yet: the other constants in a class, enum or object of topic names. */
 
+import { addTo } from '../../base/multimap.ts';
 import { illegality } from '../../naming/legality.ts';
 import type { Declaration, Expression, Program, Text } from './program.ts';
-import { addTo } from './scopes.ts';
 
 /** Constants that stand among topic names and are something else. */
 const otherPurpose =

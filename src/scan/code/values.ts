@@ -2,6 +2,8 @@
  * Resolves the values that an expression may have. It follows constants, fields, enum entries, functions, parameters and defaults
  * through one file, and passes names that the file does not declare to `Outside`.
  */
+
+import { addTo } from '../../base/multimap.ts';
 import { resolveBuiltinCall } from './builtinCalls.ts';
 import { collected, isItself, pairs } from './callWords.ts';
 import { propertyArgument } from './constructions.ts';
@@ -25,7 +27,7 @@ import {
   simpleType,
   type Text,
 } from './program.ts';
-import { addTo, argumentFor, type Scopes } from './scopes.ts';
+import { argumentFor, type Scopes } from './scopes.ts';
 import { sectionOfDeclaration, sectionOfName, settingOfSection } from './sections.ts';
 import { combined, maxValues } from './texts.ts';
 import type { WorkBudget } from './workBudget.ts';

@@ -1,4 +1,6 @@
 /** Finds the wrappers that a file declares, and the calls that it makes to the wrappers of other files. See `Wrapper`. */
+
+import { addTo } from '../../base/multimap.ts';
 import { applyPath } from './access.ts';
 import { isItself, textType } from './callWords.ts';
 import type { OpenFile } from './crossFileResolver.ts';
@@ -6,7 +8,7 @@ import { rootOf } from './outside.ts';
 import { type Call, type Expression, type HandedOver, type Instance, lastName } from './program.ts';
 import { classesOf } from './projectClasses.ts';
 import type { Place, Purpose } from './rules.ts';
-import { addTo, argumentFor } from './scopes.ts';
+import { argumentFor } from './scopes.ts';
 import { sinkId, type Wrapper } from './sinks.ts';
 import type { Types } from './types.ts';
 
