@@ -88,6 +88,18 @@ describe('tidy rules bite', () => {
     'a folder of ui may not import a higher one',
     findForbiddenImports('src/ui/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
   );
+  bites(
+    'pure code may not import an impure file of base',
+    findForbiddenImports('src/scan/a.ts', "import '../base/retry.ts';"),
+  );
+  bites(
+    'the webview may not import an impure file of base',
+    findForbiddenImports('webview/a.ts', "import '../src/base/retry.ts';"),
+  );
+  bites(
+    'a pure file of base may not import Node.js',
+    findForbiddenImports('src/base/errors.ts', "import 'node:fs';"),
+  );
   bites('naming is pure', findForbiddenImports('src/naming/a.ts', "import 'node:path';"));
   for (const text of [
     'Date.now()',

@@ -111,7 +111,14 @@ const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[]
   ],
 ];
 
+/** The files of `base` that pure code and the webview may import. The rules for pure code apply to them. */
+const pureBase =
+  'disposable duration emitter errors lineIndex localizer multimap partitionPoint properties textWidth words'
+    .split(' ')
+    .map((name) => `src/base/${name}.ts`);
+
 const pure = [
+  ...pureBase,
   'src/protocol',
   'src/broker',
   'src/naming',
@@ -134,7 +141,7 @@ export const findForbiddenImports: Rule = (path, text) =>
   });
 
 export const findForbiddenGlobals: Rule = (path, text) => {
-  if (!pure.some((folder) => isIn(path, folder))) return [];
+  if (!isPure(path)) return [];
   const code = withoutComments(text);
   const forbidden =
     /\b(Date\.now|new Date\(\)|Math\.random|performance\.|Promise\b|async\b|await\s|setTimeout|setInterval|setImmediate|queueMicrotask|process\.(?!roles')|globalThis\.|require\()/g;
@@ -190,7 +197,7 @@ function importsOf(text: string): Import[] {
 }
 
 function mayReach(from: string, to: string, typeOnly: boolean): boolean {
-  if (isIn(to, 'src/base')) return true;
+  if (isIn(to, 'src/base')) return pureBase.includes(to) || !(isPure(from) || isIn(from, 'webview'));
   if (typeOnly && typeBridges[to]?.some((folder) => isIn(from, folder))) return true;
   if (isIn(from, 'webview')) return isIn(to, 'webview');
   const [, fromFolder = '', fromLayer = ''] = from.split('/');
@@ -204,9 +211,14 @@ function mayReach(from: string, to: string, typeOnly: boolean): boolean {
 }
 
 function mayUse(path: string, name: string): boolean {
+  if (pureBase.includes(path)) return false;
   const rule = packages.find(([pattern]) => pattern.test(name));
   if (rule !== undefined) return rule[1].some((folder) => isIn(path, folder));
-  return !pure.some((folder) => isIn(path, folder));
+  return !isPure(path);
+}
+
+function isPure(path: string): boolean {
+  return pure.some((folder) => isIn(path, folder));
 }
 
 function isIn(path: string, folder: string): boolean {
