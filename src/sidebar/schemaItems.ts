@@ -73,7 +73,7 @@ export function subjectsOfTopics(
   known: KnownRegistry | undefined,
   words: Words,
 ): (topic: string) => readonly TreeNode[] {
-  const byTopic = new Map<string, readonly string[]>();
+  const byTopic = new Map<string, string[]>();
   for (const subject of known?.list?.subjects ?? []) {
     const topic = topicOfSubject(subject);
     if (topic !== undefined) addTo(byTopic, topic, subject);

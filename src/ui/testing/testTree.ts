@@ -1,7 +1,9 @@
 /** The items of the Test Explorer: each `.kafka` file that has expectations, and below it the blocks that have them. */
+
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import { decodeText } from '../../base/decodeText.ts';
+import { DisposableStore } from '../../base/disposable.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import type { KafkaFile } from '../../kafkaFile/syntax.ts';
 import { actionsOf } from '../../run/actions.ts';

@@ -39,9 +39,9 @@ export class FakeConsumer implements PracticeConsumer {
     };
   }
 
-  onChange(listener: (state: PracticeState) => void): () => void {
+  onChange(listener: (state: PracticeState) => void) {
     this.#listeners.push(listener);
-    return () => undefined;
+    return { dispose: () => undefined };
   }
 
   change(change: Partial<PracticeState>): void {
