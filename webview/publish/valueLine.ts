@@ -14,7 +14,6 @@ import { changeDraft, removeLargeValue } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 import { schemaLines } from './schemaLines.ts';
 import { formatChange, schemaFacts } from './schemaState.ts';
-import { templateChoices } from './templateChoices.ts';
 import { fieldWithLiteral, hasTemplate, withoutQuotes } from './templates.ts';
 import { insertAtCaret, valueEditor } from './valueEditor.ts';
 import { valueHint } from './valueHint.ts';
@@ -102,3 +101,22 @@ function valueWords(draft: Draft, strings: PanelStrings, numbers: Numbers): Temp
     }
   }
 }
+
+/** The most common templates, offered for insertion. Any other template can be typed. */
+const templateChoices: readonly string[] = [
+  '{{string.uuid}}',
+  '{{number.int}}',
+  '{{number.int({"min":1,"max":100})}}',
+  '{{$timestamp}}',
+  '{{$date.iso}}',
+  '{{date.recent}}',
+  '{{person.fullName}}',
+  '{{internet.email}}',
+  '{{phone.number}}',
+  '{{location.city}}',
+  '{{commerce.productName}}',
+  '{{commerce.price}}',
+  '{{datatype.boolean}}',
+  '{{helpers.arrayElement(["NEW","PAID","SHIPPED"])}}',
+  '{{lorem.sentence}}',
+];

@@ -1,7 +1,8 @@
 /** The administrator's calls over the connections of a client; each call is made in a file of its own. */
 
+import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
-import { featureLevel } from '../connection/features.ts';
+import type { Wire } from '../connection/wire.ts';
 import * as groups from '../groups/groupAdmin.ts';
 import * as shares from '../groups/shareOffsets.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -43,4 +44,15 @@ export function clusterAdmin(open: () => OpenCluster): AdminService {
     describeOpenTransactions: async (...args) => await transactions.describeOpenTransactions(open(), ...args),
     abortTransaction: async (...args) => await transactions.abortTransaction(open(), ...args),
   };
+}
+
+/** Brokers reject an ApiVersions request without a software name and version. */
+const software = { clientSoftwareName: 'eddy', clientSoftwareVersion: 'unknown' };
+
+/** The level of a feature (KIP-584): 0 if it is off, undefined if the brokers do not support it. */
+async function featureLevel(wire: Wire, feature: string): Promise<number | undefined> {
+  const response = await wire.request(apiVersionsApi, 'any', software);
+  wire.check(response.errorCode);
+  if (!response.supportedFeatures.some(({ name }) => name === feature)) return undefined;
+  return response.finalizedFeatures.find(({ name }) => name === feature)?.maxVersionLevel ?? 0;
 }

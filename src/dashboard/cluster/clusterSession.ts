@@ -4,14 +4,15 @@ import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import type { KnownTransactions } from '../../clusters/live/transactionReading.ts';
 import type { Fault } from '../../server/control.ts';
 import type { PanelView } from '../panelProtocol.ts';
 import type { PanelFrame, ViewSession } from '../viewSession.ts';
+import type { TransactionList } from './clusterProtocol.ts';
 import type { ClusterRequest } from './clusterRequests.ts';
 import { clusterRequest } from './clusterRequests.ts';
 import { clusterView } from './clusterView.ts';
 import { RequestRates } from './requestRates.ts';
-import { transactionList } from './transactionList.ts';
 
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'reading' | 'refreshTopics'>;
@@ -157,4 +158,16 @@ export class ClusterSession implements ViewSession {
     if (reset || requests.length > 0) this.#frame.post({ type: 'requests', requests, reset });
     this.#told = { ...counts };
   }
+}
+
+/** The view lists the oldest open transactions, up to this number. */
+const maxTransactionRows = 100;
+
+/** @param now milliseconds since the epoch */
+function transactionList(known: KnownTransactions | undefined, now: number): TransactionList {
+  const rows = (known?.open ?? []).slice(0, maxTransactionRows).map(({ startedAt, ...row }) => ({
+    ...row,
+    seconds: Math.max(0, Math.round((now - startedAt) / 1_000)),
+  }));
+  return { rows, refusal: known?.refusal ?? null };
 }

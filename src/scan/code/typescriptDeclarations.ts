@@ -4,7 +4,6 @@ import { anyOf, returned, written } from './declarations.ts';
 import { choiceOf, elementOf, memberOf, type Note, reference, type Table } from './forms.ts';
 import { callWith, handedOver } from './handedOver.ts';
 import type { KnownNode } from './knownNode.ts';
-import { nestClientType } from './nestClients.ts';
 import { around, childOf, field, named, part, textAt } from './nodes.ts';
 import { extent, Places } from './places.ts';
 import { type Declaration, type Expression, lastName, other } from './program.ts';
@@ -266,4 +265,15 @@ export function gives(node: KnownNode, of: ReadExpression): Expression {
 /** The type that is written at a declaration. */
 export function typeOf(node: KnownNode): string | undefined {
   return field(node, 'type')?.text.replace(/^[?!]?:\s*/, '') || undefined;
+}
+
+const kafkaTransport = /Transport\.KAFKA|@Inject\([^)]*kafka/i;
+const clientProxy = /\bClientProxy\b|@Client\(|^ClientProxyFactory\.create\(/;
+/** A longer text is a whole module, not the declaration of a client. */
+const maxClientLength = 1000;
+
+/** NestJS has one client type for all brokers. A decorator or the factory's arguments identify Kafka. */
+function nestClientType(text: string): 'ClientKafka' | undefined {
+  const isKafka = text.length < maxClientLength && clientProxy.test(text) && kafkaTransport.test(text);
+  return isKafka ? 'ClientKafka' : undefined;
 }

@@ -13,7 +13,6 @@ import { withViewProgress } from '../common/progress.ts';
 import { abortTransaction } from './abortTransaction.ts';
 import { brokerCommands } from './brokerCommands.ts';
 import type { Clusters } from './clusters.ts';
-import { watchRegistryPort } from './registryPort.ts';
 import { clusterSection } from './settings.ts';
 import { deleteStoredData } from './storedData.ts';
 
@@ -139,4 +138,21 @@ async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<v
   const servers = service.profile.bootstrapServers.join(',');
   await vscode.env.clipboard.writeText(servers);
   vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0}', servers), 3_000);
+}
+
+/** Offers a restart that keeps the data when the port changes. It prompts because clients are connected. */
+function watchRegistryPort(clusters: Clusters): vscode.Disposable {
+  let isAsking = false;
+  return vscode.workspace.onDidChangeConfiguration(async (change) => {
+    if (!change.affectsConfiguration(`${clusterSection}.schemaRegistry.port`)) return;
+    if (isAsking || clusters.local.status.kind !== 'running') return;
+    isAsking = true;
+    const restart = vscode.l10n.t('Restart');
+    const message = vscode.l10n.t(
+      'The schema registry port takes effect when the Kafka cluster restarts. Its topics and messages are kept.',
+    );
+    const answer = await vscode.window.showInformationMessage(message, restart);
+    isAsking = false;
+    if (answer === restart) await clusters.local.restartWithData();
+  });
 }

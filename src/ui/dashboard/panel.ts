@@ -31,7 +31,6 @@ import { showsUtc } from '../common/timeZone.ts';
 import { openSchemaOf, register, workspaceEncoder } from '../schemas/encoders.ts';
 import { chooseExport } from './exportDialog.ts';
 import { pageOf } from './html.ts';
-import { mayPractise } from './mayPractise.ts';
 import { pickColumn } from './pickColumn.ts';
 import { pickFilter } from './pickFilter.ts';
 import { pickSchema } from './pickSchema.ts';
@@ -292,4 +291,16 @@ async function publishFile(topic: string | undefined): Promise<void> {
 async function openDocument(language: string, content: string): Promise<void> {
   const document = await vscode.workspace.openTextDocument({ language, content });
   await vscode.window.showTextDocument(document);
+}
+
+/** Prompts before practice consumers join an application's group, which has `waiting` unread messages. */
+async function mayPractise(group: string, waiting: number): Promise<boolean> {
+  const { t } = vscode.l10n;
+  const question = t('Let practice consumers join {0}?', group);
+  const detail = t(
+    'They are members like those of your application: they read its messages (up to {0} wait now) and commit them, and your application will not get those. For practice alone, choose a group of another name.',
+    waiting,
+  );
+  const action = t('Join');
+  return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
 }

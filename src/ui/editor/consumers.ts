@@ -6,11 +6,15 @@ import * as vscode from 'vscode';
 import type { Consumption } from '../../client/clusterService.ts';
 import { awaitTopic } from '../../client/consume/awaitTopic.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
+import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import type { RegistryService } from '../../client/schemas/registryService.ts';
+import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { Scope, Variables } from '../../kafkaFile/variables/scope.ts';
+import { consumerChoices } from '../../run/consumerChoices.ts';
 import { missingPartitions } from '../../run/preconditions.ts';
 import { choosesPlace, readingHeader, readingOptions } from '../../run/reading.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
@@ -19,7 +23,7 @@ import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { workspaceChoices } from '../common/schemaChoices.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { consumerDecoder } from './consumerDecoder.ts';
+import { fileAccessOf } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
@@ -264,4 +268,15 @@ export class Consumers implements vscode.Disposable {
 
 function activityOf(reference: BlockReference): string {
   return `consumer ${idOf(reference)}`;
+}
+
+/** @param file the `.kafka` file: paths are relative to it */
+function consumerDecoder(
+  plan: ConsumerPlan,
+  file: vscode.Uri,
+  team: TopicChoices,
+  registry: RegistryService | undefined,
+): RecordDecoder {
+  const choices = consumerChoices(plan, { ...fileAccessOf(file), choices: team });
+  return new RecordDecoder({ registry, l10n: vscode.l10n, choices, skipsLarge: true });
 }

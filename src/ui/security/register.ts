@@ -2,12 +2,17 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
-import { type EmbeddedSecurity, securityOf } from '../../clusters/embedded/securityOf.ts';
+import {
+  type EmbeddedSecurity,
+  type SecuritySettings,
+  safeSettings,
+  securityOf,
+} from '../../clusters/embedded/securityOf.ts';
 import type { Clusters } from '../clusters/clusters.ts';
+import { clusterSection } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
 import { ClientSetups } from './clientSetups.ts';
 import type { KeyStore } from './keyStore.ts';
-import { changesSecurity, readSecuritySettings } from './settings.ts';
 
 /** As the settings are now. @throws {Error} when certificates cannot be written */
 export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
@@ -77,4 +82,25 @@ async function askPassword(keys: KeyStore, given: string | undefined): Promise<b
   if (password === undefined || password === '') return false;
   await keys.setPassword(user, password);
   return true;
+}
+
+/** The name of each security setting in `eddy.cluster`. */
+const names = {
+  protocol: 'securityProtocol',
+  clientCertificates: 'clientCertificates',
+  mechanisms: 'saslMechanisms',
+  users: 'users',
+  authorizer: 'authorizer',
+  superUsers: 'superUsers',
+  allowsWithoutAcl: 'allowEveryoneIfNoAclFound',
+} as const satisfies Record<keyof SecuritySettings, string>;
+
+function readSecuritySettings(): SecuritySettings {
+  const section = vscode.workspace.getConfiguration(clusterSection);
+  const given = Object.entries(names).map(([name, setting]) => [name, section.get(setting)]);
+  return safeSettings(Object.fromEntries(given));
+}
+
+function changesSecurity(event: vscode.ConfigurationChangeEvent): boolean {
+  return Object.values(names).some((name) => event.affectsConfiguration(`${clusterSection}.${name}`));
 }
