@@ -1,5 +1,5 @@
-/** Calls back every so many milliseconds. @returns what ends that */
-export function every(milliseconds: number, tick: () => void): () => void {
-  const timer = setInterval(tick, milliseconds);
+/** Calls `tick` at an interval. Returns a function that stops it. */
+export function every(intervalMs: number, tick: () => void): () => void {
+  const timer = setInterval(tick, intervalMs);
   return () => clearInterval(timer);
 }

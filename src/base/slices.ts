@@ -1,27 +1,22 @@
-/** Long work in short pieces, so that the extension host answers everybody else in between. */
-import { setImmediate as turn } from 'node:timers/promises';
+/** Splits long work into time slices, so that the extension host stays responsive. */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 
-/** Milliseconds of work before others have their turn. */
-const stretch = 12;
+const sliceMs = 12;
+const itemsPerClockRead = 32;
 
-/** Items between two looks at the clock. */
-const stride = 32;
-
-/** Calls `work` with each item, giving others a turn every few milliseconds; after each `goOn` says whether to end. */
+/** Calls `work` with each item. Between slices it yields to the event loop, and may be stopped. */
 export async function inSlices<Item>(
   items: readonly Item[],
   work: (item: Item) => void,
-  goOn: () => boolean,
+  shouldContinue: () => boolean,
 ): Promise<void> {
-  let until = performance.now() + stretch;
+  let sliceEnd = performance.now() + sliceMs;
   for (let index = 0; index < items.length; index++) {
     work(items[index] as Item);
-    if ((index + 1) % stride === 0 && performance.now() >= until) {
-      await turn();
-      if (!goOn()) {
-        return;
-      }
-      until = performance.now() + stretch;
+    if ((index + 1) % itemsPerClockRead === 0 && performance.now() >= sliceEnd) {
+      await nextTurn();
+      if (!shouldContinue()) return;
+      sliceEnd = performance.now() + sliceMs;
     }
   }
 }

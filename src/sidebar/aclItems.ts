@@ -1,9 +1,10 @@
 /** Rows of access rights, resource by resource: who may do what, and who may not. Pure. */
 
 import { addTo } from '../base/multimap.ts';
-import { joined, list, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { AclResource, AclRule } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
+import { joined, list } from './labels.ts';
 import { notice } from './notices.ts';
 import type { TreeNode } from './tree.ts';
 

@@ -1,8 +1,9 @@
 /** The rows of the tree that say what goes on. Pure. */
 
-import { joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
 import { activityIcon, activityWords } from './activityWords.ts';
+import { joined } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** Nothing while nothing goes on. */

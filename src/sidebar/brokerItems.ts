@@ -1,12 +1,13 @@
 /** Rows of brokers: who runs, who is the controller, what each leads. Pure: data in, nodes out. */
 
-import { joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import { faultWords } from '../clusters/embedded/faultChoices.ts';
 import { brokerIds } from '../clusters/live/brokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
 import { configsNode, type KnownConfigs } from './configItems.ts';
 import { brokerOwner, type ConfigOwner } from './configOwner.ts';
+import { joined } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /**

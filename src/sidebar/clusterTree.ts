@@ -3,7 +3,7 @@
  * worked with is open. Without a cluster it is empty, so that the welcome view shows.
  */
 
-import { asOfText, joined, noMajorityText, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
 import { type ClusterStatus, memoryInWords } from '../clusters/embedded/clusterStatus.ts';
 import { isDrilled } from '../clusters/embedded/drilled.ts';
@@ -21,6 +21,7 @@ import type { Arrangement } from './arrangement.ts';
 import { brokersNode } from './brokerItems.ts';
 import type { KnownConfigs } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
+import { asOfText, joined, noMajorityText } from './labels.ts';
 import { nextSteps } from './nextSteps.ts';
 import { muted, notice } from './notices.ts';
 import { schemasNode, subjectsOfTopics, takenPortNode } from './schemaItems.ts';

@@ -1,9 +1,10 @@
 /** The configs of a topic or a broker as rows: those that were changed first, each with what holds and what the default is. Pure. */
 
-import { joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { ConfigEntry } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
 import type { ConfigOwner } from './configOwner.ts';
+import { joined } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** What is known of somebody's configs: those they have, or why they could not be read. */

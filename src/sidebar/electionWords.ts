@@ -1,8 +1,9 @@
 /** What an election of preferred leaders came to, in words. Pure. */
 
-import { list, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
+import { list } from './labels.ts';
 
 /** So many partitions are named; the others are counted. */
 const mostNames = 3;

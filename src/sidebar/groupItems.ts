@@ -1,6 +1,6 @@
 /** Rows of consumer groups: their members, who owns what, and how far behind. Pure. */
 
-import { asOfText, joined, list, membersText, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import { totalLag } from '../client/groups/lag.ts';
 import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
@@ -15,6 +15,7 @@ import {
   reads,
   taskWords,
 } from './kindWords.ts';
+import { asOfText, joined, list, membersText } from './labels.ts';
 import { knownLagText, lagNotes, lagText } from './lagWords.ts';
 import type { TreeNode } from './tree.ts';
 import { waitText, withWait } from './waitWords.ts';

@@ -1,8 +1,9 @@
 /** The view of consumer groups, which stands below the topics, however many there are: its rows, and what its title says. Pure. */
-import { asOfText, joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import { matcher } from './arrangement.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { groupNode } from './groupItems.ts';
+import { asOfText, joined } from './labels.ts';
 import { muted, notice } from './notices.ts';
 import type { TreeNode } from './tree.ts';
 

@@ -1,9 +1,10 @@
 /** What only some kinds of groups have, in Kafka's words, for rows of the tree and what one sees on hovering over them. Pure. */
 
-import { joined, list, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
+import { joined, list } from './labels.ts';
 
 /** Of a group's tooltip. */
 export function kindNotes(group: GroupDetail, words: Words): readonly string[] {

@@ -1,8 +1,9 @@
 /** What to do with an empty cluster, as rows above its brokers. Pure. */
 
-import { joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { schemasTopic } from '../clusters/live/registryWatch.ts';
+import { joined } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** None as soon as there is a topic. */

@@ -1,5 +1,5 @@
 /** Rows that say something about the rows around them, and rows that are old. Pure. */
-import { joined } from '../base/words.ts';
+import { joined } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 export function notice(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {

@@ -1,12 +1,13 @@
 /** Rows of a schema registry: subjects, their versions, and what those refer to. Pure. */
 
 import { addTo } from '../base/multimap.ts';
-import { joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicOfSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
 import { kindNames } from '../schema/schema.ts';
 import { type Arrangement, matcher } from './arrangement.ts';
+import { joined } from './labels.ts';
 import { muted, notice } from './notices.ts';
 import type { ItemView, Target, TreeNode } from './tree.ts';
 

@@ -1,7 +1,8 @@
 /** Rows of a secured embedded cluster: how clients connect, and who they may be. Pure. */
 
-import { joined, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
+import { joined } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** None while everybody on this machine is served. */

@@ -1,8 +1,9 @@
 /** What the cluster knows of a topic that a source file names, and how it is said in one line. Pure. */
 
-import { joined, messagesText, partitionsText, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
+import { joined, messagesText, partitionsText } from './labels.ts';
 import { lagText } from './lagWords.ts';
 import { messagesByTopic } from './topicItems.ts';
 

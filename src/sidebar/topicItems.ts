@@ -1,14 +1,6 @@
 /** Rows of topics and partitions: leaders, replicas in sync, offsets, the groups that read them, and the name's mark. Pure. */
 
-import {
-  joined,
-  list,
-  membersText,
-  messagesText,
-  partitionsText,
-  shortMessagesText,
-  type Words,
-} from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import type { PartitionMove } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
@@ -18,6 +10,7 @@ import { configsNode, type KnownConfigs } from './configItems.ts';
 import { type ConfigOwner, topicOwner } from './configOwner.ts';
 import { unusualState } from './groupItems.ts';
 import { groupContext } from './kindWords.ts';
+import { joined, list, membersText, messagesText, partitionsText, shortMessagesText } from './labels.ts';
 import { knownLagText, lagNotes } from './lagWords.ts';
 import type { TreeNode } from './tree.ts';
 import { waitText, withWait } from './waitWords.ts';

@@ -1,6 +1,6 @@
 /** The rows of Topics in This Workspace: below each topic who publishes to it and who reads it, by service and file. Pure. */
 
-import { joined, list, type Words } from '../base/words.ts';
+import type { Words } from '../base/words.ts';
 import {
   type MappedTopic,
   servicesOf,
@@ -8,6 +8,7 @@ import {
   topicMap,
   unknownTopics,
 } from '../naming/topicMap.ts';
+import { joined, list } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** A place that can be opened. */

@@ -1,9 +1,9 @@
 /** Stops what goes on: from its row in the tree, or from the list that the status bar and the Command Palette open. */
 
 import * as vscode from 'vscode';
-import { joined } from '../../base/words.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { activityIcon, activityWords } from '../../sidebar/activityWords.ts';
+import { joined } from '../../sidebar/labels.ts';
 import type { Handlers } from '../commands/register.ts';
 
 const contextKey = 'eddy.isActive';

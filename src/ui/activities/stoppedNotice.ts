@@ -1,10 +1,10 @@
 /** Says what a reload has stopped, and starts it again where that takes no more than a click. */
 
 import * as vscode from 'vscode';
-import { joined } from '../../base/words.ts';
 import type { Activity } from '../../clusters/live/activities.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import { activityWords } from '../../sidebar/activityWords.ts';
+import { joined } from '../../sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';
 

@@ -4,7 +4,8 @@
  */
 
 import * as vscode from 'vscode';
-import { joined, wordsFor } from '../../base/words.ts';
+import { wordsFor } from '../../base/words.ts';
+import { joined } from '../../sidebar/labels.ts';
 import { sizeText, type TopicFacts } from '../../sidebar/topicFacts.ts';
 import { readerText } from '../../sidebar/topicItems.ts';
 import { isKafkaFile } from '../common/blocks.ts';

@@ -5,8 +5,9 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { joined, wordsFor } from '../../base/words.ts';
+import { wordsFor } from '../../base/words.ts';
 import type { PlacedName } from '../../lint/control.ts';
+import { joined } from '../../sidebar/labels.ts';
 import { readersText } from '../../sidebar/topicFacts.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { zoneOptions } from '../common/timeZone.ts';

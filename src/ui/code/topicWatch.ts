@@ -5,8 +5,9 @@
 
 import * as vscode from 'vscode';
 import type { Disposable } from '../../base/disposable.ts';
-import { asOfText, noMajorityText, type Words } from '../../base/words.ts';
+import type { Words } from '../../base/words.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
+import { asOfText, noMajorityText } from '../../sidebar/labels.ts';
 import { factsOf, type TopicFacts } from '../../sidebar/topicFacts.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 

@@ -1,8 +1,9 @@
 /** Lists the partitions that are on their way to other brokers, and calls off those that are chosen. */
 
 import * as vscode from 'vscode';
-import { list, type Words } from '../../base/words.ts';
+import type { Words } from '../../base/words.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
+import { list } from '../../sidebar/labels.ts';
 import type { TargetOf } from '../commands/targets.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {

@@ -1,8 +1,9 @@
 /** Clone a topic with its messages: to which cluster, under which name, and then the copying with its progress. */
 import * as vscode from 'vscode';
-import { messagesText, type Words } from '../../base/words.ts';
+import type { Words } from '../../base/words.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
+import { messagesText } from '../../sidebar/labels.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
 import { askChoice, askText } from '../common/steps.ts';
 

@@ -1,7 +1,7 @@
 /** Commands for the configs, partitions, leaders and messages of a topic, and for copying its definition as code. */
 
 import * as vscode from 'vscode';
-import { messagesText, type Words } from '../../base/words.ts';
+import type { Words } from '../../base/words.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -12,6 +12,7 @@ import {
 import type { ClusterService } from '../../client/clusterService.ts';
 import { topicOwner } from '../../sidebar/configOwner.ts';
 import { electionText } from '../../sidebar/electionWords.ts';
+import { messagesText } from '../../sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';

@@ -1,8 +1,8 @@
 /** Lag in words, and numbers of messages that nobody has counted. */
 import assert from 'node:assert/strict';
-import { messagesText } from '../../../src/base/words.ts';
 import { lagOf, removedOf, totalLag } from '../../../src/client/groups/lag.ts';
 import type { GroupPartition } from '../../../src/client/model.ts';
+import { messagesText } from '../../../src/sidebar/labels.ts';
 import { lagNotes, lagText } from '../../../src/sidebar/lagWords.ts';
 import { words } from './support.ts';
 

@@ -1,11 +1,12 @@
 /** What completion and hover ask of a cluster. It only reads: no topic is created and no group is joined. */
 
-import { messagesText, type Words } from '../../../base/words.ts';
+import type { Words } from '../../../base/words.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { SeenMessage, TopicShape } from '../../../kafkaFile/service/facts.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
+import { messagesText } from '../../../sidebar/labels.ts';
 import { messagesByTopic, readerText } from '../../../sidebar/topicItems.ts';
 
 /** By name, Kafka's own last. */
