@@ -72,7 +72,7 @@ describe('names in very large programs', () => {
   });
 
   it('a script that gives variables what they have, again and again', async () => {
-    const lines = times(60, (i) => `REPLICAS="${'${REPLICAS:-3}'}"\nkafka-topics.sh --create --topic t${i}`);
+    const lines = times(60, (i) => `REPLICAS="\${REPLICAS:-3}"\nkafka-topics.sh --create --topic t${i}`);
     assert.equal(await count('a.sh', lines), 60);
   });
 });
