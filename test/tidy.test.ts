@@ -1,14 +1,17 @@
-/** The house rules as tests: who may import whom, what pure code may not touch, how long files and functions may be. */
+/** Applies the house rules to the sources, and shows that each rule reports a violation. */
 import assert from 'node:assert/strict';
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawnSync } from 'node:child_process';
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
 import {
-  findForbiddenGlobals,
+  findFolderCycles,
   findForbiddenImports,
+  findImpureCode,
+  findLintBypasses,
   findLongFile,
   findLongFunctions,
   findMissingHeader,
-  findStyleFaults,
 } from './tidyRules.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -21,14 +24,14 @@ describe('tidy', () => {
   const rules = [
     { name: 'imports follow the arrows', rule: findForbiddenImports, where: /^(src|webview)\// },
     {
-      name: 'pure code touches no clock, chance, promise or I/O',
-      rule: findForbiddenGlobals,
+      name: 'pure code uses no clock, randomness or async function',
+      rule: findImpureCode,
       where: /^src\//,
     },
     { name: 'files open by saying what they are for', rule: findMissingHeader, where: /^(src|webview)\// },
     { name: 'files have one idea', rule: findLongFile, where: /^(src|webview)\// },
     { name: 'functions fit on a screen', rule: findLongFunctions, where: /^(src|webview)\// },
-    { name: 'no default exports, any, enums or barrels', rule: findStyleFaults, where: /^(src|webview)\// },
+    { name: 'no code bypasses the lint rules', rule: findLintBypasses, where: /^(src|webview)\// },
   ];
   for (const { name, rule, where } of rules) {
     it(name, () => {
@@ -36,6 +39,11 @@ describe('tidy', () => {
       assert.deepEqual(faults, []);
     });
   }
+
+  it('sibling folders have no import cycles', () => {
+    const paths = sources.filter((path) => /^(src|webview)\//.test(path));
+    assert.deepEqual(findFolderCycles(new Map(paths.map((path) => [path, read(path)]))), []);
+  });
 });
 
 describe('tidy rules bite', () => {
@@ -48,17 +56,8 @@ describe('tidy rules bite', () => {
     findForbiddenImports('src/broker/a.ts', "import '../server/server.ts';"),
   );
   bites(
-    'the broker may not use node',
-    findForbiddenImports('src/broker/a.ts', "import { a } from 'node:fs';"),
-  );
-  bites(
     'the protocol stands alone',
     findForbiddenImports('src/protocol/a.ts', "import '../broker/cluster.ts';"),
-  );
-  bites('vscode only in ui', findForbiddenImports('src/client/a.ts', "import * as vscode from 'vscode';"));
-  bites(
-    'nor its types',
-    findForbiddenImports('src/client/a.ts', "import type { Uri } from '@types/vscode';"),
   );
   bites(
     'nobody but extension.ts uses ui',
@@ -81,10 +80,6 @@ describe('tidy rules bite', () => {
     findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/panelProtocol.ts';"),
   );
   bites(
-    'only the client speaks to Kafka',
-    findForbiddenImports('src/ui/a.ts', "import { Producer } from '@platformatic/kafka';"),
-  );
-  bites(
     'a folder of ui may not import a higher one',
     findForbiddenImports('src/ui/clusters/a.ts', "import type { A } from '../explorer/explorer.ts';"),
   );
@@ -96,21 +91,8 @@ describe('tidy rules bite', () => {
     'the webview may not import an impure file of base',
     findForbiddenImports('webview/a.ts', "import '../src/base/retry.ts';"),
   );
-  bites(
-    'a pure file of base may not import Node.js',
-    findForbiddenImports('src/base/errors.ts', "import 'node:fs';"),
-  );
-  bites('naming is pure', findForbiddenImports('src/naming/a.ts', "import 'node:path';"));
-  for (const text of [
-    'Date.now()',
-    'Math.random()',
-    'new Promise(a)',
-    'setTimeout(a)',
-    'async () => 1',
-    'await a',
-    'process.env.A',
-  ]) {
-    bites(`pure code may not say ${text}`, findForbiddenGlobals('src/broker/a.ts', `const x = ${text};`));
+  for (const text of ['Date.now()', 'new Date()', 'Math.random()', 'async () => 1', 'await a']) {
+    bites(`pure code may not say ${text}`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
   }
   bites('a file without a word about itself', findMissingHeader('src/a.ts', 'export const a = 1;'));
   bites('a file with two ideas', findLongFile('src/a.ts', header + 'const a = 1;\n'.repeat(401)));
@@ -122,7 +104,110 @@ describe('tidy rules bite', () => {
     'a method longer than a screen',
     findLongFunctions('src/a.ts', `class A {\n  b() {\n${'    c();\n'.repeat(71)}  }\n}\n`),
   );
-  bites('a default export', findStyleFaults('src/a.ts', 'export default 1;'));
-  bites('any', findStyleFaults('src/a.ts', 'const a: any = 1;'));
-  bites('a barrel', findStyleFaults('src/a.ts', "export * from './b.ts';"));
+  for (const text of [
+    "type A = import('vscode').Uri;",
+    "type A = typeof import('vscode');",
+    '// biome-ignore lint/style/noRestrictedImports: reason',
+    '// biome-ignore-all lint: reason',
+  ]) {
+    bites(`a lint bypass: ${text}`, findLintBypasses('src/a.ts', text));
+  }
+
+  it('reports a cycle of three folders', () => {
+    const files = new Map([
+      ['webview/a/one.ts', "import '../b/deep/one.ts';"],
+      ['webview/b/two.ts', "import type { C } from '../c/one.ts';"],
+      ['webview/c/two.ts', "import '../a/two.ts';"],
+    ]);
+    assert.deepEqual(findFolderCycles(files), ['webview/a > webview/b > webview/c > webview/a']);
+  });
+
+  it('reports a cycle of nested folders', () => {
+    const files = new Map([
+      ['src/scan/a/one.ts', "import '../b/one.ts';"],
+      ['src/scan/b/two.ts', "import '../a/two.ts';"],
+    ]);
+    assert.deepEqual(findFolderCycles(files), ['src/scan/a > src/scan/b > src/scan/a']);
+  });
+});
+
+describe('Biome reports an error', () => {
+  type Violation = readonly [rule: string, folderOrFile: string, code: string];
+  const imports = (folder: string, ...names: string[]): Violation[] =>
+    names.map((name) => ['noRestrictedImports', folder, `import '${name}';`]);
+  const pureFolders = ['protocol', 'broker', 'naming', 'scan', 'kafkaFile', 'messages', 'schema', 'registry'];
+  const nodeFolders = ['base', 'client', 'host', 'connection', 'lint', 'dashboard'];
+  const violations: readonly Violation[] = [
+    ...['src/ui', 'webview'].flatMap((folder): Violation[] => [
+      ['noDefaultExport', folder, 'export default 1;'],
+      ['noExplicitAny', folder, 'export const a: any = 1;'],
+      ['noEnum', folder, 'export enum A { B }'],
+      ['noConstEnum', folder, 'export const enum A { B }'],
+      ['noReExportAll', folder, "export * from './b.ts';"],
+      ['noExcessiveLinesPerFunction', folder, `export const a = () => [\n${'  1,\n'.repeat(69)}];`],
+    ]),
+    ...[
+      'new Promise(a)',
+      'setInterval(a)',
+      'setImmediate(a)',
+      'queueMicrotask(a)',
+      'performance.now()',
+      'process.env.A',
+      'globalThis.a',
+      "require('a')",
+    ].map((code): Violation => ['noRestrictedGlobals', 'src/broker', `${code};`]),
+    ...pureFolders.flatMap((name): Violation[] => [
+      ['noRestrictedGlobals', `src/${name}`, 'setTimeout(a);'],
+      ...imports(`src/${name}`, 'node:fs', 'nanoid'),
+    ]),
+    ...nodeFolders.flatMap((name) => imports(`src/${name}`, 'vscode', '@types/vscode', 'zod', 're2js')),
+    ...imports('src/base/errors.ts', 'node:fs'),
+    ['noRestrictedGlobals', 'src/base/words.ts', 'setTimeout(a);'],
+    ...imports('src/host', 'node:buffer'),
+    ...imports('src/sidebar', 'node:fs/promises', 'vscode'),
+    ...imports('src/ui', '@platformatic/kafka', '@vscode/tree-sitter-wasm', 'iconv-lite', 'yaml', 'zod/mini'),
+    ...imports('webview', 'node:fs', '@vscode/webview-ui-toolkit'),
+    ['noRestrictedImports', 'src/client', "export type { Uri } from 'vscode';"],
+    ['noRestrictedImports', 'src/client', "await import('vscode');"],
+  ];
+  const fileOf = (path: string, index: number) => (path.endsWith('.ts') ? path : `${path}/${index}.ts`);
+  let directory: string;
+  let diagnostics: readonly { severity: string; category: string; location: { path: string } }[];
+
+  before(() => {
+    directory = mkdtempSync(join(tmpdir(), 'eddy-tidy-'));
+    cpSync(join(root, '.config'), join(directory, '.config'), { recursive: true });
+    for (const [index, [, folder, code]] of violations.entries()) {
+      const file = join(directory, fileOf(folder, index));
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, `${code}\n`);
+    }
+    const biome = join(root, 'node_modules/@biomejs/biome/bin/biome');
+    const options = [
+      '--config-path=.config/lint.json',
+      '--vcs-enabled=false',
+      '--reporter=json',
+      '--max-diagnostics=none',
+    ];
+    const { stdout, stderr } = spawnSync(process.execPath, [biome, 'lint', ...options], {
+      cwd: directory,
+      encoding: 'utf8',
+    });
+    assert.notEqual(stdout, '', stderr);
+    diagnostics = JSON.parse(stdout).diagnostics;
+  });
+
+  after(() => rmSync(directory, { recursive: true }));
+
+  for (const [index, [rule, folder, code]] of violations.entries()) {
+    it(`${rule} in ${folder}: ${code.split('\n')[0]}`, () => {
+      const reported = diagnostics
+        .filter(
+          ({ severity, location }) =>
+            severity === 'error' && basename(location.path) === basename(fileOf(folder, index)),
+        )
+        .map(({ category }) => basename(category));
+      assert.ok(reported.includes(rule), `The reported rules are [${reported}].`);
+    });
+  }
 });

@@ -1,5 +1,9 @@
-/** The house rules, each a function from a file's path and text to its faults; `tidy.test.ts` shows that each one bites. */
+/**
+ * The house rules that Biome cannot express. The others, such as the packages that each folder may import, are in
+ * `.config/lint.json`. `tidy.test.ts` shows that each rule of both kinds reports a violation.
+ */
 import { posix } from 'node:path';
+import lintConfig from '../.config/lint.json' with { type: 'json' };
 
 type Rule = (path: string, text: string) => readonly string[];
 
@@ -60,103 +64,51 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
   'src/learn/learnProtocol.ts': ['webview/learn'],
 };
 
-/** Packages, and the folders that may import them. */
-const packages: readonly (readonly [name: RegExp, folders: readonly string[]])[] = [
-  [/^(vscode|@types\/vscode)$/, ['src/ui', 'src/extension.ts']],
-  [/^@platformatic\/kafka/, []],
-  [/^@vscode\/webview-ui-toolkit/, ['webview/controls.ts']],
-  [/^@vscode\/tree-sitter-wasm$/, ['src/lint']],
-  [/^iconv-lite$/, ['src/base']],
-  [/^@bufbuild\/protobuf/, ['src/schema']],
-  [/^(yaml|jsonc-parser|ignore)$/, ['src/naming', 'src/scan', 'src/lint', 'src/connection']],
-  [/^@marcbachmann\/cel-js$/, ['src/messages']],
-  [/^zod\/mini$/, ['src/dashboard', 'src/learn']],
-  [/^zod/, []],
-  [/^re2js$/, ['src/messages', 'src/broker', 'src/schema']],
-  [
-    /^node:buffer$/,
-    [
-      'src/cli',
-      'src/messages',
-      'src/server',
-      'src/lint',
-      'src/client',
-      'src/compression',
-      'src/ui',
-      'src/base',
-      'src/clusters',
-      'src/dashboard',
-      'src/run',
-    ],
-  ],
-  [
-    /^node:/,
-    [
-      'src/cli',
-      'src/run',
-      'src/host',
-      'src/package',
-      'src/server',
-      'src/lint',
-      'src/client',
-      'src/connection',
-      'src/compression',
-      'src/base',
-      'src/clusters',
-      'src/dashboard',
-      'src/learn',
-      'src/ui',
-      'src/extension.ts',
-    ],
-  ],
-];
-
-/** The files of `base` that pure code and the webview may import. The rules for pure code apply to them. */
-const pureBase =
-  'disposable duration emitter errors lineIndex localizer multimap partitionPoint properties textWidth words'
-    .split(' ')
-    .map((name) => `src/base/${name}.ts`);
-
-const pure = [
-  ...pureBase,
-  'src/protocol',
-  'src/broker',
-  'src/naming',
-  'src/scan',
-  'src/kafkaFile',
-  'src/messages',
-  'src/schema',
-  'src/registry',
-];
+/** The folders and files with pure code. The lint configuration lists them in its `noRestrictedGlobals` override. */
+const pure = lintConfig.overrides
+  .filter(({ linter }) => 'noRestrictedGlobals' in linter.rules.style)
+  .flatMap(({ includes }) => includes.map((pattern) => pattern.replace('/**', '')));
 
 const maxFileLines = 400;
 const maxFunctionLines = 70;
 
 export const findForbiddenImports: Rule = (path, text) =>
-  importsOf(text).flatMap(({ specifier, typeOnly }) => {
-    const forbidden = specifier.startsWith('.')
-      ? !mayReach(path, posix.join(posix.dirname(path), specifier), typeOnly)
-      : !mayUse(path, specifier);
-    return forbidden ? [`${path} may not import ${specifier}`] : [];
-  });
+  localImportsOf(path, text)
+    .filter(({ target, typeOnly }) => !mayReach(path, target, typeOnly))
+    .map(({ target }) => `${path} may not import ${target}`);
 
-export const findForbiddenGlobals: Rule = (path, text) => {
+/** Biome's `noRestrictedImports` does not check `import('package')` in a type, and a comment can suppress any rule. */
+export const findLintBypasses: Rule = (path, text) => {
+  const inlineType = /\btypeof import\('[^.'][^']*'\)|\bimport\('[^.'][^']*'\)\.(?!then\b|catch\b)/g;
+  const suppression =
+    /biome-ignore\S* lint(?:\/\w+)?:|biome-ignore.*\/no(?:Restricted|Excessive|DefaultExport|(?:Const)?Enum|ExplicitAny|ReExportAll)/g;
+  return [...withoutComments(text).matchAll(inlineType), ...text.matchAll(suppression)].map(
+    ([match]) => `${path} bypasses a lint rule with ${match}`,
+  );
+};
+
+/** Biome's `noRestrictedGlobals` covers whole globals, but not single members or keywords. */
+export const findImpureCode: Rule = (path, text) => {
   if (!isPure(path)) return [];
-  const code = withoutComments(text);
-  const forbidden =
-    /\b(Date\.now|new Date\(\)|Math\.random|performance\.|Promise\b|async\b|await\s|setTimeout|setInterval|setImmediate|queueMicrotask|process\.(?!roles')|globalThis\.|require\()/g;
-  return [...code.matchAll(forbidden)].map((match) => `${path}: pure code may not use ${match[0]}`);
+  const forbidden = /\b(Date\.now|new Date\(\)|Math\.random|async\b|await\s)/g;
+  return [...withoutComments(text).matchAll(forbidden)].map(
+    ([match]) => `${path}: pure code may not use ${match}`,
+  );
 };
 
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} does not say what it is for`];
 
+/** Biome's `noExcessiveLinesPerFile` does not count the lines inside block comments and template literals. */
 export const findLongFile: Rule = (path, text) => {
   const lines = text.split('\n').length;
   return lines > maxFileLines ? [`${path} has ${lines} lines: what is the second idea in it?`] : [];
 };
 
-/** By layout, which the formatter guarantees: a function ends at the brace that stands where its line began. */
+/**
+ * Complements Biome's `noExcessiveLinesPerFunction`, which does not count the lines inside template literals. Relies on
+ * the formatter: a function ends at the first closing brace with the indentation of its first line.
+ */
 export const findLongFunctions: Rule = (path, text) => {
   const lines = text.split('\n');
   return lines.flatMap((line, start) => {
@@ -171,34 +123,59 @@ export const findLongFunctions: Rule = (path, text) => {
   });
 };
 
-export const findStyleFaults: Rule = (path, text) => {
-  const code = withoutComments(text);
-  const faults: readonly (readonly [RegExp, string])[] = [
-    [/^export default/m, 'a default export'],
-    [/[:<]\s*any\b|\bas any\b/, 'any'],
-    [/^export \* from/m, 'a barrel export'],
-    [/^\s*(?:export )?(?:const )?enum /m, 'an enum'],
-  ];
-  return faults.flatMap(([pattern, what]) => (pattern.test(code) ? [`${path} has ${what}`] : []));
-};
+/** Finds import cycles of any length between sibling folders, except inside `src/broker` and through type bridges. */
+export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
+  const dependencies = new Map<string, Set<string>>();
+  for (const [path, text] of files) {
+    for (const { target, typeOnly } of localImportsOf(path, text)) {
+      if (typeOnly && isTypeBridge(path, target)) continue;
+      const [from, to] = siblingFoldersOf(path, target);
+      if (from === undefined || to === undefined || from.startsWith('src/broker/')) continue;
+      dependencies.set(from, (dependencies.get(from) ?? new Set<string>()).add(to));
+    }
+  }
+  const visited = new Set<string>();
+  const visit = (folder: string, trail: readonly string[]): string[] => {
+    if (trail.includes(folder)) return [[...trail.slice(trail.indexOf(folder)), folder].join(' > ')];
+    if (visited.has(folder)) return [];
+    visited.add(folder);
+    return [...(dependencies.get(folder) ?? [])].flatMap((next) => visit(next, [...trail, folder]));
+  };
+  return [...dependencies.keys()].flatMap((folder) => visit(folder, []));
+}
+
+/** Returns the two folders at which the paths diverge, or none if the folder of one file contains the other file. */
+function siblingFoldersOf(...paths: [string, string]): string[] {
+  const [from = [], to = []] = paths.map((path) => path.split('/').slice(0, -1));
+  const depth = from.findIndex((name, index) => name !== to[index]);
+  return depth < 0 || depth >= to.length
+    ? []
+    : [from, to].map((names) => names.slice(0, depth + 1).join('/'));
+}
 
 interface Import {
-  readonly specifier: string;
+  /** The path of the imported file, relative to the repository. */
+  readonly target: string;
   readonly typeOnly: boolean;
 }
 
-function importsOf(text: string): Import[] {
+function localImportsOf(path: string, text: string): Import[] {
   const pattern =
     /^(?:import|export)\s+(type\s+)?(?:[\w*{}\s,$]+?\s+from\s+)?['"]([^'"\n]+)['"]|\bimport\(\s*['"]([^'"\n]+)['"]\s*\)/gm;
-  return [...text.matchAll(pattern)].map(([, type, named, dynamic]) => ({
-    specifier: named ?? dynamic ?? '',
-    typeOnly: type !== undefined,
-  }));
+  return [...text.matchAll(pattern)].flatMap(([, type, named, dynamic]) => {
+    const specifier = named ?? dynamic ?? '';
+    if (!specifier.startsWith('.')) return [];
+    return [{ target: posix.join(posix.dirname(path), specifier), typeOnly: type !== undefined }];
+  });
+}
+
+function isTypeBridge(from: string, to: string): boolean {
+  return typeBridges[to]?.some((folder) => isIn(from, folder)) ?? false;
 }
 
 function mayReach(from: string, to: string, typeOnly: boolean): boolean {
-  if (isIn(to, 'src/base')) return pureBase.includes(to) || !(isPure(from) || isIn(from, 'webview'));
-  if (typeOnly && typeBridges[to]?.some((folder) => isIn(from, folder))) return true;
+  if (isIn(to, 'src/base')) return isPure(to) || !(isPure(from) || isIn(from, 'webview'));
+  if (typeOnly && isTypeBridge(from, to)) return true;
   if (isIn(from, 'webview')) return isIn(to, 'webview');
   const [, fromFolder = '', fromLayer = ''] = from.split('/');
   const [root, toFolder = '', toLayer = ''] = to.split('/');
@@ -208,13 +185,6 @@ function mayReach(from: string, to: string, typeOnly: boolean): boolean {
   }
   const allowed = allowedImports[fromFolder];
   return allowed !== undefined && [fromFolder, ...allowed.split(' ')].includes(toFolder);
-}
-
-function mayUse(path: string, name: string): boolean {
-  if (pureBase.includes(path)) return false;
-  const rule = packages.find(([pattern]) => pattern.test(name));
-  if (rule !== undefined) return rule[1].some((folder) => isIn(path, folder));
-  return !isPure(path);
 }
 
 function isPure(path: string): boolean {

@@ -1,7 +1,7 @@
 /** Parses with tree-sitter. A grammar is loaded when the first file of its language is parsed. No other file imports the parser. */
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import type { TreeCursor, Parser as TreeSitterParser } from '@vscode/tree-sitter-wasm';
+import type TreeSitter from '@vscode/tree-sitter-wasm';
 import type { GrammarName } from '../scan/recogniser.ts';
 import { column, type NodeKind, rowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
 
@@ -25,8 +25,8 @@ export class Grammars implements Parser {
   readonly #fileOf: (name: string) => string;
   readonly #loading = new Map<GrammarName, Promise<void>>();
   /** The error is that of a grammar which could not be loaded. */
-  readonly #parsers = new Map<GrammarName, TreeSitterParser | Error>();
-  #library: Promise<typeof import('@vscode/tree-sitter-wasm')> | undefined;
+  readonly #parsers = new Map<GrammarName, TreeSitter.Parser | Error>();
+  #library: Promise<typeof TreeSitter> | undefined;
 
   /** `fileOf` returns the path of `tree-sitter.wasm`, `tree-sitter-java.wasm` and so on. */
   constructor(fileOf: (name: string) => string) {
@@ -70,7 +70,7 @@ export class Grammars implements Parser {
     }
   }
 
-  async #newParser(grammar: GrammarName): Promise<TreeSitterParser> {
+  async #newParser(grammar: GrammarName): Promise<TreeSitter.Parser> {
     this.#library ??= import('@vscode/tree-sitter-wasm').then(async ({ default: library }) => {
       await library.Parser.init({ locateFile: (file) => this.#fileOf(file) });
       return library;
@@ -98,7 +98,7 @@ export function bundledGrammars(ownsProcess: boolean): Grammars {
 }
 
 /** In one walk: the parser's own nodes are made anew for every question, which costs more than parsing. */
-function copyNodes(cursor: TreeCursor, count: number): Pick<SyntaxTree, 'nodes' | 'kinds'> {
+function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTree, 'nodes' | 'kinds'> {
   const nodes = new Int32Array(count * rowLength);
   const kinds: Record<number, NodeKind | undefined> = {};
   const parents: number[] = [];
