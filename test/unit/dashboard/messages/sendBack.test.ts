@@ -1,7 +1,8 @@
 /** Dead letters that go back, from the press in the Messages view to the mark in its list. */
+
+import assert from 'node:assert/strict';
 import { localError } from '../../../../src/client/errors.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import assert from 'node:assert/strict';
 import { RecordsSession } from '../../../../src/dashboard/messages/recordsSession.ts';
 import type {
   SendBackDialogs,
@@ -41,7 +42,10 @@ describe('sending dead letters back', () => {
     const produce = async (records: readonly RecordToSend[]) => {
       if (records.some((one) => one.topic === refused)) throw new Error('not allowed');
       const results = records.map((record, index) =>
-        index === failingIndex ? undefined : { topic: record.topic, partition: 0, offset: sent.push(record) - 1, inSync: 1, replicas: 1 });
+        index === failingIndex
+          ? undefined
+          : { topic: record.topic, partition: 0, offset: sent.push(record) - 1, inSync: 1, replicas: 1 },
+      );
       if (results.includes(undefined)) throw new SendError(localError('NETWORK', 'lost'), undefined, results);
       return results.filter((result) => result !== undefined);
     };
@@ -192,10 +196,19 @@ describe('sending dead letters back', () => {
   it('marks the acknowledged messages of a batch that partly failed, and does not send them again', async () => {
     failingIndex = 0;
     await press();
-    assert.deepEqual(outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.unsure]), [['orders', 1, 1], ['payments', 0, 1]]);
+    assert.deepEqual(
+      outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.unsure]),
+      [
+        ['orders', 1, 1],
+        ['payments', 0, 1],
+      ],
+    );
     failingIndex = undefined;
     await press();
-    assert.deepEqual(sent.map((message) => message.topic), ['orders', 'orders', 'payments']);
+    assert.deepEqual(
+      sent.map((message) => message.topic),
+      ['orders', 'orders', 'payments'],
+    );
   });
 
   it('sends nothing to a cluster that is read-only, or when the answer is no', async () => {
