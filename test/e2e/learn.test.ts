@@ -76,7 +76,9 @@ describe('the lessons', function () {
 
   it('share partitions among consumers', async () => {
     await openNext(4);
-    await press(4);
+    // The consumer of the previous lesson still runs, so the first step completes without a click.
+    await done(1);
+    await press(3, 1);
   });
 
   it('count what a new consumer reads again', async () => {
