@@ -9,9 +9,9 @@ import {
   findForbiddenImports,
   findImpureCode,
   findLintBypasses,
-  findLongFile,
   findLongFunctions,
   findMissingHeader,
+  findWideComments,
 } from './tidyRules.ts';
 
 const root = join(import.meta.dirname, '..');
@@ -29,7 +29,7 @@ describe('tidy', () => {
       where: /^src\//,
     },
     { name: 'files open by saying what they are for', rule: findMissingHeader, where: /^(src|webview)\// },
-    { name: 'files have one idea', rule: findLongFile, where: /^(src|webview)\// },
+    { name: 'comments fit the line width', rule: findWideComments, where: /^(src|webview)\// },
     { name: 'functions fit on a screen', rule: findLongFunctions, where: /^(src|webview)\// },
     { name: 'no code bypasses the lint rules', rule: findLintBypasses, where: /^(src|webview)\// },
   ];
@@ -50,7 +50,6 @@ describe('tidy rules bite', () => {
   const bites = (name: string, faults: readonly string[]): void => {
     it(name, () => assert.notEqual(faults.length, 0));
   };
-  const header = '/** Says what it is for. */\n';
   bites(
     'the broker may not use the server',
     findForbiddenImports('src/broker/a.ts', "import '../server/server.ts';"),
@@ -95,7 +94,7 @@ describe('tidy rules bite', () => {
     bites(`pure code may not say ${text}`, findImpureCode('src/broker/a.ts', `const x = ${text};`));
   }
   bites('a file without a word about itself', findMissingHeader('src/a.ts', 'export const a = 1;'));
-  bites('a file with two ideas', findLongFile('src/a.ts', header + 'const a = 1;\n'.repeat(401)));
+  bites('a wide comment', findWideComments('src/a.ts', `// ${'word '.repeat(22)}`));
   bites(
     'a function longer than a screen',
     findLongFunctions('src/a.ts', `function a() {\n${'  b();\n'.repeat(71)}}\n`),
@@ -144,6 +143,7 @@ describe('Biome reports an error', () => {
       ['noEnum', folder, 'export enum A { B }'],
       ['noConstEnum', folder, 'export const enum A { B }'],
       ['noReExportAll', folder, "export * from './b.ts';"],
+      ['noExcessiveLinesPerFile', folder, 'a();\n'.repeat(401)],
       ['noExcessiveLinesPerFunction', folder, `export const a = () => [\n${'  1,\n'.repeat(69)}];`],
     ]),
     ...[

@@ -69,7 +69,7 @@ const pure = lintConfig.overrides
   .filter(({ linter }) => 'noRestrictedGlobals' in linter.rules.style)
   .flatMap(({ includes }) => includes.map((pattern) => pattern.replace('/**', '')));
 
-const maxFileLines = 400;
+const { lineWidth } = lintConfig.formatter;
 const maxFunctionLines = 70;
 
 export const findForbiddenImports: Rule = (path, text) =>
@@ -99,11 +99,12 @@ export const findImpureCode: Rule = (path, text) => {
 export const findMissingHeader: Rule = (path, text) =>
   /^(?:#!.*\n)?(?:\/\*\*|\/\/)/.test(text) ? [] : [`${path} does not say what it is for`];
 
-/** Biome's `noExcessiveLinesPerFile` does not count the lines inside block comments and template literals. */
-export const findLongFile: Rule = (path, text) => {
-  const lines = text.split('\n').length;
-  return lines > maxFileLines ? [`${path} has ${lines} lines: what is the second idea in it?`] : [];
-};
+/** The formatter does not wrap comments. A `biome-ignore` comment must stay on one line. */
+export const findWideComments: Rule = (path, text) =>
+  text.split('\n').flatMap((line, index) => {
+    const isWide = line.length > lineWidth && /^\s*(?:\/\*|\*|\/\/)(?! biome-ignore)/.test(line);
+    return isWide ? [`${path}:${index + 1} has a comment that is wider than ${lineWidth} columns`] : [];
+  });
 
 /**
  * Complements Biome's `noExcessiveLinesPerFunction`, which does not count the lines inside template literals. Relies on
