@@ -1,6 +1,6 @@
 /**
- * Builds everything that is shipped: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`.
- * What only some sessions need (schemas, the fake data, YAML, the linter's parser) is a bundle of its own, loaded
+ * Builds everything that is shipped: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`. What
+ * only some sessions need (schemas, the fake data, YAML, the linter's parser) is a bundle of its own, loaded
  * on first use.
  */
 import { existsSync, readFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 /**
- * The README as the extension's page shows it. Links to files do not open there, so the pages of docs/ follow in the same
- * text, in the order of the manual's index, and links lead to their headings. Pictures without an address are not shown there, and are
- * left out, as are links to what only a checkout has.
+ * The README as the extension's page shows it. Links to files do not open there, so the pages of docs/ follow
+ * in the same text, in the order of the manual's index, and links lead to their headings. Pictures without an
+ * address are not shown there, and are left out, as are links to what only a checkout has.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';

@@ -1,4 +1,7 @@
-/** `npm run manifest`: writes the commands and menus of the command table to package.json and package.nls.json. */
+/**
+ * `npm run manifest`: writes the commands and menus of the command table to package.json and
+ * package.nls.json.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CommandEntry } from '../src/commands/entry.ts';
@@ -8,7 +11,9 @@ const root = join(import.meta.dirname, '..');
 const titlePrefix = 'command.';
 const contributed = Object.entries<CommandEntry>(commandTable).filter(([, { title }]) => title !== undefined);
 
-/** Returns the content that each file must have, by its path. Everything that is not generated stays as it is. */
+/**
+ * Returns the content that each file must have, by its path. Everything that is not generated stays as it is.
+ */
 export function generateManifest(): ReadonlyMap<string, object> {
   const [manifestPath, stringsPath] = [join(root, 'package.json'), join(root, 'package.nls.json')];
   const manifest = JSON.parse(readFileSync(manifestPath, 'utf8'));
@@ -36,7 +41,9 @@ function commands(): readonly object[] {
   }));
 }
 
-/** VS Code sorts a menu by group, then by the number after `@`, then by title. The order here does not matter. */
+/**
+ * VS Code sorts a menu by group, then by the number after `@`, then by title. The order here does not matter.
+ */
 function menus(): object {
   const items: Record<string, object[]> = {};
   const add = (menu: string, item: object): void => {

@@ -1,6 +1,6 @@
 /**
- * `npm start`: packages the extension and opens it on a sample workspace, the cluster running: in desktop VS Code where
- * there is a `code`, else in the browser workbench, which it installs.
+ * `npm start`: packages the extension and opens it on a sample workspace, the cluster running: in desktop VS
+ * Code where there is a `code`, else in the browser workbench, which it installs.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';

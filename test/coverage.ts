@@ -1,6 +1,6 @@
 /**
- * `npm run coverage`: runs the unit tests under c8. Prints the line coverage of each folder and the source files that no unit test
- * loads, and writes an HTML report.
+ * `npm run coverage`: runs the unit tests under c8. Prints the line coverage of each folder and the source
+ * files that no unit test loads, and writes an HTML report.
  */
 import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';

@@ -1,6 +1,7 @@
 /**
- * `npm test`: builds, checks, and runs every test except interop and soak. `node test/run.ts SUITE…` runs only the named suites,
- * with the same settings. Ends with "N passed, N failed", and with exit code 1 if anything failed or a suite could not run.
+ * `npm test`: builds, checks, and runs every test except interop and soak. `node test/run.ts SUITE…` runs
+ * only the named suites, with the same settings. Ends with "N passed, N failed", and with exit code 1 if
+ * anything failed or a suite could not run.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -23,7 +24,10 @@ interface Job {
 
 const root = join(import.meta.dirname, '..');
 const endToEndTimeoutMs = 300_000;
-/** Conformance tests start the command line hundreds of times. The bundle starts several times faster than the sources. */
+/**
+ * Conformance tests start the command line hundreds of times. The bundle starts several times faster than the
+ * sources.
+ */
 const builtCluster = { EDDY_CLUSTER: process.env.EDDY_CLUSTER ?? 'dist' };
 
 /** Jobs that keep a core busy. They run two at a time, the longest first. */
@@ -65,7 +69,8 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
-// The cache saves type stripping and compilation in every process and thread, but it makes coverage imprecise.
+// The cache saves type stripping and compilation in every process and thread, but it makes coverage
+// imprecise.
 if (!process.env.NODE_V8_COVERAGE) process.env.NODE_COMPILE_CACHE ??= join(root, 'node_modules/.cache/node');
 
 const reportDirectory = mkdtempSync(join(tmpdir(), 'eddy-test-'));
@@ -103,8 +108,8 @@ async function runEndToEnd(): Promise<void> {
 }
 
 /**
- * The tests of a file depend on each other, so a single test cannot be retried. The file stops at its first failure, and runs once
- * more in a new workbench. No other suite has a retry.
+ * The tests of a file depend on each other, so a single test cannot be retried. The file stops at its first
+ * failure, and runs once more in a new workbench. No other suite has a retry.
  */
 function endToEndJob(file: string): Job {
   const { suite, run } = mochaJob('e2e', [file, '--bail', '--timeout', String(endToEndTimeoutMs)]);
@@ -141,7 +146,10 @@ function scriptJob(suite: string, ...args: readonly string[]): Job {
   };
 }
 
-/** A mocha process with the settings in package.json. It has failed if it ends without a report, whatever its exit code is. */
+/**
+ * A mocha process with the settings in package.json. It has failed if it ends without a report, whatever its
+ * exit code is.
+ */
 function mochaJob(suite: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Job {
   const title = `${suite}: ${args[0]}`;
   const mocha = ['node_modules/mocha/bin/mocha.js', '--reporter', join(root, 'test/reporter.cjs')];
@@ -160,7 +168,10 @@ function mochaJob(suite: string, args: readonly string[], env: NodeJS.ProcessEnv
   };
 }
 
-/** Prints the output when the process has ended, so that parallel jobs do not mix their lines. Returns whether it succeeded. */
+/**
+ * Prints the output when the process has ended, so that parallel jobs do not mix their lines. Returns whether
+ * it succeeded.
+ */
 async function runProcess(
   title: string,
   command: string,

@@ -1,6 +1,6 @@
 /**
- * The house rules that Biome cannot express. The others, such as the packages that each folder may import, are in
- * `.config/lint.json`. `tidy.test.ts` shows that each rule of both kinds reports a violation.
+ * The house rules that Biome cannot express. The others, such as the packages that each folder may import,
+ * are in `.config/lint.json`. `tidy.test.ts` shows that each rule of both kinds reports a violation.
  */
 import { posix } from 'node:path';
 import lintConfig from '../.config/lint.json' with { type: 'json' };
@@ -64,7 +64,10 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
   'src/learn/learnProtocol.ts': ['webview/learn'],
 };
 
-/** The folders and files with pure code. The lint configuration lists them in its `noRestrictedGlobals` override. */
+/**
+ * The folders and files with pure code. The lint configuration lists them in its `noRestrictedGlobals`
+ * override.
+ */
 const pure = lintConfig.overrides
   .filter(({ linter }) => 'noRestrictedGlobals' in linter.rules.style)
   .flatMap(({ includes }) => includes.map((pattern) => pattern.replace('/**', '')));
@@ -77,7 +80,10 @@ export const findForbiddenImports: Rule = (path, text) =>
     .filter(({ target, typeOnly }) => !mayReach(path, target, typeOnly))
     .map(({ target }) => `${path} may not import ${target}`);
 
-/** Biome's `noRestrictedImports` does not check `import('package')` in a type, and a comment can suppress any rule. */
+/**
+ * Biome's `noRestrictedImports` does not check `import('package')` in a type, and a comment can suppress any
+ * rule.
+ */
 export const findLintBypasses: Rule = (path, text) => {
   const inlineType = /\btypeof import\('[^.'][^']*'\)|\bimport\('[^.'][^']*'\)\.(?!then\b|catch\b)/g;
   const suppression =
@@ -107,8 +113,8 @@ export const findWideComments: Rule = (path, text) =>
   });
 
 /**
- * Complements Biome's `noExcessiveLinesPerFunction`, which does not count the lines inside template literals. Relies on
- * the formatter: a function ends at the first closing brace with the indentation of its first line.
+ * Complements Biome's `noExcessiveLinesPerFunction`, which does not count the lines inside template literals.
+ * Relies on the formatter: a function ends at the first closing brace with the indentation of its first line.
  */
 export const findLongFunctions: Rule = (path, text) => {
   const lines = text.split('\n');
@@ -124,7 +130,10 @@ export const findLongFunctions: Rule = (path, text) => {
   });
 };
 
-/** Finds import cycles of any length between sibling folders, except inside `src/broker` and through type bridges. */
+/**
+ * Finds import cycles of any length between sibling folders, except inside `src/broker` and through type
+ * bridges.
+ */
 export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
   const dependencies = new Map<string, Set<string>>();
   for (const [path, text] of files) {
@@ -145,7 +154,10 @@ export function findFolderCycles(files: ReadonlyMap<string, string>): string[] {
   return [...dependencies.keys()].flatMap((folder) => visit(folder, []));
 }
 
-/** Returns the two folders at which the paths diverge, or none if the folder of one file contains the other file. */
+/**
+ * Returns the two folders at which the paths diverge, or none if the folder of one file contains the other
+ * file.
+ */
 function siblingFoldersOf(...paths: [string, string]): string[] {
   const [from = [], to = []] = paths.map((path) => path.split('/').slice(0, -1));
   const depth = from.findIndex((name, index) => name !== to[index]);

@@ -1,6 +1,6 @@
 /**
- * What a person can do in the panel's frame, and how the page begins: each function changes the state and tells the host. It
- * renders nothing.
+ * What a person can do in the panel's frame, and how the page begins: each function changes the state and
+ * tells the host. It renders nothing.
  */
 import { effect } from '@preact/signals-core';
 import type { PanelView } from '../src/dashboard/panelProtocol.ts';

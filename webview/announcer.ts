@@ -1,6 +1,6 @@
 /**
- * Says state changes to a screen reader, at most one each five seconds: what comes faster replaces what waits.
- * It must never be given numbers that tick.
+ * Says state changes to a screen reader, at most one each five seconds: what comes faster replaces what
+ * waits. It must never be given numbers that tick.
  */
 import { type ReadonlySignal, signal } from '@preact/signals-core';
 

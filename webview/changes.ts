@@ -46,7 +46,9 @@ export function announceChanges(announcer: Announcer): void {
   });
 }
 
-/** Says the words when they change; `alsoFirst` = even the first ones, which else are what was just opened. */
+/**
+ * Says the words when they change; `alsoFirst` = even the first ones, which else are what was just opened.
+ */
 function announceEach(announcer: Announcer, alsoFirst: boolean, words: () => string | undefined): void {
   let before: string | undefined;
   let first = !alsoFirst;

@@ -1,6 +1,6 @@
 /**
- * The only importer of `@vscode/webview-ui-toolkit`: form controls as template functions. Whatever replaces the
- * toolkit one day replaces this file.
+ * The only importer of `@vscode/webview-ui-toolkit`: form controls as template functions. Whatever replaces
+ * the toolkit one day replaces this file.
  */
 import {
   provideVSCodeDesignSystem,

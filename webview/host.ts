@@ -1,6 +1,6 @@
 /**
- * The one place that speaks to the extension: typed posting, checked arrival, and the state that is kept while the
- * webview is hidden or closed. It must not know what the messages are for.
+ * The one place that speaks to the extension: typed posting, checked arrival, and the state that is kept
+ * while the webview is hidden or closed. It must not know what the messages are for.
  */
 import type { PanelNews, PanelRequest } from '../src/dashboard/panelProtocol.ts';
 

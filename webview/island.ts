@@ -1,6 +1,6 @@
 /**
- * A part of the page that is drawn again by itself when a signal that it reads changes, and not with everything around it: for
- * what changes with every frame, such as a list that is scrolled.
+ * A part of the page that is drawn again by itself when a signal that it reads changes, and not with
+ * everything around it: for what changes with every frame, such as a list that is scrolled.
  */
 import { effect } from '@preact/signals-core';
 import { noChange } from 'lit-html';

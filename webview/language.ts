@@ -1,6 +1,7 @@
 /**
- * A browser that Linux has started with `LANG=C.UTF-8` says that its language is `en-US@posix`, which `Intl` does not take. The
- * library that draws charts hands that on while it loads: this is to be imported before it.
+ * A browser that Linux has started with `LANG=C.UTF-8` says that its language is `en-US@posix`, which `Intl`
+ * does not take. The library that draws charts hands that on while it loads: this is to be imported before
+ * it.
  */
 import { knownLanguage } from './words.ts';
 

@@ -1,6 +1,6 @@
 /**
- * How a partition looks, everywhere: hue, dash and marker together, so that no reader depends on colour. After
- * six the looks repeat, and the number beside the mark tells them apart.
+ * How a partition looks, everywhere: hue, dash and marker together, so that no reader depends on colour.
+ * After six the looks repeat, and the number beside the mark tells them apart.
  */
 import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 

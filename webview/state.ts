@@ -1,6 +1,6 @@
 /**
- * What the panel's frame shows, as signals, and how the host's messages change them; each view has its own beside it. No rendering,
- * no DOM, and no wish of the user: those are in `actions.ts`.
+ * What the panel's frame shows, as signals, and how the host's messages change them; each view has its own
+ * beside it. No rendering, no DOM, and no wish of the user: those are in `actions.ts`.
  */
 import { computed, signal } from '@preact/signals-core';
 import type {

@@ -89,7 +89,10 @@ export function byteLength(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
-/** A language as `Intl` takes it. VS Code's can be a pack's name, and a browser's can have the name of an encoding behind it. */
+/**
+ * A language as `Intl` takes it. VS Code's can be a pack's name, and a browser's can have the name of an
+ * encoding behind it.
+ */
 export function knownLanguage(language: string): string {
   try {
     return Intl.getCanonicalLocales(language.replace(/[.@].*/, ''))[0] ?? 'en';

@@ -1,6 +1,7 @@
 /**
- * The text in a file's bytes, whatever it was saved as. Reads no file. Node's own `TextDecoder` does not do for the older
- * encodings: without full ICU it has none, its EUC-KR lacks most syllables, and some versions take Windows-1252 for Latin-1.
+ * The text in a file's bytes, whatever it was saved as. Reads no file. Node's own `TextDecoder` does not do
+ * for the older encodings: without full ICU it has none, its EUC-KR lacks most syllables, and some versions
+ * take Windows-1252 for Latin-1.
  */
 import iconv from 'iconv-lite';
 
@@ -11,7 +12,9 @@ export interface DecodedText {
   /** Without the byte order mark; the line ends of old Macs, a CR alone, are LF as for every editor. */
   readonly text: string;
   readonly encoding: TextEncoding;
-  /** Nothing in the file says its encoding, or the file breaks its rules: letters outside ASCII may be wrong. */
+  /**
+   * Nothing in the file says its encoding, or the file breaks its rules: letters outside ASCII may be wrong.
+   */
   readonly isGuessed: boolean;
 }
 
@@ -42,7 +45,8 @@ function decode(buffer: Buffer, older: TextEncoding | undefined): DecodedText | 
   if (buffer.subarray(0, beginning).includes(0)) return unmarkedUtf16(buffer);
   const written = buffer.toString('utf8');
   const text = written.startsWith('\uFEFF') ? written.slice(1) : written;
-  // Only a text with replacement characters can be anything else, and few have them: this is all that most files cost.
+  // Only a text with replacement characters can be anything else, and few have them: this is all that most
+  // files cost.
   if (!text.includes('\uFFFD') || Buffer.from(written).equals(buffer)) {
     return { text, encoding: 'utf8', isGuessed: false };
   }
@@ -59,7 +63,10 @@ function certain(bytes: Buffer, encoding: TextEncoding): DecodedText {
   return { text: iconv.decode(bytes, encoding), encoding, isGuessed: false };
 }
 
-/** In UTF-16 every second byte of ASCII is zero, and a text in any language has some ASCII; the rest must be letters, too. */
+/**
+ * In UTF-16 every second byte of ASCII is zero, and a text in any language has some ASCII; the rest must be
+ * letters, too.
+ */
 function unmarkedUtf16(bytes: Buffer): DecodedText | undefined {
   const sample = bytes.subarray(0, beginning);
   const odd = sample.filter((byte, index) => byte === 0 && index % 2 === 1).length;
@@ -77,7 +84,10 @@ function isDamagedUtf8(text: string): boolean {
   return letters > 2 * faults;
 }
 
-/** Most of what is not ASCII are pairs of bytes that are everyday syllables: Western letters seldom come in pairs. */
+/**
+ * Most of what is not ASCII are pairs of bytes that are everyday syllables: Western letters seldom come in
+ * pairs.
+ */
 function isKorean(bytes: Uint8Array): boolean {
   let syllables = 0;
   let others = 0;

@@ -10,7 +10,10 @@ export class DisposableStore implements Disposable {
   readonly #items: Disposable[] = [];
   #isDisposed = false;
 
-  /** Takes ownership of the item and returns it. If the store is already disposed, disposes the item immediately. */
+  /**
+   * Takes ownership of the item and returns it. If the store is already disposed, disposes the item
+   * immediately.
+   */
   add<T extends Disposable>(item: T): T {
     if (this.#isDisposed) item.dispose();
     else this.#items.push(item);

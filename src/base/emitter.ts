@@ -15,8 +15,8 @@ export class Emitter<T = void> implements Disposable {
   };
 
   /**
-   * Calls the listeners synchronously, in the order of registration. Listeners that are added or removed during the call
-   * are skipped. An error from a listener propagates to the caller.
+   * Calls the listeners synchronously, in the order of registration. Listeners that are added or removed
+   * during the call are skipped. An error from a listener propagates to the caller.
    */
   fire(value: T): void {
     for (const entry of [...this.#entries]) {

@@ -1,7 +1,10 @@
 /** Converts offsets in a text to lines and columns. */
 import { partitionPoint } from './partitionPoint.ts';
 
-/** Lines and columns start at 0 and count UTF-16 units. The text is scanned once, and only up to the highest offset used. */
+/**
+ * Lines and columns start at 0 and count UTF-16 units. The text is scanned once, and only up to the highest
+ * offset used.
+ */
 export class LineIndex {
   readonly #text: string;
   readonly #starts = [0];
@@ -35,7 +38,10 @@ export class LineIndex {
   }
 }
 
-/** Returns the line number of one offset, starting at 1 as in error messages. For many offsets, use a `LineIndex`. */
+/**
+ * Returns the line number of one offset, starting at 1 as in error messages. For many offsets, use a
+ * `LineIndex`.
+ */
 export function lineNumberAt(text: string, offset: number): number {
   return new LineIndex(text).lineAt(offset) + 1;
 }

@@ -16,7 +16,10 @@ export class Poller {
   #again = false;
   #failures = 0;
 
-  /** `look` resolves to whether it succeeded, and never rejects; `interval` in milliseconds, asked after each look. */
+  /**
+   * `look` resolves to whether it succeeded, and never rejects; `interval` in milliseconds, asked after each
+   * look.
+   */
   constructor(look: () => Promise<boolean>, interval = () => usualInterval) {
     this.#look = look;
     this.#interval = interval;

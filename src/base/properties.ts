@@ -1,6 +1,7 @@
 /**
- * Parses `.properties` files like `java.util.Properties`, with source positions. Pure. Differences: a malformed `\u` escape
- * is not an error, a last line with only a backslash is ignored, and a no-break space (common in copied text) is whitespace.
+ * Parses `.properties` files like `java.util.Properties`, with source positions. Pure. Differences: a
+ * malformed `\u` escape is not an error, a last line with only a backslash is ignored, and a no-break space
+ * (common in copied text) is whitespace.
  */
 
 export interface Property {
@@ -9,7 +10,9 @@ export interface Property {
   readonly keyStart: number;
   readonly valueStart: number;
   readonly valueEnd: number;
-  /** The offsets in the value and in the source at its start and after each escape. Undefined without escapes. */
+  /**
+   * The offsets in the value and in the source at its start and after each escape. Undefined without escapes.
+   */
   readonly offsets: readonly { readonly from: number; readonly source: number }[] | undefined;
   /** The index of the document. Spring separates documents with `#---` or `!---`. */
   readonly document: number;

@@ -11,7 +11,8 @@ export type RetryOptions = {
 
 /**
  * Calls `work` until it succeeds. The first attempt has the number 1.
- * @throws the last error if it is not retriable or the limit is reached; the signal's reason after cancellation
+ * @throws the last error if it is not retriable or the limit is reached; the signal's reason after
+ * cancellation
  */
 export async function retry<T>(
   work: (attempt: number) => Promise<T>,
@@ -29,7 +30,9 @@ export async function retry<T>(
   }
 }
 
-/** Calls `isDone` until it returns true. Returns false at the limit or after cancellation. Errors propagate. */
+/**
+ * Calls `isDone` until it returns true. Returns false at the limit or after cancellation. Errors propagate.
+ */
 export async function pollUntil(
   isDone: (attempt: number) => boolean | PromiseLike<boolean>,
   options: RetryOptions,

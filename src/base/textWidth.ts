@@ -1,6 +1,9 @@
 /** How wide a text is in a terminal, where a Korean syllable takes two columns and an accent none. Pure. */
 
-/** What moves the cursor, changes colours or turns the direction of writing must not reach a terminal out of a message. */
+/**
+ * What moves the cursor, changes colours or turns the direction of writing must not reach a terminal out of a
+ * message.
+ */
 const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 const narrow = /^[\x20-\x7e]*$/;
 const wide =

@@ -1,6 +1,6 @@
 /**
- * Creates topics that a client needs and nobody has made: auto.create.topics.enable, the internal ones, and what applications of Kafka
- * Streams keep for themselves.
+ * Creates topics that a client needs and nobody has made: auto.create.topics.enable, the internal ones, and
+ * what applications of Kafka Streams keep for themselves.
  */
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import { createTopicsApi } from '../protocol/messages/createTopics.ts';

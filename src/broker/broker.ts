@@ -271,7 +271,8 @@ export class Broker {
     };
     return new BrokerLifecycle({
       registration,
-      // As in Kafka (KAFKA-14392): a controller that falls silent must not cost a broker its session with the next.
+      // As in Kafka (KAFKA-14392): a controller that falls silent must not cost a broker its session with the
+      // next.
       controllers: this.#linkControllers(configs.number('broker.session.timeout.ms') / 2),
       timers: this.timers,
       heartbeatIntervalMs: configs.number('broker.heartbeat.interval.ms'),
@@ -315,8 +316,9 @@ export class Broker {
   }
 
   /**
-   * What was before this start's own registration is history: to act on it would be to lead in epochs long gone.
-   * The registration took every leadership of an earlier start away, so that from here on the image is the present.
+   * What was before this start's own registration is history: to act on it would be to lead in epochs long
+   * gone. The registration took every leadership of an earlier start away, so that from here on the image is
+   * the present.
    */
   #join(): void {
     if (this.image.brokers.get(this.nodeId)?.incarnationId !== this.#lifecycle.incarnationId) return;

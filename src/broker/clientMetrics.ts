@@ -1,7 +1,7 @@
 /**
- * Which metrics clients shall push, by the subscriptions that are configured (KIP-714). Nothing here takes them, as in a Kafka
- * without a plug-in that does: ApiVersions names neither API, so that clients do not ask. Who asks all the same is answered by
- * Kafka's rules (its ClientMetricsManager).
+ * Which metrics clients shall push, by the subscriptions that are configured (KIP-714). Nothing here takes
+ * them, as in a Kafka without a plug-in that does: ApiVersions names neither API, so that clients do not ask.
+ * Who asks all the same is answered by Kafka's rules (its ClientMetricsManager).
  */
 import { zeroUuid } from '../protocol/bytes.ts';
 import { crc32c } from '../protocol/crc32c.ts';

@@ -1,7 +1,7 @@
 /**
  * The whole cluster as one state machine: nodes, the network between them, and time as an input. The host
- * hands in bytes and the hour, and gets bytes and the next deadline; nothing here waits, reads a clock or draws
- * a number of its own.
+ * hands in bytes and the hour, and gets bytes and the next deadline; nothing here waits, reads a clock or
+ * draws a number of its own.
  */
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { assert } from './assert.ts';
@@ -27,7 +27,9 @@ export type ClientLink = Pick<ConnectionHost, 'write' | 'close' | 'drained'>;
 
 const localClient: ConnectedClient = { host: '/127.0.0.1' };
 
-/** How late the host may be for all to be lived through, each deadline at its hour; what is more is skipped. */
+/**
+ * How late the host may be for all to be lived through, each deadline at its hour; what is more is skipped.
+ */
 const longestCatchUpMs = 500;
 
 /** A leap over a week looks at what expires every five minutes, as often as Kafka looks at retention. */
@@ -153,7 +155,9 @@ export class Cluster {
     return connection;
   }
 
-  /** For how long a new connection from an address is not to be served, and then be closed; 0 when it may be. */
+  /**
+   * For how long a new connection from an address is not to be served, and then be closed; 0 when it may be.
+   */
   connectionWaitMs(nodeId: number, { host }: ConnectedClient): number {
     const { broker } = this.#node(nodeId);
     return broker?.quotaUse.connects(host.replace('/', ''), this.#now) ?? 0;
@@ -241,9 +245,9 @@ export class Cluster {
   }
 
   /**
-   * Time passes: everything due by `now` happens, each thing at its hour. A machine that slept, a thread that was held up or a
-   * clock that was set makes it late; nobody could speak then, so that silence says nothing: most of it counts for no
-   * deadline, and no broker, leader or group member is taken for dead.
+   * Time passes: everything due by `now` happens, each thing at its hour. A machine that slept, a thread that
+   * was held up or a clock that was set makes it late; nobody could speak then, so that silence says nothing:
+   * most of it counts for no deadline, and no broker, leader or group member is taken for dead.
    */
   advanceTo(now: number): void {
     const due = Math.max(this.#now, this.nextDeadline() ?? now);
@@ -257,8 +261,9 @@ export class Cluster {
   }
 
   /**
-   * It is `ms` later at once for whatever expires, each thing at its hour, but for a small part of the whole: sessions of clients,
-   * transactions, stored data. Nodes do not notice, and hold no silence against each other.
+   * It is `ms` later at once for whatever expires, each thing at its hour, but for a small part of the whole:
+   * sessions of clients, transactions, stored data. Nodes do not notice, and hold no silence against each
+   * other.
    */
   leap(ms: number): void {
     const end = this.#now + ms;
@@ -281,7 +286,10 @@ export class Cluster {
     for (const { broker } of this.#nodes.values()) broker?.timers.skip(ms);
   }
 
-  /** When the host must call `advanceTo` next, in milliseconds since the epoch; undefined when nothing is due ever. */
+  /**
+   * When the host must call `advanceTo` next, in milliseconds since the epoch; undefined when nothing is due
+   * ever.
+   */
   nextDeadline(): number | undefined {
     const deadlines = [this.#timers.nextDeadline(), this.#options.network.nextArrival()];
     for (const node of this.#nodes.values()) deadlines.push(node.broker?.timers.nextDeadline());
@@ -292,7 +300,8 @@ export class Cluster {
   /** Lets messages arrive and deadlines pass until nothing more is due now. */
   #settle(): void {
     const { network } = this.#options;
-    // A message that has just arrived is answered at the hour of its arrival, not at that of the last deadline.
+    // A message that has just arrived is answered at the hour of its arrival, not at that of the last
+    // deadline.
     for (const node of this.#nodes.values()) node.broker?.timers.tell(this.#now);
     do {
       network.advanceTo(this.#now);

@@ -29,7 +29,10 @@ export interface ClusterOptions {
   readonly memory?: LogMemory;
   /** Kept from an earlier start; a new one when left out. */
   readonly clusterId?: string;
-  /** What a node starts from, asked at each start; in memory, and one for the life of the cluster, when left out. */
+  /**
+   * What a node starts from, asked at each start; in memory, and one for the life of the cluster, when left
+   * out.
+   */
   openDisk?(nodeId: number): Disk | undefined;
   readonly observer?: ClusterObserver;
   /** How clients log in; without any, whoever connects is served. */
@@ -38,9 +41,14 @@ export interface ClusterOptions {
   readonly scramHashes?: ScramHashes;
   /** Whose rights are looked at, and how; everybody may do everything when left out. */
   readonly authorizer?: AuthorizerOptions | undefined;
-  /** A clock for how long work takes, in milliseconds; without it requests take no time, and no quota for that is used up. */
+  /**
+   * A clock for how long work takes, in milliseconds; without it requests take no time, and no quota for that
+   * is used up.
+   */
   readonly processorMs?: (() => number) | undefined;
-  /** Asked at each creation, so that it may change its mind; every legal name may be created when left out. */
+  /**
+   * Asked at each creation, so that it may change its mind; every legal name may be created when left out.
+   */
   readonly createTopicPolicy?: CreateTopicPolicy;
   /** A simulation takes messages through their bytes, so that nodes which share objects are found out. */
   readonly carrier?: Carrier;

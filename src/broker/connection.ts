@@ -1,7 +1,8 @@
 /**
  * One client connection: bytes in, responses out, in the order of the requests. As Kafka mutes a channel, the
- * next request is looked at only when the one before is answered, so a long poll holds up what follows it. Only Produce
- * requests in a row are appended together and wait for their replicas together: that is one round of replication for all.
+ * next request is looked at only when the one before is answered, so a long poll holds up what follows it.
+ * Only Produce requests in a row are appended together and wait for their replicas together: that is one
+ * round of replication for all.
  */
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
@@ -37,7 +38,10 @@ export interface ConnectionHost {
   requestArrived?(api: string): FaultEffect | undefined;
   /** Sends bytes to the client; the parts must not change until they are sent. */
   write(parts: readonly Buffer[]): void;
-  /** Calls back when what is under way now is done with: an answer may come from the middle of a change of state. */
+  /**
+   * Calls back when what is under way now is done with: an answer may come from the middle of a change of
+   * state.
+   */
   wake(run: () => void): void;
   /** Cuts the connection. `reason` is for the log. */
   close(reason: string): void;
@@ -125,7 +129,8 @@ export class Connection {
     if (this.#looping) return;
     this.#looping = true;
     while (this.#mayBegin()) {
-      // Whoever waits for records hears once of those of all requests; that may answer them, and then more may begin.
+      // Whoever waits for records hears once of those of all requests; that may answer them, and then more
+      // may begin.
       this.#host.broker.purgatory.together(() => {
         while (this.#mayBegin()) this.#begin(this.#backlog.shift() as Buffer);
       });
@@ -265,7 +270,10 @@ export class Connection {
       });
   }
 
-  /** An unknown version of ApiVersions is answered in version 0, so that any client learns what to use (KIP-511). */
+  /**
+   * An unknown version of ApiVersions is answered in version 0, so that any client learns what to use
+   * (KIP-511).
+   */
   #refuseVersion(header: RequestHeader, turn: Turn): void {
     if (header.apiKey !== apiVersionsApi.key) {
       throw new ProtocolError(`version ${header.apiVersion} of API ${header.apiKey} is not served`);
@@ -327,7 +335,9 @@ export class Connection {
     return authorizer?.rightsOf(`User:${this.#user}`, this.#client.host.slice(1)) ?? everyRight;
   }
 
-  /** @returns for how long the client is not to be served; a fetch has been looked at before it was answered */
+  /**
+   * @returns for how long the client is not to be served; a fetch has been looked at before it was answered
+   */
   #use(api: Api, context: RequestContext, askedBytes: number): number {
     if (api === fetchApi) return 0;
     const { quotaUse, timers } = this.#host.broker;

@@ -1,6 +1,7 @@
 /**
- * The coordinators that one node has of an internal topic: a shard for each partition that it leads, loaded from the partition's log
- * when the leadership begins and dropped when it ends. What a shard coordinates is its own matter.
+ * The coordinators that one node has of an internal topic: a shard for each partition that it leads, loaded
+ * from the partition's log when the leadership begins and dropped when it ends. What a shard coordinates is
+ * its own matter.
  */
 import { readEndTransactionMarker } from '../protocol/controlRecords.ts';
 import { errorCodes } from '../protocol/errors.ts';
@@ -21,7 +22,10 @@ export interface CoordinatedTopicHost {
 }
 
 export interface CoordinatorShard {
-  /** A record of the log, from the first on, before `onLoaded`; `producerId` is that of its transaction, -1 outside of one. */
+  /**
+   * A record of the log, from the first on, before `onLoaded`; `producerId` is that of its transaction, -1
+   * outside of one.
+   */
   replay(key: Buffer, value: Buffer | null, producerId: number): void;
   /** A transaction ends in this partition's log. */
   replayMarker?(producerId: number, isCommit: boolean): void;
@@ -100,8 +104,8 @@ export class CoordinatedTopic<Shard extends CoordinatorShard> {
   }
 
   /**
-   * What the last leader wrote may not be on all in-sync replicas yet. Who was told of it by this coordinator, and
-   * asked the next one, could see it gone: so nothing is told before it is committed.
+   * What the last leader wrote may not be on all in-sync replicas yet. Who was told of it by this
+   * coordinator, and asked the next one, could see it gone: so nothing is told before it is committed.
    */
   #loadWhenCommitted(partition: Partition): void {
     const { purgatory } = this.#host;

@@ -1,4 +1,7 @@
-/** Deadlines in the order in which they are due: a binary heap. They can all be put off at once. Decides nothing. */
+/**
+ * Deadlines in the order in which they are due: a binary heap. They can all be put off at once. Decides
+ * nothing.
+ */
 
 export interface Timer {
   cancel(): void;

@@ -1,6 +1,7 @@
 /**
- * What a node still has after it died: its logs, its vote, its checkpoints. Kept in memory, and followed by files when there
- * is a `Storage`; whoever restarts the node hands the same disk to the new one, or one that was recovered from the files.
+ * What a node still has after it died: its logs, its vote, its checkpoints. Kept in memory, and followed by
+ * files when there is a `Storage`; whoever restarts the node hands the same disk to the new one, or one that
+ * was recovered from the files.
  */
 import type { Compression } from '../protocol/compression.ts';
 import { Log } from './log/log.ts';
@@ -36,7 +37,10 @@ export interface DiskOptions {
 
 /** Where a disk's files go, and what they hold already. */
 interface DiskFiles {
-  /** The node's directory as the system names it; undefined when the disk goes on in memory, and the files are of no more use. */
+  /**
+   * The node's directory as the system names it; undefined when the disk goes on in memory, and the files are
+   * of no more use.
+   */
   readonly path: string | undefined;
   readonly storage: Storage;
   /** All voters of the quorum, which the vote is written down with. */
@@ -108,7 +112,10 @@ export class Disk {
     this.#directory?.saveQuorumState(state);
   }
 
-  /** Kafka's `.kafka_cleanshutdown`: the broker epoch of the start that ended in a controlled stop, none after a crash. */
+  /**
+   * Kafka's `.kafka_cleanshutdown`: the broker epoch of the start that ended in a controlled stop, none after
+   * a crash.
+   */
   get cleanShutdownEpoch(): number | undefined {
     return this.#cleanShutdownEpoch;
   }
@@ -146,8 +153,8 @@ export class Disk {
   }
 
   /**
-   * Lets go of the logs of partitions that this node is not known to have. Their files stay, under another name: that nobody knows
-   * a topic is no proof that it was deleted.
+   * Lets go of the logs of partitions that this node is not known to have. Their files stay, under another
+   * name: that nobody knows a topic is no proof that it was deleted.
    * @returns the directories that were put aside
    */
   setStraysAside(isHeld: (name: PartitionName) => boolean): readonly string[] {
@@ -161,7 +168,10 @@ export class Disk {
     return aside;
   }
 
-  /** Where a high watermark stood, for the next start; `writeHighWatermarks` takes those of all logs to the files. */
+  /**
+   * Where a high watermark stood, for the next start; `writeHighWatermarks` takes those of all logs to the
+   * files.
+   */
   saveHighWatermark(topicId: string, partition: number, highWatermark: number): void {
     const stored = this.#logs.get(keyOf({ topicId, partition }));
     if (stored !== undefined) stored.highWatermark = highWatermark;
@@ -209,7 +219,8 @@ export class Disk {
   ): StoredLog {
     const { topic, topicId, partition } = name;
     const log = this.#openLog(configs, files, recovered);
-    // Written out: an object that is spread from another keeps room beside itself, for each of thousands of logs.
+    // Written out: an object that is spread from another keeps room beside itself, for each of thousands of
+    // logs.
     const stored = { topic, topicId, partition, log, files, highWatermark };
     this.#logs.set(keyOf(name), stored);
     return stored;

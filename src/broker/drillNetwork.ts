@@ -1,7 +1,7 @@
 /**
- * The production network with drills: one node is cut off from the others, or everything to and from it takes its
- * time, until it is healed. Clients are no part of it: they reach an isolated node as ever. Without a drill it is
- * the FIFO network and a look at an empty map.
+ * The production network with drills: one node is cut off from the others, or everything to and from it takes
+ * its time, until it is healed. Clients are no part of it: they reach an isolated node as ever. Without a
+ * drill it is the FIFO network and a look at an empty map.
  */
 import { FifoNetwork, type Network } from './network.ts';
 import { type Timer, Timers } from './timers.ts';
@@ -41,7 +41,8 @@ export class DrillNetwork implements Network {
   begin(nodeId: number, drill: Drill): void {
     this.#drills.set(nodeId, drill);
     const underWay = this.#take(nodeId);
-    // A connection keeps its order: under a shorter delay, what is sent now would overtake what was sent before.
+    // A connection keeps its order: under a shorter delay, what is sent now would overtake what was sent
+    // before.
     if (drill.kind === 'slow') this.#release(underWay);
   }
 

@@ -1,6 +1,7 @@
 /**
- * Faults that a person injects into how one node serves its clients, so that an application can be seen to live through
- * them. Nodes among themselves are not touched: what they do to each other is the drill network's.
+ * Faults that a person injects into how one node serves its clients, so that an application can be seen to
+ * live through them. Nodes among themselves are not touched: what they do to each other is the drill
+ * network's.
  */
 import type { ErrorName } from '../protocol/errors.ts';
 
@@ -24,8 +25,8 @@ export const faultyApis = [
 export type FaultyApi = (typeof faultyApis)[number];
 
 /**
- * Whether an error can be injected into an API's answers at all. Not into Metadata's: what can fail there is a topic, and
- * a client that learns of no broker has nobody to ask again.
+ * Whether an error can be injected into an API's answers at all. Not into Metadata's: what can fail there is
+ * a topic, and a client that learns of no broker has nobody to ask again.
  */
 export function canAnswerWithError(api: FaultyApi): boolean {
   return api !== 'Metadata';
@@ -48,7 +49,10 @@ export interface Fault {
   readonly times?: number;
 }
 
-/** Of one node: one fault for each API at most, the last one counts. They outlast the node's crashes and starts. */
+/**
+ * Of one node: one fault for each API at most, the last one counts. They outlast the node's crashes and
+ * starts.
+ */
 export class Faults {
   readonly #faults = new Map<string, Fault>();
 

@@ -1,4 +1,6 @@
-/** One answer out of many: for the requests that name several groups, each of which its own shard answers for. */
+/**
+ * One answer out of many: for the requests that name several groups, each of which its own shard answers for.
+ */
 
 /** Asks for each item, and hands on the answers in the order of the items once all are there. */
 export function gather<Item, Answer>(

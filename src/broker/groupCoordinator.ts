@@ -1,4 +1,7 @@
-/** The group coordinators of one node: a shard for each partition of __consumer_offsets that it leads. What a group is stands in group/. */
+/**
+ * The group coordinators of one node: a shard for each partition of __consumer_offsets that it leads. What a
+ * group is stands in group/.
+ */
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import { configOfGroup } from './config/configOfGroup.ts';
 import type { BrokerConfigs } from './config/configs.ts';

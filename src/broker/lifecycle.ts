@@ -54,8 +54,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Asks the controller to move the leaders away, and calls back when the broker may go; without its leave when it
-   * does not answer for long, as when too few nodes are left for a quorum.
+   * Asks the controller to move the leaders away, and calls back when the broker may go; without its leave
+   * when it does not answer for long, as when too few nodes are left for a quorum.
    */
   leave(done: () => void): void {
     const { timers } = this.#options;

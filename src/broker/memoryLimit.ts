@@ -1,7 +1,8 @@
 /**
- * The cap on what all logs of one process hold. Memory is the disk here, and it is not the user's whole machine: near the
- * cap the oldest segments of deletable topics go first; when nothing more may go, producers are refused. It stands for the
- * retention of every node at once, since all of them share one memory; a single node could free nothing alone.
+ * The cap on what all logs of one process hold. Memory is the disk here, and it is not the user's whole
+ * machine: near the cap the oldest segments of deletable topics go first; when nothing more may go, producers
+ * are refused. It stands for the retention of every node at once, since all of them share one memory; a
+ * single node could free nothing alone.
  */
 import { errorCodes } from '../protocol/errors.ts';
 import type { Disk } from './disk.ts';
@@ -45,7 +46,10 @@ interface Candidate {
 /** Parts of the limit. The gap up to it is for what followers have not copied yet, which must not go. */
 const dropAbove = 15 / 16;
 const dropDownTo = 14 / 16;
-/** Coordinators go on beyond the limit, up to here: a group must not stand still because producers filled the memory. */
+/**
+ * Coordinators go on beyond the limit, up to here: a group must not stand still because producers filled the
+ * memory.
+ */
 const coordinatorsUpTo = 5 / 4;
 /** After a search that found nothing, the next one waits: with many partitions it is not free. */
 const searchPauseMs = 10;
@@ -88,7 +92,10 @@ export class MemoryLimit {
     return isFull ? fullRejection(origin, limitBytes) : undefined;
   }
 
-  /** Drops segments, the oldest of all topics first, until no more than `targetBytes` are held or nothing may go. */
+  /**
+   * Drops segments, the oldest of all topics first, until no more than `targetBytes` are held or nothing may
+   * go.
+   */
   #dropOldest(targetBytes: number): void {
     const { memory } = this.#options;
     const candidates = [...this.#candidates()].sort((left, right) => left.newestTime - right.newestTime);
@@ -113,8 +120,8 @@ export class MemoryLimit {
   }
 
   /**
-   * The leader first, then each replica as its own retention would. A node that is down, too: its log lies in the same
-   * memory, and on its return it would begin where its leader begins.
+   * The leader first, then each replica as its own retention would. A node that is down, too: its log lies in
+   * the same memory, and on its return it would begin where its leader begins.
    */
   #drop({ leader, endOffset }: Candidate): void {
     const { topic, index, log } = leader;
@@ -137,9 +144,10 @@ function isDeletable({ topic, log }: Partition): boolean {
 }
 
 /**
- * Producers get POLICY_VIOLATION: it fails at once and shows the message. With KAFKA_STORAGE_ERROR, which is nearer to a
- * full disk, clients would refresh their metadata and retry until the delivery timeout, and then tell of a timeout.
- * Coordinators turn the latter into NOT_COORDINATOR, with which group members come back later.
+ * Producers get POLICY_VIOLATION: it fails at once and shows the message. With KAFKA_STORAGE_ERROR, which is
+ * nearer to a full disk, clients would refresh their metadata and retry until the delivery timeout, and then
+ * tell of a timeout. Coordinators turn the latter into NOT_COORDINATOR, with which group members come back
+ * later.
  */
 function fullRejection(origin: AppendOrigin, limitBytes: number): Rejection {
   const mebibytes = Math.floor(limitBytes / (1024 * 1024));

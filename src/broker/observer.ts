@@ -1,4 +1,7 @@
-/** Who watches a cluster from outside, for timelines. The cluster tells and never listens: nothing here influences it. */
+/**
+ * Who watches a cluster from outside, for timelines. The cluster tells and never listens: nothing here
+ * influences it.
+ */
 import type { ErrorName } from '../protocol/errors.ts';
 import type { GroupEvent } from './group/groupEvents.ts';
 
@@ -20,9 +23,15 @@ export interface RequestTrace {
 
 export interface ClusterObserver {
   groupEvent?(event: GroupEvent): void;
-  /** A node has started with logs of partitions that it is not known to have: these directories were put aside. */
+  /**
+   * A node has started with logs of partitions that it is not known to have: these directories were put
+   * aside.
+   */
   straysFound?(nodeId: number, directories: readonly string[]): void;
-  /** The cluster creates a topic because a client has asked for it; `clientId` undefined = it could not be created. */
+  /**
+   * The cluster creates a topic because a client has asked for it; `clientId` undefined = it could not be
+   * created.
+   */
   topicAskedFor?(name: string, clientId: string | undefined): void;
   /** Costs a little for each request: set only while somebody looks. */
   requestAnswered?: ((trace: RequestTrace) => void) | undefined;

@@ -1,8 +1,8 @@
 /** A partition as the key of a map, by the id of its topic. */
 
 /**
- * The latest keys, by topic: the replicas of a partition, their disks and whoever fetches from them ask for the same one in
- * turn, and then keep one string instead of eight.
+ * The latest keys, by topic: the replicas of a partition, their disks and whoever fetches from them ask for
+ * the same one in turn, and then keep one string instead of eight.
  */
 const latest = new Map<string, Map<number, string>>();
 /** Once there are more, sharing begins anew. */
@@ -18,7 +18,8 @@ export function partitionKey(topicId: string, partition: number): string {
     remembered = 0;
     ofTopic = undefined;
   }
-  // Joined, since a template would leave a tree of pieces behind each of thousands of keys for as long as they live.
+  // Joined, since a template would leave a tree of pieces behind each of thousands of keys for as long as
+  // they live.
   const key = [topicId, partition].join(':');
   if (ofTopic === undefined) latest.set(topicId, new Map([[partition, key]]));
   else ofTopic.set(partition, key);

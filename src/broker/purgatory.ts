@@ -32,7 +32,10 @@ interface Waiting {
 export class Purgatory {
   readonly #timers: Timers;
   readonly #watchers = new Map<Key, Set<Waiting>>();
-  /** Lists, since most have one or two members and thousands of sets are large. They are replaced, never changed. */
+  /**
+   * Lists, since most have one or two members and thousands of sets are large. They are replaced, never
+   * changed.
+   */
   readonly #listeners = new Map<string, readonly Listener[]>();
   /** While something runs `together`: the keys it has touched. */
   #touched: Set<Key> | undefined;
@@ -91,8 +94,8 @@ export class Purgatory {
   }
 
   /**
-   * Whatever `run` touches is tried again once it has ended, each operation once: a fetch that waits for a thousand
-   * partitions is not answered, and asked anew, for each of them in turn.
+   * Whatever `run` touches is tried again once it has ended, each operation once: a fetch that waits for a
+   * thousand partitions is not answered, and asked anew, for each of them in turn.
    */
   together(run: () => void): void {
     if (this.#touched !== undefined) {

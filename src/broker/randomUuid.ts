@@ -1,6 +1,9 @@
 /** Ids in Kafka's printed form, drawn from the randomness that is handed in. */
 
-/** @returns 22 characters of base64url: 16 random bytes, never beginning with '-', as Kafka avoids for its tools */
+/**
+ * @returns 22 characters of base64url: 16 random bytes, never beginning with '-', as Kafka avoids for its
+ * tools
+ */
 export function randomUuid(random: () => number): string {
   for (;;) {
     const bytes = Buffer.alloc(16);

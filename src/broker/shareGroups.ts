@@ -1,6 +1,6 @@
 /**
- * What one node does for share groups (KIP-932) beside coordinating them: it gives their members records of the partitions that it leads,
- * and keeps how far some of them are.
+ * What one node does for share groups (KIP-932) beside coordinating them: it gives their members records of
+ * the partitions that it leads, and keeps how far some of them are.
  */
 import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';

@@ -1,7 +1,7 @@
 /**
- * Decides when a node writes a snapshot of its metadata: after so many bytes of committed records, or so long after
- * the last one (Kafka's SnapshotGenerator, KIP-630). Looks only when something was committed: without a change there
- * is nothing new to write.
+ * Decides when a node writes a snapshot of its metadata: after so many bytes of committed records, or so long
+ * after the last one (Kafka's SnapshotGenerator, KIP-630). Looks only when something was committed: without a
+ * change there is nothing new to write.
  */
 import { imageRecords } from './controller/imageRecords.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';

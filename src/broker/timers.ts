@@ -1,8 +1,8 @@
 /**
  * Deadlines as data: who owns the clock calls `advanceTo`, and whatever is due runs, in order of its
- * deadline. It must not read a clock or arm a real timer. Time that nobody could use, since the machine slept or the
- * thread was held up, is skipped: every deadline then comes as much later. A leap is skipped by what nodes expect of each other,
- * and brings nearer what expires: sessions of clients, transactions, stored data.
+ * deadline. It must not read a clock or arm a real timer. Time that nobody could use, since the machine slept
+ * or the thread was held up, is skipped: every deadline then comes as much later. A leap is skipped by what
+ * nodes expect of each other, and brings nearer what expires: sessions of clients, transactions, stored data.
  */
 import { type Deadline, Deadlines, type Timer } from './deadlines.ts';
 
@@ -28,7 +28,10 @@ export class Timers {
     return this.#now;
   }
 
-  /** Begins at 0 and grows as `now` does, but not by what was skipped: how long somebody has been silent is a difference of this. */
+  /**
+   * Begins at 0 and grows as `now` does, but not by what was skipped: how long somebody has been silent is a
+   * difference of this.
+   */
   get lived(): number {
     return this.#now - this.#livedSince;
   }

@@ -1,4 +1,6 @@
-/** The transaction coordinators of one node: a shard for each partition of __transaction_state that it leads. */
+/**
+ * The transaction coordinators of one node: a shard for each partition of __transaction_state that it leads.
+ */
 import type { BrokerConfigs } from './config/configs.ts';
 import { CoordinatedTopic, type CoordinatedTopicHost } from './coordinatedTopic.ts';
 import { transactionTopicName } from './internalTopics.ts';
@@ -13,8 +15,8 @@ export interface TransactionCoordinatorHost extends CoordinatedTopicHost {
 }
 
 /**
- * A write is waited for as long as this node leads: what was decided must be known before a marker says so, and a change that may
- * still become true must not be followed by another.
+ * A write is waited for as long as this node leads: what was decided must be known before a marker says so,
+ * and a change that may still become true must not be followed by another.
  */
 const commitTimeoutMs = Number.POSITIVE_INFINITY;
 

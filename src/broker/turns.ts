@@ -1,6 +1,6 @@
 /**
- * The requests of one connection that are under way. Their answers may come in any order, and go out in that in which the
- * requests began. Knows nothing of what they ask.
+ * The requests of one connection that are under way. Their answers may come in any order, and go out in that
+ * in which the requests began. Knows nothing of what they ask.
  */
 
 /** One request under way. */
@@ -14,7 +14,9 @@ export interface Turn {
   answer: readonly Buffer[] | undefined;
 }
 
-/** So many bytes of requests may wait together for their replicas: what they carry is held twice until then. */
+/**
+ * So many bytes of requests may wait together for their replicas: what they carry is held twice until then.
+ */
 const mostSharedBytes = 1024 * 1024;
 
 export class Turns {

@@ -1,4 +1,7 @@
-/** The command line: the same cluster without VS Code, and the messages of any other. Each command is a file; this one chooses. */
+/**
+ * The command line: the same cluster without VS Code, and the messages of any other. Each command is a file;
+ * this one chooses.
+ */
 import { errorMessage } from '../base/errors.ts';
 import { UsageError } from '../server/usageError.ts';
 import { helpText } from './help.ts';

@@ -1,4 +1,7 @@
-/** `--config client.properties`: the settings of a Java client, read as the editor imports them. Nothing is asked: what is missing is an error. */
+/**
+ * `--config client.properties`: the settings of a Java client, read as the editor imports them. Nothing is
+ * asked: what is missing is an error.
+ */
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
@@ -19,7 +22,9 @@ import type { Document } from '../connection/import/settings.ts';
 import { mergedSecrets, profileOf, usesSasl } from '../connection/savedCluster.ts';
 import { UsageError } from '../server/usageError.ts';
 
-/** With these the connection would be another one than the file describes. The others are told, and no more. */
+/**
+ * With these the connection would be another one than the file describes. The others are told, and no more.
+ */
 const grave: ReadonlySet<Note['kind']> = new Set([
   'store',
   'mechanism',

@@ -1,4 +1,7 @@
-/** What all commands have in common that ask a cluster: how they are told of it, and what they say when it does not answer. */
+/**
+ * What all commands have in common that ask a cluster: how they are told of it, and what they say when it
+ * does not answer.
+ */
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
@@ -48,8 +51,8 @@ export function parseClusterArguments<Options extends NonNullable<ParseArgsConfi
 }
 
 /**
- * The exit code: that of `work`, 2 when it was asked for what is not there, or 3 when the cluster did not do its part. Why is
- * told then.
+ * The exit code: that of `work`, 2 when it was asked for what is not there, or 3 when the cluster did not do
+ * its part. Why is told then.
  * @throws {UsageError} for options that lead to no cluster
  */
 export async function withCluster(

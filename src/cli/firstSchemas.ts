@@ -1,4 +1,6 @@
-/** `broker --schema`: files that the registry has from the start. What is kept on disk may hold them already. */
+/**
+ * `broker --schema`: files that the registry has from the start. What is kept on disk may hold them already.
+ */
 import { errorMessage } from '../base/errors.ts';
 import { registerSource } from '../client/schemas/registerSource.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
@@ -9,7 +11,10 @@ export interface FirstSchema {
   readonly file: string;
 }
 
-/** In their order, so that several files are versions of one subject. @throws an Error that names the argument */
+/**
+ * In their order, so that several files are versions of one subject.
+ * @throws an Error that names the argument
+ */
 export async function registerSchemas(url: string, schemas: readonly FirstSchema[]): Promise<void> {
   const registry = new RegistryClient({ url });
   for (const { subject, file } of schemas) {

@@ -1,4 +1,6 @@
-/** `publish --value-schema`: the schemas that the options name, and the bytes that they make of a line's JSON. */
+/**
+ * `publish --value-schema`: the schemas that the options name, and the bytes that they make of a line's JSON.
+ */
 import { isUtf8 } from 'node:buffer';
 import { inEnglish } from '../base/localizer.ts';
 import { printable } from '../base/textWidth.ts';
@@ -59,7 +61,10 @@ export function encodeValueLine(line: Buffer, encoders: LineEncoders): EncodedLi
   return 'reason' in encoded ? encoded : { value: encoded.bytes };
 }
 
-/** Of a line as `read` writes it: its JSON counts, not the bytes beside that, nor a header that names their schema. Null stays null. */
+/**
+ * Of a line as `read` writes it: its JSON counts, not the bytes beside that, nor a header that names their
+ * schema. Null stays null.
+ */
 export function encodeMessageLine(line: string, read: MessageToSend, encoders: LineEncoders): EncodedLine {
   let message = read;
   for (const [side, encoder] of encoders) {

@@ -1,4 +1,6 @@
-/** A message on a line, for a person: when, where, key and value. On a terminal the line fits its width. Pure. */
+/**
+ * A message on a line, for a person: when, where, key and value. On a terminal the line fits its width. Pure.
+ */
 import { styleText } from 'node:util';
 import { cut, padded, printable, widthOf } from '../base/textWidth.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../messages/bytes.ts';

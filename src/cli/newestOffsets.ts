@@ -1,4 +1,7 @@
-/** Where the newest messages of a topic begin: so many that exist, whatever compaction and transactions have left out. */
+/**
+ * Where the newest messages of a topic begin: so many that exist, whatever compaction and transactions have
+ * left out.
+ */
 import type { ClusterService } from '../client/clusterService.ts';
 import { NewestPlan, type RecordMark } from '../client/consume/newestPlan.ts';
 import type { PartitionOffsets } from '../client/model.ts';
@@ -32,7 +35,9 @@ export async function newestOffsets(
   return starts;
 }
 
-/** The messages themselves are read once it is known which: there may be more of them than fit into memory. */
+/**
+ * The messages themselves are read once it is known which: there may be more of them than fit into memory.
+ */
 async function marksIn(
   service: Pick<ClusterService, 'read'>,
   ranges: readonly Range[],

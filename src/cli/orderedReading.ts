@@ -1,4 +1,6 @@
-/** Reads ranges of partitions as one sequence, the oldest message first, in bounded memory: see `TimeMerge`. */
+/**
+ * Reads ranges of partitions as one sequence, the oldest message first, in bounded memory: see `TimeMerge`.
+ */
 import type { ClusterService } from '../client/clusterService.ts';
 import { TimeMerge } from '../messages/timeMerge.ts';
 import { type Range, readRanges, type Take } from './reading.ts';

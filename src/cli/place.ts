@@ -1,4 +1,7 @@
-/** Where a reading begins or ends, as it is typed: `earliest`, an offset, a time, or the newest so many messages. Pure. */
+/**
+ * Where a reading begins or ends, as it is typed: `earliest`, an offset, a time, or the newest so many
+ * messages. Pure.
+ */
 import { parseTimeAgo } from '../base/duration.ts';
 import { UsageError } from '../server/usageError.ts';
 

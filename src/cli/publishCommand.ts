@@ -1,4 +1,7 @@
-/** `publish`: a message for each line of a file or of standard input, in order. What cannot be sent ends it, and is told. */
+/**
+ * `publish`: a message for each line of a file or of standard input, in order. What cannot be sent ends it,
+ * and is told.
+ */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { inEnglish } from '../base/localizer.ts';

@@ -1,4 +1,7 @@
-/** Sends what a stream brings, in order: while some messages are under way, the next ones gather, up to a bound. */
+/**
+ * Sends what a stream brings, in order: while some messages are under way, the next ones gather, up to a
+ * bound.
+ */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { KafkaError } from '../client/errors.ts';
 import { Publisher } from '../client/produce/publisher.ts';

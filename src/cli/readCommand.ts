@@ -1,4 +1,7 @@
-/** `read`: the messages of a topic, the oldest first, up to where the topic ends now; with `--follow` those that come, too. */
+/**
+ * `read`: the messages of a topic, the oldest first, up to where the topic ends now; with `--follow` those
+ * that come, too.
+ */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import { csvHead, decodedCsvHead, writeCsvRow, writeDecodedCsvRow } from '../messages/csvRow.ts';

@@ -22,7 +22,10 @@ interface ReadingOptions extends Pick<ReadHandlers, 'wants' | 'onEnd'> {
 /** So long (ms) without a message, while brokers report failures, is too long. */
 const patience = 30_000;
 
-/** @returns false when some messages were removed from the topic before they could be read. @throws {KafkaError} */
+/**
+ * @returns false when some messages were removed from the topic before they could be read.
+ * @throws {KafkaError}
+ */
 export async function readRanges(
   service: Pick<ClusterService, 'read'>,
   ranges: readonly Range[],

@@ -1,4 +1,7 @@
-/** The cluster that `run` starts when it is told of none: in memory, with a schema registry, and open to faults. */
+/**
+ * The cluster that `run` starts when it is told of none: in memory, with a schema registry, and open to
+ * faults.
+ */
 import { errorStack } from '../base/errors.ts';
 import type { Brokers, FaultRequest } from '../run/faults.ts';
 import { startCluster } from '../server/hosting.ts';

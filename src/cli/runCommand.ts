@@ -1,4 +1,7 @@
-/** `run`: runs `.kafka` files on a cluster of its own or on any other, and says whether their expectations are met. */
+/**
+ * `run`: runs `.kafka` files on a cluster of its own or on any other, and says whether their expectations are
+ * met.
+ */
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';

@@ -1,4 +1,6 @@
-/** The files that `run` is given, each with its variables and schemas. All are read before the first one runs. */
+/**
+ * The files that `run` is given, each with its variables and schemas. All are read before the first one runs.
+ */
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { inEnglish } from '../base/localizer.ts';

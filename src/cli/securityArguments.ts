@@ -1,4 +1,7 @@
-/** What the command line says of TLS, logins and rights, read and checked: whatever is wrong is said with the next step. */
+/**
+ * What the command line says of TLS, logins and rights, read and checked: whatever is wrong is said with the
+ * next step.
+ */
 
 import { readFileSync } from 'node:fs';
 import { createSecureContext } from 'node:tls';

@@ -26,7 +26,10 @@ export function parseSchema(text: string): FirstSchema {
   return { subject, file };
 }
 
-/** @returns its URL, if one was asked for @throws when its port is taken or a schema is refused; the cluster is closed then */
+/**
+ * @returns its URL, if one was asked for
+ * @throws when its port is taken or a schema is refused; the cluster is closed then
+ */
 export async function prepareRegistry(
   server: KafkaServer,
   schemas: readonly FirstSchema[],

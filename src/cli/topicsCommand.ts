@@ -11,7 +11,10 @@ interface TopicLine {
   readonly topic: string;
   readonly partitions: number;
   readonly replicas: number;
-  /** The distance of its offsets: what compaction and transactions leave out is counted, too. null = a partition has no leader. */
+  /**
+   * The distance of its offsets: what compaction and transactions leave out is counted, too. null = a
+   * partition has no leader.
+   */
   readonly messages: number | null;
   readonly exact: boolean;
 }

@@ -43,7 +43,10 @@ export interface AdminService {
    */
   createPartitions(topic: string, total: number, options?: ValidateOption): Promise<void>;
 
-  /** Deletes what lies before each offset; -1 = everything up to the high watermark. Answers the new starts of the logs. */
+  /**
+   * Deletes what lies before each offset; -1 = everything up to the high watermark. Answers the new starts of
+   * the logs.
+   */
   deleteRecords(offsets: readonly PartitionOffset[]): Promise<PartitionParts<LowWatermark>>;
 
   /** Partitions on their way to other brokers. */
@@ -53,8 +56,8 @@ export interface AdminService {
   cancelMoves(moves: readonly TopicPartition[]): Promise<PartitionParts<TopicPartition>>;
 
   /**
-   * Leadership goes back to the first replica of each partition, of one topic or of all. Answers those that have another leader
-   * now, and those whose preferred leader cannot lead; nothing of the others.
+   * Leadership goes back to the first replica of each partition, of one topic or of all. Answers those that
+   * have another leader now, and those whose preferred leader cannot lead; nothing of the others.
    */
   electPreferredLeaders(topic?: string): Promise<PartitionParts<TopicPartition>>;
 
@@ -124,18 +127,21 @@ export interface AdminService {
   /** What lies in each broker's directories; all topics unless told. By node id. */
   describeLogDirs(topics?: readonly string[]): Promise<Parts<number, readonly LogDir[]>>;
 
-  /** Who has produced to each partition lately, with idempotence or in transactions; asked from the leaders. */
+  /**
+   * Who has produced to each partition lately, with idempotence or in transactions; asked from the leaders.
+   */
   describeProducers(partitions: readonly TopicPartition[]): Promise<PartitionParts<PartitionProducers>>;
 
   /**
-   * Transactions that began at least so long ago (ms) and have not ended, the oldest first. Kafka leaves out those that the user may
-   * not describe. @throws {KafkaError} `UNSUPPORTED` before Kafka 3.0
+   * Transactions that began at least so long ago (ms) and have not ended, the oldest first. Kafka leaves out
+   * those that the user may not describe.
+   * @throws {KafkaError} `UNSUPPORTED` before Kafka 3.0
    */
   describeOpenTransactions(minimumAge: number): Promise<readonly OpenTransaction[]>;
 
   /**
-   * Ends it without its messages, and fences the producer: it can write nothing more with that transactional id. Resolves when readers
-   * go on.
+   * Ends it without its messages, and fences the producer: it can write nothing more with that transactional
+   * id. Resolves when readers go on.
    */
   abortTransaction(transactionalId: string): Promise<void>;
 }
@@ -231,7 +237,10 @@ export interface LowWatermark extends TopicPartition {
   readonly lowWatermark: number;
 }
 
-/** Milliseconds since the epoch, or a place; `max-timestamp` is the record with the latest timestamp (Kafka 3.0). */
+/**
+ * Milliseconds since the epoch, or a place; `max-timestamp` is the record with the latest timestamp (Kafka
+ * 3.0).
+ */
 export type OffsetTime = number | 'earliest' | 'latest' | 'max-timestamp';
 
 export interface TimedOffset extends TopicPartition {

@@ -52,7 +52,10 @@ interface ClusterClientOptions {
   readonly profile: ClusterProfile;
   /** What brokers see in their logs; `eddy` unless told. */
   readonly clientId?: string;
-  /** Whether brokers can elect leaders, where somebody knows: without a majority a send fails soon, with `NO_MAJORITY`. */
+  /**
+   * Whether brokers can elect leaders, where somebody knows: without a majority a send fails soon, with
+   * `NO_MAJORITY`.
+   */
   readonly hasMajority?: () => boolean;
 }
 
@@ -166,7 +169,10 @@ export class ClusterClient implements ClusterService {
     await this.#opened?.close();
   }
 
-  /** Closed with the client, unless it was closed before or has closed itself. @throws {KafkaError} `CLOSED` when it comes too late */
+  /**
+   * Closed with the client, unless it was closed before or has closed itself.
+   * @throws {KafkaError} `CLOSED` when it comes too late
+   */
   #hold<Held extends Consumption>(held: Held): Held {
     const close = held.close.bind(held);
     held.close = async () => {

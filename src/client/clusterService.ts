@@ -29,14 +29,15 @@ export interface ClusterService {
   metadata(): Promise<ClusterInfo>;
 
   /**
-   * Low and high offsets; a partition that cannot say (no leader, just deleted) is left out. For `read_committed`
-   * a partition ends where its oldest open transaction begins: a reading of committed records gets no further.
+   * Low and high offsets; a partition that cannot say (no leader, just deleted) is left out. For
+   * `read_committed` a partition ends where its oldest open transaction begins: a reading of committed
+   * records gets no further.
    */
   offsets(topics: readonly string[], options?: IsolationOption): Promise<readonly PartitionOffsets[]>;
 
   /**
-   * Where records of these partitions begin that are at least as new as `timestamp` (milliseconds since the epoch).
-   * A partition that cannot say is left out; `admin.offsetsForTimes` tells why.
+   * Where records of these partitions begin that are at least as new as `timestamp` (milliseconds since the
+   * epoch). A partition that cannot say is left out; `admin.offsetsForTimes` tells why.
    */
   offsetsForTime(partitions: readonly TopicPartition[], timestamp: number): Promise<readonly OffsetForTime[]>;
 
@@ -54,7 +55,10 @@ export interface ClusterService {
 
   groups(): Promise<readonly GroupSummary[]>;
 
-  /** Members, and per partition: end, committed, lag, owner. A group nobody knows has state `Dead`. @throws {KafkaError} while its coordinator moves */
+  /**
+   * Members, and per partition: end, committed, lag, owner. A group nobody knows has state `Dead`.
+   * @throws {KafkaError} while its coordinator moves
+   */
   describeGroup(groupId: string): Promise<GroupDetail>;
 
   /** All groups described at once: a handful of requests however many groups there are. */
@@ -76,7 +80,10 @@ export interface ClusterService {
 }
 
 export interface ProduceOptions {
-  /** `all` unless told, as an idempotent producer. With `1` or `0` a retry may write a record twice, as Kafka's own producer may. */
+  /**
+   * `all` unless told, as an idempotent producer. With `1` or `0` a retry may write a record twice, as
+   * Kafka's own producer may.
+   */
   readonly acks?: Acks | undefined;
   /** Ends the waiting, with `CANCELLED`: what was not acknowledged until then may arrive all the same. */
   readonly signal?: AbortSignal | undefined;
@@ -120,10 +127,13 @@ export interface ReadOptions extends IsolationOption {
   readonly ranges: readonly ReadRange[];
   /**
    * Aborted records are delivered, too, and each record tells its transaction. Where `read_committed` ends,
-   * `read_uncommitted` goes on. What is open is kept here: a reading that goes on where another ended takes the same.
+   * `read_uncommitted` goes on. What is open is kept here: a reading that goes on where another ended takes
+   * the same.
    */
   readonly transactions?: OpenTransactions | undefined;
-  /** Bytes a broker may send in one answer, before decompression; 4 MB unless told. It bounds what is held. */
+  /**
+   * Bytes a broker may send in one answer, before decompression; 4 MB unless told. It bounds what is held.
+   */
   readonly maxBytes?: number | undefined;
   /** The same for one partition of an answer; 256 KB unless told. */
   readonly maxPartitionBytes?: number | undefined;
@@ -135,11 +145,17 @@ export interface ReadHandlers {
    * pending nothing more is delivered and, beyond one answer of each broker, nothing is fetched.
    */
   onRecords(records: readonly StoredRecord[]): Promise<void> | void;
-  /** False while no more of a partition can be taken: the others are read on. Asked again after each `onRecords`. */
+  /**
+   * False while no more of a partition can be taken: the others are read on. Asked again after each
+   * `onRecords`.
+   */
   wants?(partition: TopicPartition): boolean;
   /** A partition has been read to its `until`; called after its last records. */
   onEnd?(partition: TopicPartition): void;
-  /** Failures that reading goes on after (`retriable`, and `OFFSET_OUT_OF_RANGE`) and those that end a partition or all. */
+  /**
+   * Failures that reading goes on after (`retriable`, and `OFFSET_OUT_OF_RANGE`) and those that end a
+   * partition or all.
+   */
   onError(error: KafkaError): void;
   /** After failures: everything is being read again, whether or not there is anything new. */
   onRecovered?(): void;

@@ -1,6 +1,7 @@
 /**
- * Why a cluster cannot be reached, found out step by step on sockets of its own: name, connection, TLS, protocol, login, and last
- * the addresses that the brokers advertise, which every client must reach as well. It says what is wrong as data; words are the views'.
+ * Why a cluster cannot be reached, found out step by step on sockets of its own: name, connection, TLS,
+ * protocol, login, and last the addresses that the brokers advertise, which every client must reach as well.
+ * It says what is wrong as data; words are the views'.
  */
 import { lookup } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
@@ -69,8 +70,8 @@ interface Surroundings {
 }
 
 /**
- * The findings of each bootstrap server that does not work, then those of the cluster as a whole. One server that works is
- * enough: then the others are told as well. Ends within seconds and never throws.
+ * The findings of each bootstrap server that does not work, then those of the cluster as a whole. One server
+ * that works is enough: then the others are told as well. Ends within seconds and never throws.
  */
 export async function diagnose(
   profile: ClusterProfile,

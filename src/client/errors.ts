@@ -40,7 +40,10 @@ export function localError(name: LocalErrorName, message: string, cause?: unknow
   return new KafkaError({ code: -1, name, retriable, message }, cause);
 }
 
-/** Operations of Kafka's ACLs. The first four include `Describe`, and `AlterConfigs` includes `DescribeConfigs`. */
+/**
+ * Operations of Kafka's ACLs. The first four include `Describe`, and `AlterConfigs` includes
+ * `DescribeConfigs`.
+ */
 export type Operation =
   | 'Read'
   | 'Write'
@@ -51,7 +54,10 @@ export type Operation =
   | 'AlterConfigs'
   | 'DescribeConfigs';
 
-/** What a request takes to be allowed: on a topic, a group or a transactional id, or on the cluster where none is what the broker protects. */
+/**
+ * What a request takes to be allowed: on a topic, a group or a transactional id, or on the cluster where none
+ * is what the broker protects.
+ */
 export interface Permission {
   readonly operation: Operation;
   readonly topic?: string | null | undefined;

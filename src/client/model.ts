@@ -3,7 +3,10 @@
  * the panel and the tests share. No behaviour and no imports.
  */
 
-/** Where a cluster is, what to call it, and how to get in. It holds secrets: it is never stored, shown or logged as a whole. */
+/**
+ * Where a cluster is, what to call it, and how to get in. It holds secrets: it is never stored, shown or
+ * logged as a whole.
+ */
 export interface ClusterProfile {
   /** Stable id: `embedded`, or a nanoid for clusters the user added. */
   readonly id: string;
@@ -33,7 +36,9 @@ export interface RegistryProfile {
   readonly idBytes?: 8 | undefined;
 }
 
-/** Kafka's `security.protocol` in two halves: without `tls` it is PLAINTEXT, without `sasl` nobody logs in. */
+/**
+ * Kafka's `security.protocol` in two halves: without `tls` it is PLAINTEXT, without `sasl` nobody logs in.
+ */
 export interface ClusterSecurity {
   readonly tls?: TlsOptions;
   readonly sasl?: SaslOptions;
@@ -48,7 +53,9 @@ export interface TlsOptions {
   readonly passphrase?: string;
   /** The name the certificate must have, where it is not the broker's address. */
   readonly serverName?: string;
-  /** Any name will do, if only the authority is right: Kafka's empty `ssl.endpoint.identification.algorithm`. */
+  /**
+   * Any name will do, if only the authority is right: Kafka's empty `ssl.endpoint.identification.algorithm`.
+   */
   readonly anyName?: boolean;
   /** Believes any certificate: to find out whether TLS is spoken at all, never to send anything. */
   readonly insecure?: boolean;
@@ -129,7 +136,9 @@ export interface ClusterInfo {
   readonly controllerId: number;
   /** Who is the controller may not be asked: that takes Describe on the cluster. */
   readonly controllerRefused?: boolean;
-  /** Brokers answer, but none has said for seconds who is the controller: there is no majority to elect one. */
+  /**
+   * Brokers answer, but none has said for seconds who is the controller: there is no majority to elect one.
+   */
   readonly isQuorumSilent?: boolean;
   /** False where there is no quorum to ask (before Kafka 3.3, ZooKeeper). */
   readonly hasQuorum?: false;
@@ -154,7 +163,10 @@ export interface PartitionOffsets extends TopicPartition {
 
 export interface GroupSummary {
   readonly groupId: string;
-  /** `Stable`, `PreparingRebalance`, `CompletingRebalance`, `Empty`, `Dead`; KIP-848: `Assigning`, `Reconciling`. */
+  /**
+   * `Stable`, `PreparingRebalance`, `CompletingRebalance`, `Empty`, `Dead`; KIP-848: `Assigning`,
+   * `Reconciling`.
+   */
   readonly state: string;
   readonly protocolType: string;
 }
@@ -213,7 +225,10 @@ export interface GroupPartition {
   readonly committed: number | undefined;
   /** Of a share group, which commits nothing: every record before it is done with. */
   readonly startOffset?: number | undefined;
-  /** What is not committed and can still be read, as a distance of offsets; undefined where nobody can say (`lag.ts`). A share group's cluster counts it. */
+  /**
+   * What is not committed and can still be read, as a distance of offsets; undefined where nobody can say
+   * (`lag.ts`). A share group's cluster counts it.
+   */
   readonly lag: number | undefined;
   /** What was removed before the group had read it. */
   readonly removed: number;
@@ -222,7 +237,10 @@ export interface GroupPartition {
 }
 
 export interface GroupDetail extends GroupSummary {
-  /** Why it could not be described: then it is as its coordinator lists it, and its members and offsets are not known. */
+  /**
+   * Why it could not be described: then it is as its coordinator lists it, and its members and offsets are
+   * not known.
+   */
   readonly failure?: { readonly name: string; readonly message: string; readonly retriable: boolean };
   /** The chosen assignor, e.g. `range`. */
   readonly protocol: string;
@@ -250,7 +268,9 @@ export interface SentRecord {
   readonly replicas: number;
 }
 
-/** The first offset whose record has a timestamp at or after the one asked for; undefined when there is none. */
+/**
+ * The first offset whose record has a timestamp at or after the one asked for; undefined when there is none.
+ */
 export interface OffsetForTime extends TopicPartition {
   readonly offset: number | undefined;
 }

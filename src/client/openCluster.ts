@@ -18,7 +18,10 @@ const settleTimeout = 5_000;
 
 export class OpenCluster {
   readonly wire: Wire;
-  /** For questions to the quorum: they wait while there is none, and so does what follows them on their connection. */
+  /**
+   * For questions to the quorum: they wait while there is none, and so does what follows them on their
+   * connection.
+   */
   readonly quorumWire: Wire;
   readonly sender: RecordSender;
   readonly #produceWire: Wire;
@@ -95,8 +98,8 @@ export class OpenCluster {
   }
 
   /**
-   * A change reaches the brokers one by one; waits until the one we ask has it, but not for ever. It is made, even if nobody
-   * answers now.
+   * A change reaches the brokers one by one; waits until the one we ask has it, but not for ever. It is made,
+   * even if nobody answers now.
    */
   async settled(done: (cluster: ClusterInfo) => boolean): Promise<void> {
     const isSettled = () => this.metadata().then(done, () => false);

@@ -1,4 +1,7 @@
-/** A cluster that nothing is written to: whatever would change it is refused here, so that no view can forget it. */
+/**
+ * A cluster that nothing is written to: whatever would change it is refused here, so that no view can forget
+ * it.
+ */
 import type { AdminService } from './adminService.ts';
 import type { ClusterService } from './clusterService.ts';
 import { localError } from './errors.ts';

@@ -1,6 +1,6 @@
 /**
- * Which of several things is worked with, when getting one takes a while: the last that was asked for wins, and everything else
- * that was opened meanwhile is closed. Pure.
+ * Which of several things is worked with, when getting one takes a while: the last that was asked for wins,
+ * and everything else that was opened meanwhile is closed. Pure.
  */
 
 interface Closable {

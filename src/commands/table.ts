@@ -1,6 +1,6 @@
 /**
- * All commands of the extension. `npm run manifest` generates the commands and menus of package.json from this
- * table, and `src/ui/commands/register.ts` runs each command as its entry declares.
+ * All commands of the extension. `npm run manifest` generates the commands and menus of package.json from
+ * this table, and `src/ui/commands/register.ts` runs each command as its entry declares.
  */
 import { type CommandEntry, groupRow, menu, onlyIf, row, toolbar } from './entry.ts';
 

@@ -1,13 +1,17 @@
 /**
- * The four codecs of Kafka's record batches: gzip and zstd by Node, snappy and lz4 by our own small implementations, which
- * read hostile input without traps. Used where batches are opened (viewers, replay, compaction), never on produce or fetch.
+ * The four codecs of Kafka's record batches: gzip and zstd by Node, snappy and lz4 by our own small
+ * implementations, which read hostile input without traps. Used where batches are opened (viewers, replay,
+ * compaction), never on produce or fetch.
  */
 import { constants, gunzipSync, gzipSync, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import type { Compression } from '../protocol/compression.ts';
 import { compressLz4, decompressLz4 } from './lz4.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
 
-/** `decompress` throws on malformed input and on output beyond the limit, and allocates no more than that limit. */
+/**
+ * `decompress` throws on malformed input and on output beyond the limit, and allocates no more than that
+ * limit.
+ */
 export const codecs: Compression = {
   decompress(codec, bytes, maxBytes) {
     switch (codec) {

@@ -1,11 +1,13 @@
 /**
- * LZ4 frames as Kafka's clients write and read them. Format: lz4_Frame_format.md and lz4_Block_format.md of lz4/lz4. The
- * frame's own checksums are skipped, not verified: a batch has its CRC.
+ * LZ4 frames as Kafka's clients write and read them. Format: lz4_Frame_format.md and lz4_Block_format.md of
+ * lz4/lz4. The frame's own checksums are skipped, not verified: a batch has its CRC.
  */
 import { forEachMatch, WindowOutput } from './slidingWindow.ts';
 
 const frameMagic = 0x184d2204;
-/** Version 01, independent blocks, no checksums; blocks of up to 64 KB; and the checksum of these two bytes. */
+/**
+ * Version 01, independent blocks, no checksums; blocks of up to 64 KB; and the checksum of these two bytes.
+ */
 const frameHeader = Buffer.from([0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x82]);
 const frameBlockSize = 64 * 1024;
 const uncompressedBit = 0x80000000;

@@ -1,6 +1,6 @@
 /**
- * What snappy and lz4 have in common: output made of literals and of copies from what was already put out. Knows neither
- * format; both sides keep every length and distance within bounds.
+ * What snappy and lz4 have in common: output made of literals and of copies from what was already put out.
+ * Knows neither format; both sides keep every length and distance within bounds.
  */
 
 /** Output that grows as it is written, up to a limit. */
@@ -55,7 +55,10 @@ export class WindowOutput {
   }
 }
 
-/** A repetition found in the input: literals [literalStart, matchStart), then `length` bytes from `distance` back. */
+/**
+ * A repetition found in the input: literals [literalStart, matchStart), then `length` bytes from `distance`
+ * back.
+ */
 type OnMatch = (literalStart: number, matchStart: number, length: number, distance: number) => void;
 
 /** Both formats can express distances up to this. */

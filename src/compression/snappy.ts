@@ -1,6 +1,6 @@
 /**
- * Snappy as Kafka's producers write it: the blocks of snappy-java ("xerial" framing); bare blocks, as some other clients
- * send, are read as well. Format: google/snappy's format_description.txt.
+ * Snappy as Kafka's producers write it: the blocks of snappy-java ("xerial" framing); bare blocks, as some
+ * other clients send, are read as well. Format: google/snappy's format_description.txt.
  */
 import { forEachMatch, WindowOutput } from './slidingWindow.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Certificates for tests (X.509, RFC 5280). Each has signed itself, and is its own authority: whoever trusts it trusts nothing else, and
- * there is no key with which others could be signed.
+ * Certificates for tests (X.509, RFC 5280). Each has signed itself, and is its own authority: whoever trusts
+ * it trusts nothing else, and there is no key with which others could be signed.
  */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
@@ -69,7 +69,9 @@ const extendedKeyUsage = '551d25';
 const serverAuth = '2b06010505070301';
 const clientAuth = '2b06010505070302';
 
-/** Without a key usage: OpenSSL would want it to allow the signing of certificates, as this one signs itself. */
+/**
+ * Without a key usage: OpenSSL would want it to allow the signing of certificates, as this one signs itself.
+ */
 function extensions(hosts: readonly string[]): readonly Buffer[] {
   const names = hosts.map((host) =>
     /^[\d.]+$/.test(host)

@@ -1,6 +1,6 @@
 /**
- * The lines with which an application connects to a cluster, ready to paste: for Java, Spring Boot, Node.js and Python. What `import/`
- * reads, the other way round. Pure.
+ * The lines with which an application connects to a cluster, ready to paste: for Java, Spring Boot, Node.js
+ * and Python. What `import/` reads, the other way round. Pure.
  */
 
 export const setupFormats = ['java', 'spring', 'node', 'python'] as const;

@@ -1,4 +1,7 @@
-/** A test of an added cluster: what is needed from this machine first, then what the doctor finds. It knows no VS Code. */
+/**
+ * A test of an added cluster: what is needed from this machine first, then what the doctor finds. It knows no
+ * VS Code.
+ */
 import { errorMessage } from '../base/errors.ts';
 import { type CertificateFinding, diagnose, type Finding } from '../client/doctor.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';

@@ -1,4 +1,7 @@
-/** A cluster's schema registry as a draft of its own, so that the questions about logins and certificates serve both. Pure. */
+/**
+ * A cluster's schema registry as a draft of its own, so that the questions about logins and certificates
+ * serve both. Pure.
+ */
 
 import type { ClusterDraft } from './clusterDraft.ts';
 import type { SavedCluster } from './savedCluster.ts';
@@ -10,7 +13,9 @@ import {
   type SavedRegistry,
 } from './savedRegistry.ts';
 
-/** A user and password are asked for as for PLAIN, a token as for OAUTHBEARER. Without a registry nothing is. */
+/**
+ * A user and password are asked for as for PLAIN, a token as for OAUTHBEARER. Without a registry nothing is.
+ */
 export function registryDraft({ saved, secrets, stored }: ClusterDraft): ClusterDraft {
   const { id, name, readOnly, bootstrapServers, schemaRegistry: registry } = saved;
   const transport = registry?.url.startsWith('https:') ? 'SSL' : 'PLAINTEXT';
@@ -38,7 +43,9 @@ export function withRegistryDraft(draft: ClusterDraft, answered: Partial<Cluster
   };
 }
 
-/** A login in the URL moves to the secrets. Without a URL the registry is given up, and its secrets with it. */
+/**
+ * A login in the URL moves to the secrets. Without a URL the registry is given up, and its secrets with it.
+ */
 export function withRegistryUrl(draft: ClusterDraft, text: string): ClusterDraft {
   const { schemaRegistry: before, ...saved } = draft.saved;
   const { url, login } = parseRegistryUrl(text) ?? {};

@@ -1,6 +1,6 @@
 /**
- * A cluster that the user has added: what is kept of it in the open, which secrets go with it, and the profile that both make.
- * Pure but for the files of certificates, which `readFile` reads.
+ * A cluster that the user has added: what is kept of it in the open, which secrets go with it, and the
+ * profile that both make. Pure but for the files of certificates, which `readFile` reads.
  */
 
 import { regionOf } from '../client/auth/mskLogin.ts';
@@ -39,7 +39,10 @@ export interface SavedCluster extends SavedAccess {
   readonly mechanism?: SaslMechanism;
   /** What the broker is told beside the token, e.g. `logicalCluster`. */
   readonly extensions?: Readonly<Record<string, string>>;
-  /** AWS_MSK_IAM: the keys are among the secrets, or a profile has them; else they are those of the environment. */
+  /**
+   * AWS_MSK_IAM: the keys are among the secrets, or a profile has them; else they are those of the
+   * environment.
+   */
   readonly hasAwsKeys?: boolean;
   readonly awsProfile?: string;
   /** Where the names of the bootstrap servers do not tell it. */
@@ -85,7 +88,10 @@ export interface ClusterSecrets extends RegistrySecrets {
 
 export type SecretField = keyof ClusterSecrets;
 
-/** What was answered about secrets: a text is stored, `null` forgets what is stored, the others stay as they are. */
+/**
+ * What was answered about secrets: a text is stored, `null` forgets what is stored, the others stay as they
+ * are.
+ */
 export type SecretChanges = { readonly [Field in SecretField]?: string | null };
 
 /** What is to be stored from now on. */

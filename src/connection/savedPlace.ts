@@ -1,5 +1,6 @@
 /**
- * Where a cluster was saved: local and remote windows have one list, but each machine has its own files and its own 127.0.0.1. Pure.
+ * Where a cluster was saved: local and remote windows have one list, but each machine has its own files and
+ * its own 127.0.0.1. Pure.
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { SavedCluster } from './savedCluster.ts';
@@ -8,15 +9,20 @@ const local = 'local';
 
 /**
  * Names the place that a window works in, as it is kept with a cluster.
- * @param remoteName what VS Code calls the kind of remote, or the address of a workbench in a browser; undefined in a local window
- * @param machine tells one host from another. Containers change their name whenever they are built, and Windows has one Linux
+ * @param remoteName what VS Code calls the kind of remote, or the address of a workbench in a browser;
+ * undefined in a local window
+ * @param machine tells one host from another. Containers change their name whenever they are built, and
+ * Windows has one Linux
  */
 export function placeOf(remoteName: string | undefined, machine: string): string {
   if (remoteName === undefined) return local;
   return /^(?:wsl|codespaces|.*container)$/.test(remoteName) ? remoteName : machine;
 }
 
-/** What to know of a cluster that was saved elsewhere; undefined where that makes no difference, and for those that do not tell. */
+/**
+ * What to know of a cluster that was saved elsewhere; undefined where that makes no difference, and for those
+ * that do not tell.
+ */
 export function elsewhereText(saved: SavedCluster, here: string, l10n: Localizer): string | undefined {
   const {
     savedIn,

@@ -1,4 +1,7 @@
-/** The schema registry of a cluster that the user has added: what is kept of it in the open, and how its URL is read. Pure. */
+/**
+ * The schema registry of a cluster that the user has added: what is kept of it in the open, and how its URL
+ * is read. Pure.
+ */
 import { unescape as unescapeUrl } from 'node:querystring';
 import type { SavedAccess, SecretChanges, SecretField } from './savedCluster.ts';
 

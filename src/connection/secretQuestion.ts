@@ -1,4 +1,6 @@
-/** How a secret is asked for: what is stored can be kept, changed, and given up where it need not be. Pure. */
+/**
+ * How a secret is asked for: what is stored can be kept, changed, and given up where it need not be. Pure.
+ */
 import type { SecretChanges, SecretField } from './savedCluster.ts';
 
 export type SecretQuestion =

@@ -1,6 +1,6 @@
 /**
- * The types of all messages between the dashboard's host and its webview. The webview imports only this file from
- * `src/dashboard`, and only as types, so the request schemas stay out of its bundle.
+ * The types of all messages between the dashboard's host and its webview. The webview imports only this file
+ * from `src/dashboard`, and only as types, so the request schemas stay out of its bundle.
  */
 import type { ClusterNews } from './cluster/clusterProtocol.ts';
 import type { ClusterRequest } from './cluster/clusterRequests.ts';

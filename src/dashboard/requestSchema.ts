@@ -1,6 +1,6 @@
 /**
- * Building blocks for the schemas of webview requests. A webview is a separate program, so the host validates every request.
- * Unknown keys are removed. A request with any invalid field is ignored.
+ * Building blocks for the schemas of webview requests. A webview is a separate program, so the host validates
+ * every request. Unknown keys are removed. A request with any invalid field is ignored.
  */
 import * as z from 'zod/mini';
 
@@ -25,7 +25,10 @@ export function request<const Type extends string, Fields extends z.core.$ZodSha
   return z.object({ type: z.literal<readonly Type[]>(typeof type === 'string' ? [type] : type), ...fields });
 }
 
-/** A string of at most `maxLength` UTF-16 code units. `z.maxLength` counts code points, which allows twice the size. */
+/**
+ * A string of at most `maxLength` UTF-16 code units. `z.maxLength` counts code points, which allows twice the
+ * size.
+ */
 export function text(maxLength: number) {
   return z.string().check(z.refine((value) => value.length <= maxLength));
 }

@@ -1,7 +1,7 @@
 /**
- * The panel's conversation: holds the connection, hands each message to the view it is for, and polls them while the panel is
- * visible. It outlives a panel that is closed, and all that goes on in it. It knows VS Code only through `SessionDependencies`,
- * so that it runs in a plain test.
+ * The panel's conversation: holds the connection, hands each message to the view it is for, and polls them
+ * while the panel is visible. It outlives a panel that is closed, and all that goes on in it. It knows VS
+ * Code only through `SessionDependencies`, so that it runs in a plain test.
  */
 import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';

@@ -6,6 +6,9 @@ export class ShownInPanel {
   view: PanelView | undefined;
   /** Of the Messages view. */
   topic: string | undefined;
-  /** The size of the large cluster that is chosen in the comparison with ZooKeeper; undefined while that is not in view. */
+  /**
+   * The size of the large cluster that is chosen in the comparison with ZooKeeper; undefined while that is
+   * not in view.
+   */
   comparedPartitions: number | undefined;
 }

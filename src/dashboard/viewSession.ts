@@ -1,6 +1,7 @@
 /**
- * One view's half of the panel's conversation, on the host's side. The session (`session.ts`) owns the connection, the lists and
- * the failures; a view answers the messages that are its own, and is told what happens.
+ * One view's half of the panel's conversation, on the host's side. The session (`session.ts`) owns the
+ * connection, the lists and the failures; a view answers the messages that are its own, and is told what
+ * happens.
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
@@ -49,11 +50,14 @@ export interface PanelFrame {
 
 export interface ViewSession {
   /**
-   * Takes a message of the webview: undefined when it is not one of this view's, or not what it should be. What it
-   * rejects with is shown as the failure of an action.
+   * Takes a message of the webview: undefined when it is not one of this view's, or not what it should be.
+   * What it rejects with is shown as the failure of an action.
    */
   receive(arrived: unknown): Promise<void> | undefined;
-  /** Which view is in front of the user; null while the panel is hidden. What only somebody who looks needs rests meanwhile. */
+  /**
+   * Which view is in front of the user; null while the panel is hidden. What only somebody who looks needs
+   * rests meanwhile.
+   */
   attend?(view: PanelView | null): void;
   /** The page is new: posts all there is. */
   greet?(): void;

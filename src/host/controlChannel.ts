@@ -22,8 +22,8 @@ export interface WorkerLike {
 }
 
 /**
- * V8 would let the part of the heap for new objects grow to 128 MiB once thousands of topics have been made, and keep it.
- * Requests leave so little behind that they are not slower for it.
+ * V8 would let the part of the heap for new objects grow to 128 MiB once thousands of topics have been made,
+ * and keep it. Requests leave so little behind that they are not slower for it.
  */
 const resourceLimits = { maxYoungGenerationSizeMb: 48 };
 
@@ -91,7 +91,10 @@ export class ControlChannel {
     });
   }
 
-  /** Lets the cluster stop in order, and ends the thread. With `save` a cluster in memory is kept for the next start. */
+  /**
+   * Lets the cluster stop in order, and ends the thread. With `save` a cluster in memory is kept for the next
+   * start.
+   */
   async stop(save = false): Promise<void> {
     const asked = this.request({ type: 'stop', save }, 'done').catch(() => undefined);
     await Promise.race([asked, pause(stopTimeoutMs)]);

@@ -1,6 +1,7 @@
 /**
- * Runs the linter in a thread with limits on its memory and time, so that no workspace can harm the editor or the command line.
- * The thread starts with the first request. If a file exceeds a limit, the scan is repeated in a new thread without that file.
+ * Runs the linter in a thread with limits on its memory and time, so that no workspace can harm the editor or
+ * the command line. The thread starts with the first request. If a file exceeds a limit, the scan is repeated
+ * in a new thread without that file.
  */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -73,7 +74,9 @@ export class LintThread {
     return { names: [], uses: [], passedBy: 'incomplete' };
   }
 
-  /** Finds the names in the files of a folder. Rejects if the signal is aborted or the thread keeps failing. */
+  /**
+   * Finds the names in the files of a folder. Rejects if the signal is aborted or the thread keeps failing.
+   */
   async scan(folder: string, { paths, signal, progress }: ThreadScanOptions = {}): Promise<FolderNames> {
     for (let restarts = 0; ; restarts += 1) {
       signal?.throwIfAborted();

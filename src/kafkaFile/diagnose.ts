@@ -51,8 +51,8 @@ export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readon
 let faultless: Examined = { functions: undefined, problems: [] };
 
 /**
- * Problems of a block alone, at their places in it. They are remembered: a block that an edit has not touched is the same object
- * after it, and a large file may be gone through beforehand, piece by piece.
+ * Problems of a block alone, at their places in it. They are remembered: a block that an edit has not touched
+ * is the same object after it, and a large file may be gone through beforehand, piece by piece.
  */
 export function examine(block: KafkaFileBlock, functions?: TemplateFunctions): readonly Problem[] {
   const known = block.examined;
@@ -70,7 +70,10 @@ export function examine(block: KafkaFileBlock, functions?: TemplateFunctions): r
   return problems;
 }
 
-/** What goes out with the message, though it looks as if it were not meant to: to be seen before the block is run. */
+/**
+ * What goes out with the message, though it looks as if it were not meant to: to be seen before the block is
+ * run.
+ */
 export function sentByMistake(block: KafkaFileBlock): readonly Problem[] {
   const problems = block.examined?.problems ?? examine(block);
   return problems.filter(({ code }) => mistakes.has(code));

@@ -1,4 +1,6 @@
-/** What a CONSUMER block expects, as its pragmas say it. The expressions stay text here: `run/` compiles them. */
+/**
+ * What a CONSUMER block expects, as its pragmas say it. The expressions stay text here: `run/` compiles them.
+ */
 import { readDuration } from './steps.ts';
 import {
   type KafkaFileBlock,

@@ -1,4 +1,7 @@
-/** Functions of older releases of faker, which files of "Tools for Apache Kafka" still call, and what took their place. */
+/**
+ * Functions of older releases of faker, which files of "Tools for Apache Kafka" still call, and what took
+ * their place.
+ */
 import { changeTo, type Problem, problem, type Span } from './syntax.ts';
 
 interface Call {

@@ -1,4 +1,7 @@
-/** `-- @cluster:` where it does not guard what it seems to: misspelt, taken by the consumer above, or below all blocks. */
+/**
+ * `-- @cluster:` where it does not guard what it seems to: misspelt, taken by the consumer above, or below
+ * all blocks.
+ */
 import { pragmasAbove } from './outerPragmas.ts';
 import { readPragma } from './parse.ts';
 import { lostPragma, meantPragma, pragmaProblems } from './pragmaProblems.ts';
@@ -6,7 +9,10 @@ import { type KafkaFile, type PlacedBlock, type Problem, problem, shifted } from
 
 const known = new WeakMap<KafkaFile, readonly Problem[]>();
 
-/** A misspelt guard at the top of the file, above the block or in it. Its offsets count from the block, which must not run. */
+/**
+ * A misspelt guard at the top of the file, above the block or in it. Its offsets count from the block, which
+ * must not run.
+ */
 export function brokenGuard(file: KafkaFile, at: PlacedBlock): Problem | undefined {
   const all = known.get(file) ?? brokenGuards(file);
   known.set(file, all);

@@ -1,6 +1,7 @@
 /**
- * What a line of a block cannot say is said in a comment, as JSON: `-- @header: ["name", "value"]` for each header that `headers:`
- * has no words for, `-- @key: ""` and `-- @value: ""` for what is empty or has blanks around it.
+ * What a line of a block cannot say is said in a comment, as JSON: `-- @header: ["name", "value"]` for each
+ * header that `headers:` has no words for, `-- @key: ""` and `-- @value: ""` for what is empty or has blanks
+ * around it.
  */
 import { type Pragma, problem, type Read, type Text } from './syntax.ts';
 

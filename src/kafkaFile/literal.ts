@@ -1,13 +1,16 @@
 /**
- * Text that is no template, whatever stands in it: `{{'{{name}}'}}` is `{{name}}`. A message that is sent again is written so.
- * Between the quotes stand braces and what belongs to them, never `'}}`.
+ * Text that is no template, whatever stands in it: `{{'{{name}}'}}` is `{{name}}`. A message that is sent
+ * again is written so. Between the quotes stand braces and what belongs to them, never `'}}`.
  */
 import type { Span } from './syntax.ts';
 
 /** The longest there is: what is longer is written in pieces. */
 const longest = 300;
 
-/** `string.uuid}}` without its opening. Finds the braces first and then looks back, so that the many of nested JSON cost nothing. */
+/**
+ * `string.uuid}}` without its opening. Finds the braces first and then looks back, so that the many of nested
+ * JSON cost nothing.
+ */
 export const lostCall =
   /\}\}(?<=(?<![\w.$-])([a-z]\w{0,99}\.[a-z]\w{0,99}(?:\([^{}]{0,500}\))?|\$timestamp|\$date\.(?:now|iso|unix))\}\})/g;
 

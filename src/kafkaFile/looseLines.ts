@@ -9,7 +9,10 @@ import { consumerProperties, producerProperties } from './vocabulary.ts';
 const keywords = ['PRODUCER', 'CONSUMER'] as const;
 const properties = [...new Set([...producerProperties, ...consumerProperties])];
 
-/** Notes may stand outside of blocks: a stretch without such a word, or full-width letters, is not looked at closely. */
+/**
+ * Notes may stand outside of blocks: a stretch without such a word, or full-width letters, is not looked at
+ * closely.
+ */
 const mayBeMeant = /produc|consum|ducer|sumer|topic|@|[\uff21-\uff5a]/i;
 
 export function looseLines({ text, blocks }: KafkaFile): readonly Problem[] {

@@ -40,7 +40,10 @@ const blockStart = /PRODUCER|CONSUMER/g;
 const producerEnd = /###/g;
 const consumerEnd = /###|PRODUCER|CONSUMER/g;
 
-/** Where the next line begins that starts with the pattern, -1 without one. VS Code ends lines at `\r\n`, `\n` and `\r`. */
+/**
+ * Where the next line begins that starts with the pattern, -1 without one. VS Code ends lines at `\r\n`, `\n`
+ * and `\r`.
+ */
 function nextLine(pattern: RegExp, text: string, from: number): number {
   pattern.lastIndex = from;
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
@@ -71,7 +74,9 @@ function readBlock(text: string, start: number): PlacedBlock {
   };
 }
 
-/** A consumer ends above the steps below it, and above the variables that stand directly on the next header. */
+/**
+ * A consumer ends above the steps below it, and above the variables that stand directly on the next header.
+ */
 function withoutLeadIn(source: string, isBeforeHeader: boolean): string {
   if (!/@(?:do|var)/.test(source)) return source;
   let end = source.length;
@@ -85,14 +90,18 @@ function withoutLeadIn(source: string, isBeforeHeader: boolean): string {
   return source.slice(0, end);
 }
 
-/** Blocks outlive the text they were read from. A plain slice would keep all of it in memory, for every edit anew. */
+/**
+ * Blocks outlive the text they were read from. A plain slice would keep all of it in memory, for every edit
+ * anew.
+ */
 function copyOf(slice: string): string {
   return ` ${slice}`.slice(1);
 }
 
 /**
- * A block is read when somebody asks for a part of it, and keeps its parts until another one is asked: a large file has tens of
- * thousands of blocks, and what is read of all of them at once is slow to make and to keep.
+ * A block is read when somebody asks for a part of it, and keeps its parts until another one is asked: a
+ * large file has tens of thousands of blocks, and what is read of all of them at once is slow to make and to
+ * keep.
  */
 abstract class LazyBlock<Parts extends KafkaFileBlock> {
   static #lastRead: LazyBlock<KafkaFileBlock> | undefined;
@@ -232,7 +241,10 @@ function startsWith(pattern: RegExp, text: string, at: number): boolean {
   return pattern.test(text);
 }
 
-/** Where the line ends that an offset is in. Lines are short and many: a regular expression would make an object for each. */
+/**
+ * Where the line ends that an offset is in. Lines are short and many: a regular expression would make an
+ * object for each.
+ */
 function lineEnd(source: string, from: number): number {
   let end = from;
   while (end < source.length && source.charCodeAt(end) !== 10 && source.charCodeAt(end) !== 13) end += 1;

@@ -1,6 +1,7 @@
 /**
- * Pragmas that have no effect because of how or where they are written. A guard, an expectation or a step that is lost so is an
- * error: the block would run on the wrong cluster, or a test would pass without its check.
+ * Pragmas that have no effect because of how or where they are written. A guard, an expectation or a step
+ * that is lost so is an error: the block would run on the wrong cluster, or a test would pass without its
+ * check.
  */
 import { changeTo, type Pragma, type Problem, problem, type Text } from './syntax.ts';
 import { meantName, plain } from './typed.ts';

@@ -1,5 +1,6 @@
 /**
- * A record as a person writes it, field by field: what a form holds, and what a PRODUCER block says. From one to the other and back.
+ * A record as a person writes it, field by field: what a form holds, and what a PRODUCER block says. From one
+ * to the other and back.
  */
 import { writeHeader, writeText } from './jsonPragmas.ts';
 import { isProducerProperty, parseKafkaFile } from './parse.ts';
@@ -22,7 +23,10 @@ export interface ProducerText {
   /** `string`, `long`, `string(base64)` … and `emptyFormat`. */
   readonly keyFormat: string;
   readonly valueFormat: string;
-  /** Of a schema format: `orders-value 3`, `order.avsc`; without it, the latest version of the topic's subject. */
+  /**
+   * Of a schema format: `orders-value 3`, `order.avsc`; without it, the latest version of the topic's
+   * subject.
+   */
   readonly keySchema?: string | undefined;
   readonly valueSchema?: string | undefined;
   /** null = chosen from the key, as Kafka's default partitioner does. */
@@ -38,7 +42,10 @@ export interface ProducerText {
 export interface HeaderText {
   readonly key: string;
   readonly value: string;
-  /** As of keys and values, or `nullFormat` for a header without a value. A row with neither name nor format is no header yet. */
+  /**
+   * As of keys and values, or `nullFormat` for a header without a value. A row with neither name nor format
+   * is no header yet.
+   */
   readonly format?: string | undefined;
 }
 

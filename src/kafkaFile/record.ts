@@ -1,5 +1,6 @@
 /**
- * From a block to what it does: a plan that is checked once. `render.ts` makes records of it; nothing is sent here.
+ * From a block to what it does: a plan that is checked once. `render.ts` makes records of it; nothing is sent
+ * here.
  */
 
 import type { Side } from '../schema/wire.ts';
@@ -97,8 +98,8 @@ export type Plan<T> =
   | { readonly problems: readonly Problem[]; readonly error: Problem };
 
 /**
- * What a producer block sends, or every reason why it cannot. Templates are looked up when functions are given.
- * Without a scope the plan only checks the block: its variables are not filled in.
+ * What a producer block sends, or every reason why it cannot. Templates are looked up when functions are
+ * given. Without a scope the plan only checks the block: its variables are not filled in.
  */
 export function planProducer(
   block: ProducerBlock,
@@ -190,7 +191,9 @@ export function planFields(
   };
 }
 
-/** How a consumer block reads, or every reason why it cannot. Without a scope its variables are not filled in. */
+/**
+ * How a consumer block reads, or every reason why it cannot. Without a scope its variables are not filled in.
+ */
 export function planConsumer(block: ConsumerBlock, scope?: Scope): Plan<ConsumerPlan> {
   const problems = pragmaMistakes(block, scope);
   const read = <T>(text: Text | undefined, reader: (text: string) => Read<T>) =>
@@ -232,7 +235,10 @@ function readConsumerFormat(text: string): Read<Format> {
   return readFormat(text, true);
 }
 
-/** A text that is the same for all messages of a block. undefined when it has templates that cannot be filled in. */
+/**
+ * A text that is the same for all messages of a block. undefined when it has templates that cannot be filled
+ * in.
+ */
 function filled(text: Text | undefined, scope: Scope | undefined, problems: Problem[]): Text | undefined {
   if (text?.text.includes('{{') !== true) return text;
   const secret = scope && secretsNamed(text.text, scope)[0];

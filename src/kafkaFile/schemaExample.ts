@@ -1,4 +1,7 @@
-/** A schema's example as the text of a key or value: as it is, or with templates where the name of a field suggests one. */
+/**
+ * A schema's example as the text of a key or value: as it is, or with templates where the name of a field
+ * suggests one.
+ */
 import { type JsonMember, type JsonNode, parseJson, printJson } from '../schema/exactJson.ts';
 import type { Schema } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';

@@ -1,6 +1,6 @@
 /**
- * Formats whose text is JSON of a schema: `avro`, `protobuf(order.proto, shop.Order)` …, and what `value-schema:` adds to them.
- * Only the syntax: files and registries are read elsewhere.
+ * Formats whose text is JSON of a schema: `avro`, `protobuf(order.proto, shop.Order)` …, and what
+ * `value-schema:` adds to them. Only the syntax: files and registries are read elsewhere.
  */
 import { formatOfKind, readOrigin, type WantedSchema } from '../schema/origin.ts';
 import type { SchemaKind } from '../schema/schema.ts';
@@ -11,7 +11,10 @@ export interface SchemaFormat extends WantedSchema {
   readonly kind: SchemaKind;
 }
 
-/** In the parentheses stands a file; for Protobuf a file, a message, or both. A path may hold parentheses and commas itself. */
+/**
+ * In the parentheses stands a file; for Protobuf a file, a message, or both. A path may hold parentheses and
+ * commas itself.
+ */
 export function readSchemaFormat(text: string, kind: SchemaKind): Read<SchemaFormat> {
   const open = text.indexOf('(');
   if (open !== -1 && !text.endsWith(')')) {
@@ -29,7 +32,9 @@ export function readSchemaFormat(text: string, kind: SchemaKind): Read<SchemaFor
   return { value: { name: 'schema', kind, origin, message } };
 }
 
-/** What `value-format:` and `value-schema:` say for a schema; `schema` is empty where that line is not needed. */
+/**
+ * What `value-format:` and `value-schema:` say for a schema; `schema` is empty where that line is not needed.
+ */
 export function writeSchemaFormat({ kind, origin, message }: Omit<SchemaFormat, 'name'>): {
   readonly format: string;
   readonly schema: string;

@@ -1,4 +1,7 @@
-/** Where a block names a schema, and what that schema says of its key or value. Schemas are loaded elsewhere and handed in. */
+/**
+ * Where a block names a schema, and what that schema says of its key or value. Schemas are loaded elsewhere
+ * and handed in.
+ */
 import type { Encoded } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';
 import { type Encoder, readFormat, withSchema } from './formats.ts';
@@ -52,7 +55,8 @@ export function schemaFormatOf(format: string, schema = ''): SchemaFormat | unde
 
 /**
  * Encodes one rendering of a template, with seed 0. Problems point into the text as it is written.
- * @returns undefined when the template itself is wrong, which is told elsewhere, or names values that only a run has
+ * @returns undefined when the template itself is wrong, which is told elsewhere, or names values that only a
+ * run has
  */
 export function tryEncoding(
   text: string,

@@ -1,6 +1,6 @@
 /**
- * Lines that are sent with the message although they look like a property or a comment. Messages hold such lines honestly, too:
- * below an empty line everything is the message, and nothing is said of it.
+ * Lines that are sent with the message although they look like a property or a comment. Messages hold such
+ * lines honestly, too: below an empty line everything is the message, and nothing is said of it.
  */
 import { isProducerProperty } from './parse.ts';
 import {
@@ -126,7 +126,9 @@ function pragmaMeant(name: string, value: string): string | undefined {
 
 const otherComment = /^\s*(?:#+|\/\/+|--?)(?=\s)/;
 
-/** `# comment`, as most languages have it, and as Markdown begins a heading, which has an empty line below it. */
+/**
+ * `# comment`, as most languages have it, and as Markdown begins a heading, which has an empty line below it.
+ */
 function strayComment(line: Text, start: number, below: readonly Text[]): Stray | undefined {
   const marker = otherComment.exec(plain(line.text.slice(0, 100)))?.[0];
   const isPlainDash = marker?.trim() === '-' && /^\s*-/.test(line.text);

@@ -1,6 +1,7 @@
 /**
- * What a `.kafka` file consists of, every part with its place in the text. Offsets count UTF-16 units and `end` is exclusive,
- * as in VS Code. Those inside a block count from its start: an edit elsewhere leaves the block as it is.
+ * What a `.kafka` file consists of, every part with its place in the text. Offsets count UTF-16 units and
+ * `end` is exclusive, as in VS Code. Those inside a block count from its start: an edit elsewhere leaves the
+ * block as it is.
  */
 
 export interface Span {
@@ -33,7 +34,9 @@ interface Block {
   readonly label: Text;
   readonly properties: readonly Property[];
   readonly pragmas: readonly Pragma[];
-  /** Set by `examine`, which remembers here what it has found: a map of all blocks of a large file is slow. */
+  /**
+   * Set by `examine`, which remembers here what it has found: a map of all blocks of a large file is slow.
+   */
   examined?: Examined;
 }
 

@@ -58,7 +58,10 @@ export class TemplateFailure extends Error {
 const mostErrors = 100;
 const mostWarnings = 100;
 
-/** @param isInFile the Publish form has no variables, and no warnings: an unfinished template is an error there */
+/**
+ * @param isInFile the Publish form has no variables, and no warnings: an unfinished template is an error
+ * there
+ */
 export function parseTemplate(text: string, isInFile = false): Template {
   const calls: TemplateCall[] = [];
   const problems: Problem[] = [];
@@ -189,7 +192,9 @@ function clockText(name: Clock, now: number): string {
   }
 }
 
-/** Where the next `{{` opens: of three or more braces the last two do. The text's length when there is none. */
+/**
+ * Where the next `{{` opens: of three or more braces the last two do. The text's length when there is none.
+ */
 function opening(text: string, from: number): number {
   let open = text.indexOf('{{', from);
   if (open === -1) {
@@ -203,7 +208,10 @@ function opening(text: string, from: number): number {
 
 /** Enough for any call a person writes; a bound for values of megabytes on one line. */
 const longestCall = 500;
-/** `}}` without its `{{`: in JSON the usual end of nested objects, a mistake only after what looks like a call. */
+/**
+ * `}}` without its `{{`: in JSON the usual end of nested objects, a mistake only after what looks like a
+ * call.
+ */
 function strayEnds(text: string, from: number, to: number): readonly Problem[] {
   const stretch = text.slice(from, to);
   if (!stretch.includes('}}')) return [];

@@ -1,6 +1,7 @@
 /**
- * What people and input methods type in place of what the language asks for: full-width letters, other blanks and quotes,
- * capitals, a "=" for the ":", a letter too many. It only recognises; whether a line is meant so is decided elsewhere.
+ * What people and input methods type in place of what the language asks for: full-width letters, other blanks
+ * and quotes, capitals, a "=" for the ":", a letter too many. It only recognises; whether a line is meant so
+ * is decided elsewhere.
  */
 
 /** The same text with the plain character for each that looks like it; no offset changes. */
@@ -47,7 +48,10 @@ export function meantName<Name extends string>(
   return near === undefined ? undefined : { name: near, isCertain: false };
 }
 
-/** One letter too many, too few or another; or two that have changed places. Short words are too near to others. */
+/**
+ * One letter too many, too few or another; or two that have changed places. Short words are too near to
+ * others.
+ */
 function isSlip(typed: string, name: string): boolean {
   let at = 0;
   while (at < name.length && typed[at] === name[at]) at += 1;

@@ -1,4 +1,6 @@
-/** What the value of a producer has swallowed: a separator that is none, the next block, properties below it. */
+/**
+ * What the value of a producer has swallowed: a separator that is none, the next block, properties below it.
+ */
 
 import { isProducerProperty } from './parse.ts';
 import { meantPragma } from './pragmaProblems.ts';

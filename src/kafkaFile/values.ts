@@ -28,7 +28,9 @@ export function readFrom(text: string): Read<From> {
 /** Kafka itself has not seen topics of more; a range beyond it is a slip of the keyboard. */
 const mostPartitions = 100_000;
 
-/** `0`, `0,1`, `0-2`, `0,2-3`: sorted, each once. Blanks do not count; a range that runs backwards is empty. */
+/**
+ * `0`, `0,1`, `0-2`, `0,2-3`: sorted, each once. Blanks do not count; a range that runs backwards is empty.
+ */
 export function readPartitions(text: string): Read<readonly number[]> {
   const wrong = /[^0-9,\-\s]/.exec(text);
   if (wrong !== null) {

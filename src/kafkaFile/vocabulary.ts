@@ -1,6 +1,6 @@
 /**
- * The properties and pragmas of the language, with their values. Parser, diagnostics, completion and hover read this table, and
- * tests hold the grammar and the manual to it. Each `meaning` is translated.
+ * The properties and pragmas of the language, with their values. Parser, diagnostics, completion and hover
+ * read this table, and tests hold the grammar and the manual to it. Each `meaning` is translated.
  */
 
 /** `outside` is above the first block, between blocks, or below the last. */

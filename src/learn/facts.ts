@@ -23,7 +23,10 @@ export function arrivedIn(run: Run): readonly { partition: number; count: number
     .toSorted((one, other) => one.partition - other.partition);
 }
 
-/** A partition without a leader has no known end offset: another look has to tell it. One that the lesson has made began empty. */
+/**
+ * A partition without a leader has no known end offset: another look has to tell it. One that the lesson has
+ * made began empty.
+ */
 function endAtOpening({ start, before, looks }: Run, partition: number): number {
   const isNew = partition >= partitionsOf(start).length;
   const ends = (isNew ? [before] : [before, start, ...looks]).map((look) => endsOf(look).get(partition));

@@ -1,6 +1,6 @@
 /**
- * The messages between the Learn view and the host. All texts come from the host, so the page does not depend on the lessons.
- * The webview imports only the types.
+ * The messages between the Learn view and the host. All texts come from the host, so the page does not depend
+ * on the lessons. The webview imports only the types.
  */
 import * as z from 'zod/mini';
 import { type Infer, request } from '../dashboard/requestSchema.ts';

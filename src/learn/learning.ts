@@ -1,4 +1,7 @@
-/** The lessons as they are taken: keeps the open one up to date with the live cluster, and carries out its buttons. It knows no VS Code. */
+/**
+ * The lessons as they are taken: keeps the open one up to date with the live cluster, and carries out its
+ * buttons. It knows no VS Code.
+ */
 
 import type { Disposable } from '../base/disposable.ts';
 import { Emitter } from '../base/emitter.ts';

@@ -1,6 +1,6 @@
 /**
- * What a lesson is: steps that a person takes on the live cluster, each with a check of what the cluster did. A step is done when its
- * outcome is there, whoever brought it about and however.
+ * What a lesson is: steps that a person takes on the live cluster, each with a check of what the cluster did.
+ * A step is done when its outcome is there, whoever brought it about and however.
  */
 
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';

@@ -1,6 +1,6 @@
 /**
- * A lesson that is being taken: which step is open, what the cluster answered to the others, and what the open one waits for. It looks
- * at facts that somebody hands it, and does nothing itself.
+ * A lesson that is being taken: which step is open, what the cluster answered to the others, and what the
+ * open one waits for. It looks at facts that somebody hands it, and does nothing itself.
  */
 import type { ClusterEvent } from '../server/control.ts';
 import type { Act, Check, Facts, Lesson, Run } from './lesson.ts';

@@ -1,4 +1,7 @@
-/** What the buttons of lessons do: on the cluster with the explorer's own client, in the editor with its commands. */
+/**
+ * What the buttons of lessons do: on the cluster with the explorer's own client, in the editor with its
+ * commands.
+ */
 
 import type { ClusterService } from '../client/clusterService.ts';
 import type { OwnCluster } from '../clusters/embedded/ownCluster.ts';
@@ -126,7 +129,10 @@ export class LessonTools implements Tools {
     return connection;
   }
 
-  /** A send that takes longer than the interval is not overtaken: while no leader answers nothing is heaped up. */
+  /**
+   * A send that takes longer than the interval is not overtaken: while no leader answers nothing is heaped
+   * up.
+   */
   async #send(): Promise<void> {
     if (this.#sending !== undefined) return;
     const service = this.#to.connection()?.service;

@@ -1,4 +1,6 @@
-/** What is written to the lessons' topic from now on, whoever writes it: keys and partitions, and no values. */
+/**
+ * What is written to the lessons' topic from now on, whoever writes it: keys and partitions, and no values.
+ */
 import type { ClusterService, Reading } from '../client/clusterService.ts';
 import { learnTopic, type WrittenMessage } from './lesson.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Caches the analyses of files. An analysis is a function of the file's content, its context and the files that it refers to,
- * so it is reused exactly when all three are unchanged.
+ * Caches the analyses of files. An analysis is a function of the file's content, its context and the files
+ * that it refers to, so it is reused exactly when all three are unchanged.
  */
 import type { FileAnalysis } from './fileAnalysis.ts';
 import type { FolderPrograms } from './folderPrograms.ts';
@@ -13,10 +13,16 @@ export interface CachedAnalysis {
   readonly analysis: FileAnalysis;
 }
 
-/** Lives for one scan. The entries are stored in each file's record, which is replaced when the content changes. */
+/**
+ * Lives for one scan. The entries are stored in each file's record, which is replaced when the content
+ * changes.
+ */
 export class AnalysisCache {
   readonly #programs: FolderPrograms;
-  /** A scan may analyse a file with several contexts as the index grows. The next scan repeats those steps from the cache. */
+  /**
+   * A scan may analyse a file with several contexts as the index grows. The next scan repeats those steps
+   * from the cache.
+   */
   readonly #used = new Set<CachedAnalysis>();
   readonly #added = new Set<CachedAnalysis>();
 
@@ -46,7 +52,10 @@ export class AnalysisCache {
     keepEntries(files, (entry) => this.#used.has(entry));
   }
 
-  /** If a file changed during the scan, any new entry may be based on content that its fingerprint does not describe. */
+  /**
+   * If a file changed during the scan, any new entry may be based on content that its fingerprint does not
+   * describe.
+   */
   discardUnreliable(files: readonly SourceFile[]): void {
     if (files.some(({ hasChanged }) => hasChanged)) keepEntries(files, (entry) => !this.#added.has(entry));
   }

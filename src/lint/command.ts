@@ -1,4 +1,6 @@
-/** `eddy lint`: finds the topic names below some paths and says which break the rules. A bundle of its own. */
+/**
+ * `eddy lint`: finds the topic names below some paths and says which break the rules. A bundle of its own.
+ */
 
 import { lstat, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join, posix, relative, resolve, sep } from 'node:path';
@@ -46,8 +48,8 @@ export interface CommandOutput {
 }
 
 /**
- * The exit code: 0 = nothing at or above `--fail-on`, 1 = something, 2 = bad use, 3 = the linter failed, or could not read what it
- * was asked for.
+ * The exit code: 0 = nothing at or above `--fail-on`, 1 = something, 2 = bad use, 3 = the linter failed, or
+ * could not read what it was asked for.
  */
 export async function lintCommand(
   args: readonly string[],

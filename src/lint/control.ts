@@ -1,4 +1,7 @@
-/** The messages between the linter's thread and its host. Types only: no other file of `lint/` may be imported by `host/` or `ui/`. */
+/**
+ * The messages between the linter's thread and its host. Types only: no other file of `lint/` may be imported
+ * by `host/` or `ui/`.
+ */
 import type { FileNames, FolderNames, ScanProgress, TextNames } from './folderScan.ts';
 import type { PlacedName, PlacedUse } from './placedName.ts';
 
@@ -12,7 +15,10 @@ export interface LintSetup {
   readonly ownsProcess?: boolean | undefined;
 }
 
-/** The host chooses `id`. Every request except `cancel` ends with a `found`, `scanned` or `failed` response with that ID. */
+/**
+ * The host chooses `id`. Every request except `cancel` ends with a `found`, `scanned` or `failed` response
+ * with that ID.
+ */
 export type LintRequest =
   /** Finds the names in a text of the folder while it is being edited. */
   | {

@@ -1,4 +1,7 @@
-/** Collects what the analysed files export, and selects the part that concerns one file. The index only grows during a scan. */
+/**
+ * Collects what the analysed files export, and selects the part that concerns one file. The index only grows
+ * during a scan.
+ */
 
 import { addTo } from '../base/multimap.ts';
 import { expressionKey } from '../scan/code/crossFileResolver.ts';
@@ -119,7 +122,9 @@ export class CrossFileIndex {
 
 const none: readonly IndexedSink[] = [];
 
-/** The sources around a file that form one application, such as `apps/shop/src/`. Otherwise the file's folder. */
+/**
+ * The sources around a file that form one application, such as `apps/shop/src/`. Otherwise the file's folder.
+ */
 function applicationFolderOf(path: string): string {
   return /^.*\bsrc\//.exec(path)?.[0] ?? path.slice(0, path.lastIndexOf('/') + 1);
 }

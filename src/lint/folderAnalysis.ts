@@ -1,6 +1,7 @@
 /**
- * Analyses the files of one scan until their results no longer change. Each result may add sinks to the index, which changes the
- * context of other files. Every scan starts with an empty index and repeats the same steps, so the cache only saves time.
+ * Analyses the files of one scan until their results no longer change. Each result may add sinks to the
+ * index, which changes the context of other files. Every scan starts with an empty index and repeats the same
+ * steps, so the cache only saves time.
  */
 import { getHeapStatistics } from 'node:v8';
 import { isTest } from '../naming/topicMap.ts';

@@ -1,4 +1,7 @@
-/** Completes the result of each file with the facts that only the whole folder has: settings, bindings and callers. */
+/**
+ * Completes the result of each file with the facts that only the whole folder has: settings, bindings and
+ * callers.
+ */
 
 import { addTo } from '../base/multimap.ts';
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
@@ -13,7 +16,9 @@ export class FolderLinks {
   readonly #settings: TopicSettings;
   /** The names that are certainly Kafka topics. */
   readonly #topics = new Set<string>();
-  /** The topic names that Debezium's outbox router can produce, with `routedValue` for the value of the row. */
+  /**
+   * The topic names that Debezium's outbox router can produce, with `routedValue` for the value of the row.
+   */
   readonly #outboxRoutes: readonly string[];
   /** The uses that create or manage a topic. */
   readonly #declarations: readonly UnresolvedUse[];
@@ -24,7 +29,10 @@ export class FolderLinks {
   /** The settings that programs use. They get their direction from those programs. */
   readonly #usedSettings = new Set<string>();
 
-  /** The roles of the settings that only a shared module uses. The arrow belongs to the service that has the setting. */
+  /**
+   * The roles of the settings that only a shared module uses. The arrow belongs to the service that has the
+   * setting.
+   */
   readonly #sharedRoles = new Map<string, Role[]>();
 
   /** @param projects the folders with a build file, relative with `/` */
@@ -59,7 +67,10 @@ export class FolderLinks {
     }
   }
 
-  /** Combines the names of a file's analysis with its labelled literals, and drops the tentative names that lack evidence. */
+  /**
+   * Combines the names of a file's analysis with its labelled literals, and drops the tentative names that
+   * lack evidence.
+   */
   namesOf(
     path: string,
     analysed: readonly PlacedName[],

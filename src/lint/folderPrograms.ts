@@ -1,4 +1,7 @@
-/** The programs of one scan, as the cross-file analysis sees them. A program is parsed when an analysis first refers to it. */
+/**
+ * The programs of one scan, as the cross-file analysis sees them. A program is parsed when an analysis first
+ * refers to it.
+ */
 
 import { addTo } from '../base/multimap.ts';
 import type { Language } from '../scan/code/codeRecogniser.ts';
@@ -14,7 +17,10 @@ import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { hashOf, type SourceFile } from './sourceFile.ts';
 
-/** The total length of the sources whose programs are retained. A program takes about ten times the memory of its source. */
+/**
+ * The total length of the sources whose programs are retained. A program takes about ten times the memory of
+ * its source.
+ */
 const maxRetainedLength = 1_500_000;
 
 export class FolderPrograms implements Project {

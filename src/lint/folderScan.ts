@@ -1,4 +1,7 @@
-/** Finds the topic names of a folder. Each scan lists the files again, and analyses only those that a change affects. */
+/**
+ * Finds the topic names of a folder. Each scan lists the files again, and analyses only those that a change
+ * affects.
+ */
 import { join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { TextEncoding } from '../base/decodeText.ts';
@@ -18,7 +21,10 @@ import type { ScanCache } from './scanCache.ts';
 import { type FileRecord, labelledIn, projectWideFacts, SourceFile } from './sourceFile.ts';
 import { filesBelow, type Skipped } from './walk.ts';
 
-/** Files are read with blocking calls, which are much faster for small files. Other requests run after this many. */
+/**
+ * Files are read with blocking calls, which are much faster for small files. Other requests run after this
+ * many.
+ */
 const filesPerSlice = 64;
 /** A smaller folder is scanned quickly, so it gets no file in the cache directory. */
 const minCachedFiles = 200;
@@ -121,7 +127,10 @@ export class FolderScan {
     };
   }
 
-  /** Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were finished. */
+  /**
+   * Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were
+   * finished.
+   */
   scan(options: ScanOptions = {}): Promise<FolderNames> {
     // Scans share the file records, so they run one after the other.
     const names = Promise.allSettled([this.#running]).then(() => this.#scan(options));

@@ -1,6 +1,6 @@
 /**
- * What Git keeps beside a work tree: which files it tracks, and the patterns of `info/exclude`. Git is not run for it: a
- * repository may name programs that Git would start, and not every machine has Git.
+ * What Git keeps beside a work tree: which files it tracks, and the patterns of `info/exclude`. Git is not
+ * run for it: a repository may name programs that Git would start, and not every machine has Git.
  */
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';

@@ -1,11 +1,17 @@
-/** Parses with tree-sitter. A grammar is loaded when the first file of its language is parsed. No other file imports the parser. */
+/**
+ * Parses with tree-sitter. A grammar is loaded when the first file of its language is parsed. No other file
+ * imports the parser.
+ */
 import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import type TreeSitter from '@vscode/tree-sitter-wasm';
 import type { GrammarName } from '../scan/recogniser.ts';
 import { column, type NodeKind, rowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
 
-/** Tree-sitter copies a chunk each time it moves backwards. Its default of 5,000 characters doubles the time for Scala. */
+/**
+ * Tree-sitter copies a chunk each time it moves backwards. Its default of 5,000 characters doubles the time
+ * for Scala.
+ */
 const chunkLength = 256;
 
 export interface Parser {
@@ -87,7 +93,10 @@ function chunkAt(text: string, index: number): string {
   return text.slice(index, (text.codePointAt(end - 1) ?? 0) > 0xffff ? end + 1 : end);
 }
 
-/** The grammars in the folder of the bundle. `ownsProcess` allows changing V8's flags, which apply to the whole process. */
+/**
+ * The grammars in the folder of the bundle. `ownsProcess` allows changing V8's flags, which apply to the
+ * whole process.
+ */
 export function bundledGrammars(ownsProcess: boolean): Grammars {
   return new Grammars((file) => {
     // V8 needs half a gigabyte to optimise the one huge function of this grammar, and that saves no time.

@@ -1,6 +1,6 @@
 /**
- * Which files and folders ignore files leave: `.gitignore` as Git reads it, and `.ignore`, which holds for tools that search.
- * It goes down folder by folder, since a folder that is ignored hides all that lies in it.
+ * Which files and folders ignore files leave: `.gitignore` as Git reads it, and `.ignore`, which holds for
+ * tools that search. It goes down folder by folder, since a folder that is ignored hides all that lies in it.
  */
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
@@ -33,8 +33,8 @@ export interface FolderRules {
 const noRules: FolderRules = { path: '', files: [], isIgnored: false, tracked: new Set(), trackedFrom: 0 };
 
 /**
- * What the repository says that the folder is part of, without what lies in the folder itself. Nothing when it says that the
- * folder is to be ignored: somebody has asked for it all the same.
+ * What the repository says that the folder is part of, without what lies in the folder itself. Nothing when
+ * it says that the folder is to be ignored: somebody has asked for it all the same.
  */
 export async function rulesAbove(folder: string): Promise<FolderRules> {
   let above = await workTreeOf(folder);
@@ -96,7 +96,8 @@ export function rulesBelow(rules: FolderRules, name: string): FolderRules {
   if (isHidden(rules, `${name}/`, false)) {
     return { ...rules, path, files: rules.files.filter(({ isGits }) => !isGits), isIgnored: true };
   }
-  // Where a deeper file has taken the folder back, the others must not hide what lies in it on the folder's account.
+  // Where a deeper file has taken the folder back, the others must not hide what lies in it on the folder's
+  // account.
   const files = rules.files.map((file) => {
     const folder = path.slice(file.from);
     if (!file.rules.test(folder).ignored) return file;

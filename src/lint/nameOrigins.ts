@@ -1,4 +1,7 @@
-/** Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and connectors. */
+/**
+ * Reads the files that show where the topic names of a folder come from: manifests, Spring configuration and
+ * connectors.
+ */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
@@ -28,7 +31,10 @@ export function readNameOrigins(
   };
 }
 
-/** Returns the names of the module that contains the folder, then those of the modules above it in the repository. */
+/**
+ * Returns the names of the module that contains the folder, then those of the modules above it in the
+ * repository.
+ */
 function rootNames(folder: string): readonly string[] {
   const ancestors = [folder];
   for (let current = folder; !isRepository(current); current = dirname(current)) {

@@ -1,4 +1,7 @@
-/** Finds the topic names of one file on its own. It selects the recogniser, and parses the text if that needs a tree. */
+/**
+ * Finds the topic names of one file on its own. It selects the recogniser, and parses the text if that needs
+ * a tree.
+ */
 import type { FoundInProgram } from '../scan/code/findNames.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { Example, Found, Occurrence, Recogniser, Source } from '../scan/recogniser.ts';

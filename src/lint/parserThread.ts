@@ -1,4 +1,7 @@
-/** Parses in a thread of its own, which uses a second processor. The thread starts with the first text and ends with its parent. */
+/**
+ * Parses in a thread of its own, which uses a second processor. The thread starts with the first text and
+ * ends with its parent.
+ */
 import { Worker } from 'node:worker_threads';
 import type { GrammarName } from '../scan/recogniser.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';

@@ -10,7 +10,9 @@ export interface PlacedName {
   readonly start: number;
   /** Exclusive. */
   readonly end: number;
-  /** What stands there is the name itself and may be replaced: it is not put together from parts, nor escaped. */
+  /**
+   * What stands there is the name itself and may be replaced: it is not put together from parts, nor escaped.
+   */
   readonly isVerbatim: boolean;
   readonly mention: boolean;
   readonly through?: Occurrence['through'];

@@ -1,4 +1,7 @@
-/** The entry point of the bundle that `eddy lint` loads. It connects the command to the process and to the linter's thread. */
+/**
+ * The entry point of the bundle that `eddy lint` loads. It connects the command to the process and to the
+ * linter's thread.
+ */
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { LintThread } from '../host/lintThread.ts';

@@ -11,7 +11,9 @@ export type FileRecords = ReadonlyMap<string, FileRecord>;
 const maxCacheFiles = 20;
 const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
 
-/** The file starts with a line that holds a checksum of the build and the data. Any other content is ignored. */
+/**
+ * The file starts with a line that holds a checksum of the build and the data. Any other content is ignored.
+ */
 export class ScanCache {
   readonly #directory: string;
   readonly #file: string;

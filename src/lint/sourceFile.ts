@@ -1,4 +1,7 @@
-/** One file of a scan, with the facts that are known about it without parsing. Those facts are cached by the file's content. */
+/**
+ * One file of a scan, with the facts that are known about it without parsing. Those facts are cached by the
+ * file's content.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { type DecodedText, decodeText, type TextEncoding } from '../base/decodeText.ts';
@@ -19,7 +22,10 @@ const timeResolutionMs = 2_000;
 
 /** Plain data, which the scan cache stores on disk. */
 export interface FileRecord {
-  /** The size and times of the file. While they stay the same, the file is not read again. Empty if they prove nothing. */
+  /**
+   * The size and times of the file. While they stay the same, the file is not read again. Empty if they prove
+   * nothing.
+   */
   stamp: string;
   hash: string;
   /** The text has the words without which it cannot name a topic on its own. */
@@ -63,7 +69,8 @@ export class SourceFile {
 
   /**
    * Reuses `previous` if the content is unchanged. Returns the reason if the file cannot be used.
-   * @param indexedFamilies the languages whose index will probably be needed. Building it now saves a second read.
+   * @param indexedFamilies the languages whose index will probably be needed. Building it now saves a second
+   * read.
    */
   static open(
     location: string,

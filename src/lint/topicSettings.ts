@@ -1,6 +1,7 @@
 /**
- * Connects programs that refer to a topic by the key of a setting, such as `${app.topics.orders}`, with the configuration that has
- * the name. A key applies within a service, because two services may use the same key for different topics.
+ * Connects programs that refer to a topic by the key of a setting, such as `${app.topics.orders}`, with the
+ * configuration that has the name. A key applies within a service, because two services may use the same key
+ * for different topics.
  */
 
 import { posix } from 'node:path';
@@ -82,7 +83,10 @@ export class TopicSettings {
     return isOneApplication || isUniform(nearest, ({ name }) => name) ? nearest : [];
   }
 
-  /** The settings of all services, if the key belongs to a shared module that each of them configures on its own. */
+  /**
+   * The settings of all services, if the key belongs to a shared module that each of them configures on its
+   * own.
+   */
   ofOtherServices(key: string, path: string): readonly TopicSetting[] {
     if (this.#configured.has(this.#serviceOf(path)) || this.lookUp(key, path).length > 0) return [];
     return this.#cached(`others ${key}`, path, () => {

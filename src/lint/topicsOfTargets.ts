@@ -1,4 +1,6 @@
-/** The map of the topics in everything that `lint` has looked through, with files as the caller writes them. */
+/**
+ * The map of the topics in everything that `lint` has looked through, with files as the caller writes them.
+ */
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isManifest, Services } from '../naming/services.ts';

@@ -1,4 +1,7 @@
-/** The linter's thread. It finds names for the editor and for the command line. See `host/lintThread.ts` for the other end. */
+/**
+ * The linter's thread. It finds names for the editor and for the command line. See `host/lintThread.ts` for
+ * the other end.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';

@@ -1,4 +1,7 @@
-/** An expression taken apart at its `&&`, to say which part is false of a message, and what the message has there. Pure. */
+/**
+ * An expression taken apart at its `&&`, to say which part is false of a message, and what the message has
+ * there. Pure.
+ */
 import { compileExpression, compilePart, parseExpression } from './expression.ts';
 import { type Node, nodesIn, rootOf } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
@@ -37,7 +40,10 @@ export function fieldText(field: string, record: StoredRecord): string | undefin
   return JSON.stringify(value, (_, inner) => (typeof inner === 'bigint' ? String(inner) : inner));
 }
 
-/** The tree's places leave out parentheses. An `&&` is at the top when the text before it is an expression by itself. */
+/**
+ * The tree's places leave out parentheses. An `&&` is at the top when the text before it is an expression by
+ * itself.
+ */
 function splitAtAnd(expression: string): readonly string[] {
   for (const { index } of expression.matchAll(/&&/g)) {
     const before = expression.slice(0, index);

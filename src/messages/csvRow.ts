@@ -1,6 +1,6 @@
 /**
- * A message as a row of CSV, and back, byte for byte: for spreadsheets, which must not take a text for a formula. No quotes are
- * null, and empty ones an empty text. Other bytes than text are `{"base64":"…"}`.
+ * A message as a row of CSV, and back, byte for byte: for spreadsheets, which must not take a text for a
+ * formula. No quotes are null, and empty ones an empty text. Other bytes than text are `{"base64":"…"}`.
  */
 import { exactText } from './bytes.ts';
 import type { CsvCell, CsvRow } from './csvText.ts';
@@ -51,7 +51,10 @@ function bytesCell(bytes: Uint8Array | null): string {
   return quotedCell(base64Json(bytes));
 }
 
-/** An object, unless that would lose a name or the order. V8 of Node 24 takes `"\t"` for `"\\"` as a name, and only as a name. */
+/**
+ * An object, unless that would lose a name or the order. V8 of Node 24 takes `"\t"` for `"\\"` as a name, and
+ * only as a name.
+ */
 function headersText(headers: readonly RecordHeader[]): string {
   const names = headers.map(({ key }) => quoted(key));
   const isObject = new Set(names).size === names.length && !names.some((name) => /^"\d+"$|\\/.test(name));
@@ -65,7 +68,9 @@ function headersText(headers: readonly RecordHeader[]): string {
 /** What a spreadsheet takes for a formula (OWASP, "CSV Injection"), and what this file takes for bytes. */
 const special = /^'*(?:[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]|\{"base64":)/;
 
-/** In quotes; an empty text, too, so that it differs from none. An apostrophe before it keeps a text a text. */
+/**
+ * In quotes; an empty text, too, so that it differs from none. An apostrophe before it keeps a text a text.
+ */
 export function cell(text: string): string {
   return quotedCell(special.test(text) ? `'${text}` : text);
 }
@@ -74,7 +79,10 @@ function quotedCell(text: string): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** Reads rows below a head that names the columns, in any order and case; undefined when `value` is none of them. */
+/**
+ * Reads rows below a head that names the columns, in any order and case; undefined when `value` is none of
+ * them.
+ */
 export function csvReader(head: readonly CsvCell[]): ((row: CsvRow) => ReadMessage) | undefined {
   const names = head.map(({ text }) => text.trim().toLowerCase());
   if (!names.includes('value')) return undefined;

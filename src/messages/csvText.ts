@@ -1,4 +1,7 @@
-/** Reads CSV as spreadsheets write it: commas, semicolons or tabs between cells, line breaks and doubled quotes in quoted ones. Pure. */
+/**
+ * Reads CSV as spreadsheets write it: commas, semicolons or tabs between cells, line breaks and doubled
+ * quotes in quoted ones. Pure.
+ */
 
 export interface CsvCell {
   readonly text: string;

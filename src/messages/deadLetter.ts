@@ -1,6 +1,6 @@
 /**
- * Dead letters: messages that an application could not process and put into a topic of their own. Which topic each is from, and
- * what is sent there again. Pure.
+ * Dead letters: messages that an application could not process and put into a topic of their own. Which topic
+ * each is from, and what is sent there again. Pure.
  */
 import { textOf } from './bytes.ts';
 import type { MessageToSend, RecordHeader } from './message.ts';
@@ -31,8 +31,8 @@ const aboutError =
 const attempts = /^retry_topic-/;
 
 /**
- * undefined where no header tells, and for a message that lies there already. Each further failure may add headers of its own,
- * with a retry topic or a dead letter topic in them: the first are the original ones.
+ * undefined where no header tells, and for a message that lies there already. Each further failure may add
+ * headers of its own, with a retry topic or a dead letter topic in them: the first are the original ones.
  */
 export function originalTopicOf({ topic, headers }: Pick<Letter, 'topic' | 'headers'>): string | undefined {
   const first = headers.find(
@@ -47,8 +47,8 @@ export function tellsOfError({ headers }: Pick<Letter, 'headers'>): boolean {
 }
 
 /**
- * A new message with the same key and value. The key finds the partition, as for any other message of that topic, and the time is
- * now: with its old one retention might delete it at once.
+ * A new message with the same key and value. The key finds the partition, as for any other message of that
+ * topic, and the time is now: with its old one retention might delete it at once.
  */
 export function sentBack({ key, value, headers }: Letter, keepsError: boolean): MessageToSend {
   const kept = headers.filter(

@@ -1,4 +1,7 @@
-/** What a schema has made of a message's key and value. It stands beside the bytes, which stay as they are. Pure. */
+/**
+ * What a schema has made of a message's key and value. It stands beside the bytes, which stay as they are.
+ * Pure.
+ */
 import type { SchemaKind } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';
 

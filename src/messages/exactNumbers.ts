@@ -1,4 +1,7 @@
-/** Arithmetic of doubles and whole numbers that keeps all digits: beyond 2^53 a whole number is a bigint. Pure. */
+/**
+ * Arithmetic of doubles and whole numbers that keeps all digits: beyond 2^53 a whole number is a bigint.
+ * Pure.
+ */
 
 export type Numeric = number | bigint;
 

@@ -1,6 +1,7 @@
 /**
- * Expressions over a record in CEL, the Common Expression Language: `value.amount > 30000 && headers.source == "app"`.
- * CEL has no loops but over lists there are, and no way out of itself.
+ * Expressions over a record in CEL, the Common Expression Language:
+ * `value.amount > 30000 && headers.source == "app"`. CEL has no loops but over lists there are, and no way
+ * out of itself.
  */
 
 import { Environment } from '@marcbachmann/cel-js';

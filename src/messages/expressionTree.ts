@@ -1,7 +1,7 @@
 /**
- * What Eddy changes in a parsed expression before the library checks it: a field that is missing is null, `key` is JSON
- * where it is used as such, and so is a decoded number in quotes a number. Two things are bounded: regular expressions go
- * through RE2, and loops do not stand in each other but over parts of parts.
+ * What Eddy changes in a parsed expression before the library checks it: a field that is missing is null,
+ * `key` is JSON where it is used as such, and so is a decoded number in quotes a number. Two things are
+ * bounded: regular expressions go through RE2, and loops do not stand in each other but over parts of parts.
  */
 import { isInexact, unquoted } from './json.ts';
 import { everyHeader, keyAsJson } from './recordFields.ts';
@@ -18,7 +18,9 @@ export interface Node {
   readonly handle: (left: unknown, right: unknown, node: Node, evaluator: Evaluator) => unknown;
 }
 
-/** Thrown where an expression uses a number that has lost digits: then it wants `RecordFields` that are exact. */
+/**
+ * Thrown where an expression uses a number that has lost digits: then it wants `RecordFields` that are exact.
+ */
 export const inexact = new Error('inexact JSON');
 
 /** What an expression is worked out with: `RecordFields`, and variables of loops. */
@@ -128,7 +130,10 @@ function prepareMethod(call: unknown[], expression: string, variables: readonly 
   prepareAll(given, expression, inside);
 }
 
-/** Keys were texts before they were JSON, and most are: `key == "7"` and `key.startsWith("7")` go on to see the text. */
+/**
+ * Keys were texts before they were JSON, and most are: `key == "7"` and `key.startsWith("7")` go on to see
+ * the text.
+ */
 function takeKeyAsJson({ op, args }: Node): void {
   const [first, second] = nodesIn(args);
   if (partOperators.includes(op) || (op === 'rcall' && Array.isArray(args) && loops.includes(args[0]))) {

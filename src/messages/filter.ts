@@ -1,6 +1,7 @@
 /**
- * Filters over key, value and headers: a text, a regular expression or an expression. Each is asked without a pause, so
- * none may take long: regular expressions run in linear time (RE2), and of a long value only the first megabyte is searched.
+ * Filters over key, value and headers: a text, a regular expression or an expression. Each is asked without a
+ * pause, so none may take long: regular expressions run in linear time (RE2), and of a long value only the
+ * first megabyte is searched.
  */
 
 import { RE2JS } from 're2js';
@@ -29,8 +30,8 @@ export interface FilterError {
 }
 
 /**
- * True for a record that passes, false for one that does not, else why that cannot be told: compare with `=== true`. It
- * never throws.
+ * True for a record that passes, false for one that does not, else why that cannot be told: compare with
+ * `=== true`. It never throws.
  */
 export type RecordTest = (record: StoredRecord) => boolean | Unjudged;
 

@@ -1,7 +1,9 @@
 /**
- * A message as one line of JSON, and back, byte for byte. The same line in exports, in files that are published, and in the
- * terminal: `{"partition":0,"offset":7,"timestamp":1790000000000,"key":"a","value":"…","headers":[["source","web"]]}`.
- * A text is a string, other bytes are `{"base64":"…"}`, null is null. What was decoded stands there as JSON, with its bytes beside it.
+ * A message as one line of JSON, and back, byte for byte. The same line in exports, in files that are
+ * published, and in the terminal:
+ * `{"partition":0,"offset":7,"timestamp":1790000000000,"key":"a","value":"…","headers":[["source","web"]]}`.
+ * A text is a string, other bytes are `{"base64":"…"}`, null is null. What was decoded stands there as JSON,
+ * with its bytes beside it.
  */
 import type { Side } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
@@ -29,7 +31,10 @@ export function writeJsonLine(record: Written): string {
   return `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},${sideMembers(record, 'key')},${sideMembers(record, 'value')},"headers":[${written.join(',')}]}`;
 }
 
-/** `"value":…`; of one that was decoded also its schema, and the bytes that are sent when the line is published. */
+/**
+ * `"value":…`; of one that was decoded also its schema, and the bytes that are sent when the line is
+ * published.
+ */
 export function sideMembers(record: Written, side: Side): string {
   const exact = jsonOfBytes(record[side]);
   const decoded = record.decoded?.[side];
@@ -62,8 +67,9 @@ function escaped(json: string): string {
 }
 
 /**
- * Only `value` must be there, and names that are not known say nothing. A key or value that is any other JSON is sent as it
- * stands in the line, digit for digit. Headers may also be objects, one for each or for all, and the timestamp a date.
+ * Only `value` must be there, and names that are not known say nothing. A key or value that is any other JSON
+ * is sent as it stands in the line, digit for digit. Headers may also be objects, one for each or for all,
+ * and the timestamp a date.
  */
 export function readJsonLine(line: string): ReadMessage {
   return readMessage(() => JSON.parse(line), line);

@@ -1,6 +1,6 @@
 /**
- * Many messages as lines of JSON, each the same as `writeJsonLine` gives it. What is text in a message is copied byte for byte,
- * without a string in between: that takes a third of the time.
+ * Many messages as lines of JSON, each the same as `writeJsonLine` gives it. What is text in a message is
+ * copied byte for byte, without a string in between: that takes a third of the time.
  */
 import { isUtf8 } from 'node:buffer';
 import { exactText } from './bytes.ts';
@@ -13,7 +13,10 @@ const longestEscape = 6;
 const mostNames = 200;
 const backslash = 0x5c;
 
-/** What a byte is to a text in JSON: as it is, a letter behind a backslash, a number, nothing a text has, or a part of a character. */
+/**
+ * What a byte is to a text in JSON: as it is, a letter behind a backslash, a number, nothing a text has, or a
+ * part of a character.
+ */
 const plain = 0;
 const lettered = 1;
 const numbered = 2;
@@ -151,7 +154,9 @@ export class JsonLines {
   }
 }
 
-/** What some programs take for the end of a line, and terminals for commands, if such a character begins here. */
+/**
+ * What some programs take for the end of a line, and terminals for commands, if such a character begins here.
+ */
 function unseen(bytes: Uint8Array, at: number): number | undefined {
   const [first, second = 0, third = 0] = [bytes[at], bytes[at + 1], bytes[at + 2]];
   if (first === 0xc2 && second < 0xa0) return second;

@@ -1,6 +1,6 @@
 /**
- * The messages in a file's text: a JSON array, JSON Lines, or CSV whose first line names the columns. Exports are read back as they
- * were written. JSON that does not say what is key and value is a value by itself.
+ * The messages in a file's text: a JSON array, JSON Lines, or CSV whose first line names the columns. Exports
+ * are read back as they were written. JSON that does not say what is key and value is a value by itself.
  */
 
 import { errorMessage } from '../base/errors.ts';
@@ -15,7 +15,10 @@ export type FileMessage = ReadMessage & {
   readonly line: number;
 };
 
-/** One after the other, so that who reads a large file can stop in between. After a refusal nothing is certain any more. */
+/**
+ * One after the other, so that who reads a large file can stop in between. After a refusal nothing is certain
+ * any more.
+ */
 export function* messagesIn(text: string): Generator<FileMessage> {
   switch (/\S/.exec(text)?.[0]) {
     case '[':

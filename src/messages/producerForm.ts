@@ -1,7 +1,7 @@
 /**
- * A message as a person can change it and send it again: what the Publish form holds, and a PRODUCER block says. Sent as it is,
- * it has the same key, value and headers, byte for byte. Partition and time are chosen anew: with its old time a message might be
- * deleted as soon as it is there.
+ * A message as a person can change it and send it again: what the Publish form holds, and a PRODUCER block
+ * says. Sent as it is, it has the same key, value and headers, byte for byte. Partition and time are chosen
+ * anew: with its old time a message might be deleted as soon as it is there.
  */
 import { nullFormat } from '../kafkaFile/jsonPragmas.ts';
 import { asLiteral } from '../kafkaFile/literal.ts';

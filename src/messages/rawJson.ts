@@ -1,6 +1,6 @@
 /**
- * The pieces of a JSON text as they stand in it: a whole number keeps its digits and an object its blanks, both of which are
- * lost when JSON is parsed and written again. The text must be valid; `JSON.parse` tells.
+ * The pieces of a JSON text as they stand in it: a whole number keeps its digits and an object its blanks,
+ * both of which are lost when JSON is parsed and written again. The text must be valid; `JSON.parse` tells.
  */
 
 /** The members of an object; of several with one name the last, as `JSON.parse` has it. */

@@ -1,4 +1,7 @@
-/** What an expression may name of a message. Each is worked out when it is asked for: most expressions need no JSON. Pure. */
+/**
+ * What an expression may name of a message. Each is worked out when it is asked for: most expressions need no
+ * JSON. Pure.
+ */
 import { textOf } from './bytes.ts';
 import { type Decoded, isDecoded, schemaFields } from './decoded.ts';
 import { parseExactly } from './json.ts';
@@ -25,7 +28,9 @@ export class EveryHeader {
 }
 
 export class RecordFields {
-  /** Whole numbers in JSON have all their digits. That takes longer, and few expressions look at such numbers. */
+  /**
+   * Whole numbers in JSON have all their digits. That takes longer, and few expressions look at such numbers.
+   */
   readonly isExact: boolean;
   readonly #record: StoredRecord;
   #value: unknown;

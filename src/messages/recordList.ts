@@ -1,4 +1,6 @@
-/** Records in a chosen order, and of them those that a filter lets through; bounded in number and bytes. Pure. */
+/**
+ * Records in a chosen order, and of them those that a filter lets through; bounded in number and bytes. Pure.
+ */
 import type { StoredRecord } from './message.ts';
 
 export interface RecordBounds {
@@ -14,13 +16,22 @@ export type RecordOrder = (one: StoredRecord, other: StoredRecord) => number;
 const recordOverhead = 300;
 
 export class RecordList {
-  /** In order, the lowest first. Both are replaced, never changed in place, so that who walks over one is not disturbed. */
+  /**
+   * In order, the lowest first. Both are replaced, never changed in place, so that who walks over one is not
+   * disturbed.
+   */
   all: readonly StoredRecord[] = [];
   shown: readonly StoredRecord[] = [];
   #order: RecordOrder;
-  /** All of them again: who leaves first stands first. That has nothing to do with the order they are shown in. */
+  /**
+   * All of them again: who leaves first stands first. That has nothing to do with the order they are shown
+   * in.
+   */
   #leaving: StoredRecord[] = [];
-  /** How many of those have come one after the other; the rest was there before, is read in any order, and leaves by age. */
+  /**
+   * How many of those have come one after the other; the rest was there before, is read in any order, and
+   * leaves by age.
+   */
   #came = 0;
   #bytes = 0;
   /** True when the bound on bytes has made a record leave. */

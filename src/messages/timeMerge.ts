@@ -1,6 +1,7 @@
 /**
- * Brings the messages of several partitions into one order while they are read: the one comes next that is the oldest of those
- * that each partition has next. So a partition keeps its own order, whatever its timestamps say. Pure.
+ * Brings the messages of several partitions into one order while they are read: the one comes next that is
+ * the oldest of those that each partition has next. So a partition keeps its own order, whatever its
+ * timestamps say. Pure.
  */
 import type { StoredRecord } from './message.ts';
 

@@ -61,7 +61,9 @@ function arrangeSegments(name: string, shape: Shape, context: NameContext): Arra
   return { slots, environments, suggestion: slots.map((slot) => slot.text).join(shape.separator) };
 }
 
-/** Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion causes no hint. */
+/**
+ * Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion causes no hint.
+ */
 function withPastOutcome(slots: readonly Slot[], sources: Sources): readonly Slot[] {
   const isEvent = slots.some(
     ({ rule, state, text }) => rule.kind === 'type' && state === 'added' && text === 'event',

@@ -1,6 +1,7 @@
 /**
- * The map of topics as an AsyncAPI 3 document in YAML: a channel for each topic, an operation for each service that sends to it or
- * receives from it. What messages hold, and where the brokers are, code does not tell.
+ * The map of topics as an AsyncAPI 3 document in YAML: a channel for each topic, an operation for each
+ * service that sends to it or receives from it. What messages hold, and where the brokers are, code does not
+ * tell.
  */
 import type { ServiceTopic } from './topicMap.ts';
 

@@ -1,6 +1,7 @@
 /**
- * All names of a cluster judged at once: each by the same `check` as everywhere, with all the others beside it, and what
- * they are to one another. It works name by name, so that whoever waits for ten thousand can do something else between.
+ * All names of a cluster judged at once: each by the same `check` as everywhere, with all the others beside
+ * it, and what they are to one another. It works name by name, so that whoever waits for ten thousand can do
+ * something else between.
  */
 import type { Verdict } from './check.ts';
 import { type Agreement, Judge, type Judgement } from './judge.ts';
@@ -28,7 +29,10 @@ const worstFirst: readonly Verdict[] = ['illegal', 'collision', 'convention', 'c
 /** The names of a cluster stand in no file. */
 const place = { path: '', mention: false };
 
-/** Yields after each step of the work. Who asks for an audit wants to hear of departures, also where nobody else does. */
+/**
+ * Yields after each step of the work. Who asks for an audit wants to hear of departures, also where nobody
+ * else does.
+ */
 export function* auditing(
   names: readonly string[],
   rules: NamingPolicy & Pick<Agreement, 'originOf'>,
@@ -68,7 +72,9 @@ function withFinding(audited: readonly AuditedName[], code: string): readonly st
   return audited.filter(({ findings }) => findings.some((one) => one.code === code)).map(({ name }) => name);
 }
 
-/** A name may have no companion left: one that the convention says nothing about is not told of as a version. */
+/**
+ * A name may have no companion left: one that the convention says nothing about is not told of as a version.
+ */
 function grouped(names: readonly string[], keyOf: (name: string) => string): readonly (readonly string[])[] {
   const groups = new Map<string, string[]>();
   for (const name of names) {

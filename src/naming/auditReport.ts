@@ -1,6 +1,6 @@
 /**
- * An audit of a cluster's names as Markdown: to be read as a text, and in the preview. Pure: the language comes in.
- * CSV and JSON are `auditExport.ts`'s matter.
+ * An audit of a cluster's names as Markdown: to be read as a text, and in the preview. Pure: the language
+ * comes in. CSV and JSON are `auditExport.ts`'s matter.
  */
 
 import type { Words } from '../base/words.ts';
@@ -113,8 +113,8 @@ function verdictText({ level, code: about }: Finding, words: Words): string {
 }
 
 /**
- * The finding's sentence; what stands in quotes in it stands as code here. What most findings are is said shorter: the name
- * stands beside it, the convention above.
+ * The finding's sentence; what stands in quotes in it stands as code here. What most findings are is said
+ * shorter: the name stands beside it, the convention above.
  */
 function sentenceOf({ code: about, sentence: { template, values } }: Finding, words: Words): string {
   if (about === 'missing-segment') return words.t('missing {0}', values[1] ?? '');

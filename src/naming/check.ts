@@ -51,7 +51,10 @@ export function verdictOf(name: string, convention: Convention, context: NameCon
   return verdictBy(check(name, { ...convention, severity: 'warning' }, context), name, convention, context);
 }
 
-/** The findings and the verdict, for who wants both: the name is looked at once where departures are loud anyway. */
+/**
+ * The findings and the verdict, for who wants both: the name is looked at once where departures are loud
+ * anyway.
+ */
 export function examine(
   name: string,
   convention: Convention,

@@ -1,6 +1,7 @@
 /**
- * Adds texts to a list of `.eddy/naming.json` where they belong by the alphabet. What people have written there stays as it
- * is, comments beside the list's elements too: `modify` of the JSON library would move those to a neighbour.
+ * Adds texts to a list of `.eddy/naming.json` where they belong by the alphabet. What people have written
+ * there stays as it is, comments beside the list's elements too: `modify` of the JSON library would move
+ * those to a neighbour.
  */
 
 import { applyEdits, type Edit, findNodeAtLocation, modify, type Node, parseTree } from 'jsonc-parser';

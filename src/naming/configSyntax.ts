@@ -1,4 +1,7 @@
-/** The keys of `.eddy/naming.json`, and what each may hold. `media/naming.schema.json` says the same to the editor. */
+/**
+ * The keys of `.eddy/naming.json`, and what each may hold. `media/naming.schema.json` says the same to the
+ * editor.
+ */
 import { findNodeAtLocation, getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import { type Convention, defaultConvention } from './convention.ts';
 import { presets } from './presets.ts';
@@ -38,8 +41,8 @@ export function readConfig(text: string): {
 }
 
 /**
- * Segments that no template of the file has: most likely a slip of the pen, and without effect. `conventions` are all
- * that the file makes.
+ * Segments that no template of the file has: most likely a slip of the pen, and without effect. `conventions`
+ * are all that the file makes.
  */
 export function strayedSegments(text: string, conventions: readonly Convention[]): readonly ConfigProblem[] {
   const shapes = conventions.flatMap((convention) => shapeOf(convention)?.segments ?? []);

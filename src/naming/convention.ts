@@ -54,7 +54,9 @@ export interface TopicOrigin {
 
 /** What is known about the place where a name stands. */
 export interface NameContext {
-  /** The configured service. It is suggested for a name that lacks one, and overrides the service of `origin`. */
+  /**
+   * The configured service. It is suggested for a name that lacks one, and overrides the service of `origin`.
+   */
   readonly service?: string | undefined;
   /** Undefined if no files were scanned. */
   readonly origin?: TopicOrigin | undefined;

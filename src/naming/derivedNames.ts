@@ -1,7 +1,12 @@
-/** Recognizes topic names that a tool derives from its configuration. Renaming such a name in code disconnects the code from the tool. */
+/**
+ * Recognizes topic names that a tool derives from its configuration. Renaming such a name in code disconnects
+ * the code from the tool.
+ */
 import { type Sentence, sentence } from './sentence.ts';
 
-/** The names that one setting of a Kafka Connect connector produces. Plain data, because it crosses threads. */
+/**
+ * The names that one setting of a Kafka Connect connector produces. Plain data, because it crosses threads.
+ */
 export interface ConnectorRule {
   /** A regular expression for the whole topic name. */
   readonly pattern: string;

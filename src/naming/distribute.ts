@@ -44,8 +44,8 @@ function endsInAction(part: Part | undefined, isAtEnd = false): boolean {
 }
 
 /**
- * A description begins with what is done, and what is done to stands before it: `city.create.reply` → `city`, `create_reply`;
- * `get.city` → `city`, `get`.
+ * A description begins with what is done, and what is done to stands before it: `city.create.reply` → `city`,
+ * `create_reply`; `get.city` → `city`, `get`.
  */
 function describedLast(parts: readonly Part[], most: number, context: NameContext): readonly Part[] {
   const first = isService(parts[0], context) ? 1 : 0;
@@ -94,7 +94,10 @@ export function serviceOf({ service, origin }: NameContext): string | undefined 
   return service ?? origin?.service;
 }
 
-/** Only the configured service counts. A module is often named after its domain: `order` publishes `order-created`. */
+/**
+ * Only the configured service counts. A module is often named after its domain: `order` publishes
+ * `order-created`.
+ */
 function isService(part: Part | undefined, { service }: NameContext): boolean {
   return part !== undefined && service !== undefined && joinWords(part.text, '-') === joinWords(service, '-');
 }
@@ -110,7 +113,9 @@ function zip(parts: readonly Part[], slots: readonly SegmentRule[]): Assignment 
   return assignment;
 }
 
-/** Too many parts: the description takes the last ones together, else `com.acme` in front makes one service. */
+/**
+ * Too many parts: the description takes the last ones together, else `com.acme` in front makes one service.
+ */
 function absorb(
   parts: readonly Part[],
   count: number,

@@ -9,7 +9,9 @@ const environments = new Set(
   ).split(' '),
 );
 
-/** Those that stand for an environment even as a word inside a segment: `prod-orders`, but not `test-orders`. */
+/**
+ * Those that stand for an environment even as a word inside a segment: `prod-orders`, but not `test-orders`.
+ */
 const unmistakable = new Set('dev preprod prd prod production qa stage staging stg uat'.split(' '));
 
 /** True for a whole segment such as `dev` or `PROD`. */

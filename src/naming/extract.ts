@@ -6,7 +6,9 @@ import { isEnvironment, isEnvironmentWord } from './environments.ts';
 import type { SegmentRule, Shape } from './shape.ts';
 import { type Piece, wordsOf } from './words.ts';
 
-/** A piece of the name; `whole` when it stood between separators, not when it was cut out of a longer word. */
+/**
+ * A piece of the name; `whole` when it stood between separators, not when it was cut out of a longer word.
+ */
 export interface Part extends Piece {
   readonly whole: boolean;
 }
@@ -140,7 +142,9 @@ function takeVersion(
   };
 }
 
-/** A whole part that is the type: where the template has it even misspelt, elsewhere only when it is exact. */
+/**
+ * A whole part that is the type: where the template has it even misspelt, elsewhere only when it is exact.
+ */
 function typeIndex(parts: readonly Part[], rule: SegmentRule, shape: Shape): number {
   const expected = shape.segments.indexOf(rule);
   const atPlace = parts[expected];

@@ -27,7 +27,10 @@ const frameworkNames: readonly RegExp[] = [
   /^strimzi-/,
 ];
 
-/** `<prefix>.<schema>.<table>` with a schema that databases have from the start, Oracle's capitals, or a database's prefix. */
+/**
+ * `<prefix>.<schema>.<table>` with a schema that databases have from the start, Oracle's capitals, or a
+ * database's prefix.
+ */
 const debeziumNames: readonly RegExp[] = [
   /^[\w-]+(?:\.[\w-]+)?\.(?:public|dbo)\.[\w$]+$/,
   /^[a-z][a-z0-9_-]*\.[A-Z0-9_$]+\.[A-Z0-9_$]+$/,
@@ -43,7 +46,10 @@ export function isIgnored(name: string, convention: Convention, context: NameCon
   );
 }
 
-/** Teams, too, have names of three parts: without a sign of a database, or with a part that the team uses, they are its own. */
+/**
+ * Teams, too, have names of three parts: without a sign of a database, or with a part that the team uses,
+ * they are its own.
+ */
 function looksLikeDebezium(name: string, { types, domains }: Convention, { service }: NameContext): boolean {
   if (!debeziumNames.some((pattern) => pattern.test(name))) return false;
   const [prefix = '', schema = ''] = name.split('.');

@@ -1,6 +1,6 @@
 /**
- * The judgement of names where they stand: `check`'s findings, as loud as the place deserves. The same for a folder on
- * the command line and for files in the editor. It finds no names and reads no files.
+ * The judgement of names where they stand: `check`'s findings, as loud as the place deserves. The same for a
+ * folder on the command line and for files in the editor. It finds no names and reads no files.
  */
 import { examine, type Verdict } from './check.ts';
 import type { Convention, Finding, NameContext, Severity, TopicOrigin } from './convention.ts';
@@ -102,7 +102,9 @@ export class Judge {
     return { service: this.#agreement.service, origin: this.#agreement.originOf?.(name) };
   }
 
-  /** How loud a departure from the convention may be: in documentation, and before anybody follows it, hardly. */
+  /**
+   * How loud a departure from the convention may be: in documentation, and before anybody follows it, hardly.
+   */
   #loudest({ path, mention }: UsedName): Severity {
     if (mention) return 'hint';
     return this.#isAdopted || path.endsWith('.kafka') ? 'error' : 'information';

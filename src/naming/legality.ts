@@ -45,13 +45,18 @@ export function illegality(name: string): Illegality | undefined {
   return undefined;
 }
 
-/** The first part that a suggestion leaves to the person, such as `<service>`: to be selected, and typed over. */
+/**
+ * The first part that a suggestion leaves to the person, such as `<service>`: to be selected, and typed over.
+ */
 export function gapIn(name: string): Pick<Illegality, 'start' | 'end'> | undefined {
   const found = /<[^<>]+>/.exec(name);
   return found === null ? undefined : { start: found.index, end: found.index + found[0].length };
 }
 
-/** The first of the other names that Kafka takes for the same as this one: `a.b` and `a_b` share their metrics. */
+/**
+ * The first of the other names that Kafka takes for the same as this one: `a.b` and `a_b` share their
+ * metrics.
+ */
 export function collidingName(name: string, others: readonly string[]): string | undefined {
   if (others.length === 0) return undefined;
   const key = unified(name);

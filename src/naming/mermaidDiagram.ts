@@ -1,4 +1,7 @@
-/** The map of topics as a Mermaid flowchart: from the services that write, over the topics, to the services that read. */
+/**
+ * The map of topics as a Mermaid flowchart: from the services that write, over the topics, to the services
+ * that read.
+ */
 import type { ServiceTopic } from './topicMap.ts';
 
 /** Omits the topics that no service uses. Dotted lines show an unknown direction or an unknown topic. */

@@ -1,6 +1,6 @@
 /**
- * Many names, so that those which bear upon one are found without looking at all: its twins in metrics, its other
- * versions, other spellings and typos. What is to be said of them is `check.ts`'s matter.
+ * Many names, so that those which bear upon one are found without looking at all: its twins in metrics, its
+ * other versions, other spellings and typos. What is to be said of them is `check.ts`'s matter.
  */
 import { addTo } from '../base/multimap.ts';
 import { versionStem } from './neighbours.ts';
@@ -26,7 +26,10 @@ export class NameIndex {
   readonly #byEdit = new Map<string, string[]>();
   /** Names that are one in metrics are of one spelling, too. */
   readonly #bySpelling = new Map<string, string[]>();
-  /** The first two of a name's versions, in the order of names: one of them is another than any name in question. */
+  /**
+   * The first two of a name's versions, in the order of names: one of them is another than any name in
+   * question.
+   */
   readonly #versions = new Map<string, readonly string[]>();
 
   add(name: string): void {
@@ -64,7 +67,9 @@ export class NameIndex {
     return group;
   }
 
-  /** Whether there are groups with one of the numbers; from now on their names can be found by their edits. */
+  /**
+   * Whether there are groups with one of the numbers; from now on their names can be found by their edits.
+   */
   #meet(numbers: readonly number[]): boolean {
     const groups = numbers.flatMap((number) => this.#firstGroups.get(number) ?? []);
     for (const group of groups) {

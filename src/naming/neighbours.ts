@@ -1,13 +1,16 @@
 /**
- * What a name's neighbours on the cluster say about it: one that is most likely meant to be the same, or the same name in
- * another version. Both may be meant, so they are worth a word and no more.
+ * What a name's neighbours on the cluster say about it: one that is most likely meant to be the same, or the
+ * same name in another version. Both may be meant, so they are worth a word and no more.
  */
 import { unified } from './legality.ts';
 import { differByTypo, spelling } from './typos.ts';
 
 const shortestComparable = 5;
 
-/** A name that differs by a typo, or only in separators and case; those that collide in metrics are told of as such. */
+/**
+ * A name that differs by a typo, or only in separators and case; those that collide in metrics are told of as
+ * such.
+ */
 export function nearDuplicate(name: string, others: readonly string[]): string | undefined {
   if (name.length < shortestComparable) return undefined;
   return others.find(

@@ -1,6 +1,7 @@
 /**
- * An enforced convention: which names it forbids, and why. One judgement for Create Topic and for the broker, so that
- * both refuse with the same sentence. Names that Kafka refuses by itself, and collisions, are not its matter.
+ * An enforced convention: which names it forbids, and why. One judgement for Create Topic and for the broker,
+ * so that both refuse with the same sentence. Names that Kafka refuses by itself, and collisions, are not its
+ * matter.
  */
 import { check } from './check.ts';
 import type { Convention, Finding } from './convention.ts';

@@ -1,6 +1,6 @@
 /**
- * What a team agrees on, in `.eddy/naming.json`: JSON with comments. Reads its text into a convention, or into problems
- * that say where and what to do; it reads no file. `configSyntax.ts` knows the keys.
+ * What a team agrees on, in `.eddy/naming.json`: JSON with comments. Reads its text into a convention, or
+ * into problems that say where and what to do; it reads no file. `configSyntax.ts` knows the keys.
  */
 import ignore from 'ignore';
 import { withListed } from './configList.ts';

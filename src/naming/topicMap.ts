@@ -1,6 +1,6 @@
 /**
- * The map of a folder's topics: which files write to each, which read it, and which merely name it. It finds no names, and reads
- * no files.
+ * The map of a folder's topics: which files write to each, which read it, and which merely name it. It finds
+ * no names, and reads no files.
  */
 import { illegality } from './legality.ts';
 
@@ -15,7 +15,10 @@ export interface WrittenName {
   readonly mention: boolean;
 }
 
-/** What a file does with a topic, whose name may be written elsewhere; '' where only the running program knows it. */
+/**
+ * What a file does with a topic, whose name may be written elsewhere; '' where only the running program knows
+ * it.
+ */
 export interface UsedTopic extends Omit<WrittenName, 'mention'> {
   /** Undefined where nobody can tell. */
   readonly role: 'writes' | 'reads' | undefined;
@@ -25,7 +28,10 @@ export interface UsedTopic extends Omit<WrittenName, 'mention'> {
 
 /** What a file has to do with a topic: configuration, scripts and tests only name it. */
 export interface TopicPlace extends Omit<UsedTopic, 'role'> {
-  /** `unknown` is a use whose direction could not be determined. The same file also has a `named` place or a direction. */
+  /**
+   * `unknown` is a use whose direction could not be determined. The same file also has a `named` place or a
+   * direction.
+   */
   readonly act: 'writes' | 'reads' | 'named' | 'unknown';
 }
 
@@ -52,7 +58,10 @@ export interface ServiceTopic {
   readonly unknownDirection: readonly string[];
 }
 
-/** The places of a folder's topics; where a file writes to a topic or reads it, that it also names it is no news. */
+/**
+ * The places of a folder's topics; where a file writes to a topic or reads it, that it also names it is no
+ * news.
+ */
 export function topicPlaces(
   names: readonly WrittenName[],
   uses: readonly UsedTopic[],

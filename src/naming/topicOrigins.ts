@@ -1,4 +1,7 @@
-/** Decides where each topic name comes from: the service that owns it, or the tool that derives it. The result is the same at every place. */
+/**
+ * Decides where each topic name comes from: the service that owns it, or the tool that derives it. The result
+ * is the same at every place.
+ */
 import type { TopicOrigin } from './convention.ts';
 import { type ConnectorRule, derivationOf } from './derivedNames.ts';
 import { isEnvironment } from './environments.ts';
@@ -8,7 +11,10 @@ import { joinWords } from './words.ts';
 
 /** The facts about a folder that require reading files. */
 export interface NameOrigins {
-  /** The names that each module declares, best first, by its folder. Folders are relative with `/`; the scanned folder is `.`. */
+  /**
+   * The names that each module declares, best first, by its folder. Folders are relative with `/`; the
+   * scanned folder is `.`.
+   */
   readonly serviceNames: Readonly<Record<string, readonly string[]>>;
   readonly connectorRules: readonly ConnectorRule[];
 }
@@ -35,12 +41,17 @@ const sourceFolder = /(?:^|\/)(?:src|app|lib|internal|pkg)\//;
 export class TopicOrigins {
   readonly #references = new Map<string, Reference[]>();
   readonly #rules: readonly ConnectorRule[];
-  /** The services of all modules, by their name and by each word that no other service has, in the singular. */
+  /**
+   * The services of all modules, by their name and by each word that no other service has, in the singular.
+   */
   readonly #services = new Map<string, string>();
   /** The names of projects that have several services. Topic names often start with them. */
   readonly #systems = new Set<string>();
   readonly #project: string | undefined;
-  /** The project name, if versioned topics such as `shop.order.event.created.v1` already use it as their service. */
+  /**
+   * The project name, if versioned topics such as `shop.order.event.created.v1` already use it as their
+   * service.
+   */
   readonly #established: string | undefined;
 
   constructor(folders: readonly ScannedFolder[]) {
@@ -111,7 +122,8 @@ export class TopicOrigins {
     if (publishers.length > 1)
       return publishers.find((service) => service === namesake) ?? project ?? publishers[0];
     if (namesake !== undefined) return namesake;
-    // A service that reads the topic does not own it, unless it also publishes to topics that could not be determined.
+    // A service that reads the topic does not own it, unless it also publishes to topics that could not be
+    // determined.
     const isReader = (service: string) => servicesWith('reads', references).includes(service);
     const mayPublish = (service: string) =>
       servicesWith('writes', this.#references.get('') ?? []).includes(service);
@@ -144,7 +156,10 @@ function serviceOf(folder: string, { serviceNames }: NameOrigins): string | unde
   }
 }
 
-/** Returns the names of a project with several modules, unless a module has the same name: then it is a domain. */
+/**
+ * Returns the names of a project with several modules, unless a module has the same name: then it is a
+ * domain.
+ */
 function systemNames({ serviceNames }: NameOrigins): readonly string[] {
   const { '.': names = [], ...modules } = serviceNames;
   const moduleNames = Object.keys(modules).map((module) => singular(serviceSegment(lastPart(module)) ?? ''));

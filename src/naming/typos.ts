@@ -1,6 +1,7 @@
 /**
- * Whether two names are likely to be meant as one: a slip of the hand, or another way to write the same words. Words that
- * differ on purpose, such as `create` and `created`, `order` and `orders`, `prod` and `prd`, are no typos.
+ * Whether two names are likely to be meant as one: a slip of the hand, or another way to write the same
+ * words. Words that differ on purpose, such as `create` and `created`, `order` and `orders`, `prod` and
+ * `prd`, are no typos.
  */
 import { isEnvironment } from './environments.ts';
 import { pieceAt, wordsOf } from './words.ts';
@@ -33,7 +34,10 @@ function lowerWords(name: string): readonly string[] {
   return wordsOf(pieceAt(name, 0)).map(({ text }) => text.toLowerCase());
 }
 
-/** For two different words: a letter doubled, dropped, swapped with the next or replaced by that of a key beside it. */
+/**
+ * For two different words: a letter doubled, dropped, swapped with the next or replaced by that of a key
+ * beside it.
+ */
 function isTypo(a: string, b: string): boolean {
   const [short, long] = a.length <= b.length ? [a, b] : [b, a];
   const isWord = short.length >= shortestWord && /^[a-z]+$/.test(a + b);

@@ -1,6 +1,6 @@
 /**
- * Remarks on how files use a topic, whatever it is called: nothing reads it, nothing publishes to it, or code and configuration
- * name two. Silent wherever the files may not tell all: a wrong remark is worse than none.
+ * Remarks on how files use a topic, whatever it is called: nothing reads it, nothing publishes to it, or code
+ * and configuration name two. Silent wherever the files may not tell all: a wrong remark is worse than none.
  */
 import type { Convention, Finding, FindingCode } from './convention.ts';
 import { english, type Sentence, sentence } from './sentence.ts';
@@ -19,8 +19,9 @@ export interface Usage {
 const waiting = /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
 
 /**
- * Topics that the application only publishes to, or only reads. Unless most have both sides, the other one is in another
- * repository, and nothing is said. Nor is it of a topic of which something unknown is done, such as by configuration.
+ * Topics that the application only publishes to, or only reads. Unless most have both sides, the other one is
+ * in another repository, and nothing is said. Nor is it of a topic of which something unknown is done, such
+ * as by configuration.
  */
 export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSided> {
   const roles = new Map<string, Set<UsedTopic['role']>>();

@@ -54,7 +54,10 @@ const exchanges = /^(?:requests?|reply|replies|responses?|results?)$/;
 const outcomes =
   /^(?:ok|success(?:ful)?|succeed|fails?|failures?|errors?|exceptions?|timeouts?|invalid|(?:un)?available|ready)$/;
 
-/** Verbs that are an outcome after their subject (`order-complete`), but a command before it (`complete-order`). */
+/**
+ * Verbs that are an outcome after their subject (`order-complete`), but a command before it
+ * (`complete-order`).
+ */
 const outcomeVerbs = new Set(['complete', 'expire', 'fail', 'finish']);
 
 /** Nouns for data that is recorded for later inspection. */
@@ -96,8 +99,8 @@ export function isExchange(word: string): boolean {
 }
 
 /**
- * `created`, `create`, `reply`: the word says what is done, `orders` does not. Verbs that double as nouns do so at the end of a
- * name: `payment.refund`, but not `refund.failed`.
+ * `created`, `create`, `reply`: the word says what is done, `orders` does not. Verbs that double as nouns do
+ * so at the end of a name: `payment.refund`, but not `refund.failed`.
  */
 export function isAction(word: string, isAtEnd = false): boolean {
   return isResult(word) || isExchange(word) || isImperative(word, isAtEnd && !things.has(word));
@@ -125,7 +128,10 @@ export function startsWithNoun([word = '', ...others]: readonly string[]): boole
   return domainVerbs.has(word) && (isDataNoun(others[0] ?? '') || others.some((other) => isAction(other)));
 }
 
-/** Returns true if the next word is the result of this one: `refund failed`, `approval request`, `status updated`. */
+/**
+ * Returns true if the next word is the result of this one: `refund failed`, `approval request`,
+ * `status updated`.
+ */
 export function startsDescription(word: string, next = ''): boolean {
   const isSubject = isAction(word, true) || stepNouns.test(word) || isDataNoun(word);
   return isSubject && (isResult(next) || isExchange(next));

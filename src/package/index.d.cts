@@ -1,4 +1,7 @@
-/** What `import { startCluster } from 'eddy-kafka'` gives: a real Kafka cluster on free ports of this machine, for tests. */
+/**
+ * What `import { startCluster } from 'eddy-kafka'` gives: a real Kafka cluster on free ports of this machine,
+ * for tests.
+ */
 /// <reference lib="esnext.disposable" />
 
 export interface ClusterOptions {
@@ -17,7 +20,9 @@ export interface ClusterOptions {
   readonly memoryLimit?: number;
   /** Keeps the cluster in this directory, for the next start; default: in memory only. */
   readonly dataDirectory?: string;
-  /** With `dataDirectory`: `os` survives the end of the process, `always` also a power failure; default: os. */
+  /**
+   * With `dataDirectory`: `os` survives the end of the process, `always` also a power failure; default: os.
+   */
   readonly flush?: 'os' | 'always';
   /** PEM texts. With `clientCa`, clients need a certificate that it has signed. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
@@ -33,7 +38,10 @@ export interface ClusterOptions {
   readonly advertisedHost?: string;
   /** Gets what the cluster says of itself, line by line. */
   readonly log?: (line: string) => void;
-  /** How long a start may take before it fails; default: 10000. A higher value also applies to `start(broker)`. */
+  /**
+   * How long a start may take before it fails; default: 10000. A higher value also applies to
+   * `start(broker)`.
+   */
   readonly startTimeoutMs?: number;
 }
 
@@ -100,14 +108,18 @@ export interface Cluster extends AsyncDisposable {
   readonly bootstrapServers: string;
   /** The same as a list, in the order of the brokers. */
   readonly brokers: string[];
-  /** `http://127.0.0.1:40004`, for `schema.registry.url`. Reading it throws unless the cluster was started with `schemaRegistry`. */
+  /**
+   * `http://127.0.0.1:40004`, for `schema.registry.url`. Reading it throws unless the cluster was started
+   * with `schemaRegistry`.
+   */
   readonly schemaRegistryUrl: string;
   /** A crash of one broker: its connections break, its leaders move once it is missed. */
   kill(broker: number): Promise<void>;
   /**
-   * Restarts a killed or stopped broker on its port, and resolves when it is ready. It does not wait while no majority of the
-   * brokers is running or a running broker is isolated, so you can start brokers one after the other.
-   * Rejects if the broker is not ready within 10 seconds, or `startTimeoutMs` if that is longer. The broker keeps running.
+   * Restarts a killed or stopped broker on its port, and resolves when it is ready. It does not wait while no
+   * majority of the brokers is running or a running broker is isolated, so you can start brokers one after
+   * the other. Rejects if the broker is not ready within 10 seconds, or `startTimeoutMs` if that is longer.
+   * The broker keeps running.
    */
   start(broker: number): Promise<void>;
   /** Stops one broker in order: its leaders move first. Without a number, stops the whole cluster. */
@@ -120,11 +132,14 @@ export interface Cluster extends AsyncDisposable {
   /** Ends isolate, slow and fault, on one broker or on all. */
   heal(broker?: number): Promise<void>;
   /**
-   * Lets time pass at once: `7d`, `12h`, `10m`, `45s` or a number of milliseconds. Sessions of group members, transactions,
-   * retention and compaction come due; the brokers stay up.
+   * Lets time pass at once: `7d`, `12h`, `10m`, `45s` or a number of milliseconds. Sessions of group members,
+   * transactions, retention and compaction come due; the brokers stay up.
    */
   advance(duration: string | number): Promise<void>;
 }
 
-/** Starts a cluster. It ends with `stop`, with `await using`, and with the process; it does not keep the process from ending. */
+/**
+ * Starts a cluster. It ends with `stop`, with `await using`, and with the process; it does not keep the
+ * process from ending.
+ */
 export function startCluster(options?: ClusterOptions): Promise<Cluster>;

@@ -1,6 +1,6 @@
 /**
- * A cluster that a test holds. The brokers have a thread of their own, so that they answer while a test blocks; it keeps the
- * process alive only while somebody waits for it.
+ * A cluster that a test holds. The brokers have a thread of their own, so that they answer while a test
+ * blocks; it keeps the process alive only while somebody waits for it.
  */
 import type { Worker } from 'node:worker_threads';
 import { pollUntil } from '../base/retry.ts';
@@ -16,7 +16,10 @@ import type { Cluster, Fault } from './index.d.cts';
 
 /** Felt in every acknowledgement, and not yet taken for a failure. */
 const usualDelayMs = 200;
-/** A restarted broker may have to wait until its previous session expires, so `startTimeoutMs` cannot lower this. */
+/**
+ * A restarted broker may have to wait until its previous session expires, so `startTimeoutMs` cannot lower
+ * this.
+ */
 const minBrokerTimeoutMs = 10_000;
 const pollIntervalMs = 20;
 

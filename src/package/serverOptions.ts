@@ -1,4 +1,7 @@
-/** What a test asks for, made what the cluster is started with. Callers may write JavaScript: mistakes are said in words. */
+/**
+ * What a test asks for, made what the cluster is started with. Callers may write JavaScript: mistakes are
+ * said in words.
+ */
 import type { ListenerSecurity, ServerOptions, TokenSettings } from '../server/control.ts';
 import type { ClusterOptions, SaslOptions, TopicOptions } from './index.d.cts';
 

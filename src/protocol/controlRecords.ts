@@ -1,6 +1,7 @@
 /**
- * Control records: the markers that Kafka writes between users' records (end of a transaction, change of a Raft leader).
- * Only keys and the transaction marker are known here; the quorum's values are messages of their own.
+ * Control records: the markers that Kafka writes between users' records (end of a transaction, change of a
+ * Raft leader). Only keys and the transaction marker are known here; the quorum's values are messages of
+ * their own.
  */
 import { batchView, isControl, RecordError } from './recordBatch.ts';
 import { decodeRecords, encodeBatch } from './records.ts';
@@ -29,7 +30,8 @@ export function encodeControlKey(type: number): Buffer {
 }
 
 /**
- * Type number of a control record; unknown numbers are passed on, since readers must skip what they don't know.
+ * Type number of a control record; unknown numbers are passed on, since readers must skip what they don't
+ * know.
  * @throws RecordError for a key that is none.
  */
 export function decodeControlKey(key: Buffer | null): number {
@@ -57,8 +59,8 @@ export function encodeEndTransactionMarker(
 }
 
 /**
- * The transaction marker in the batch at `position`; undefined when it is another batch, or a control batch whose marker
- * compaction has removed.
+ * The transaction marker in the batch at `position`; undefined when it is another batch, or a control batch
+ * whose marker compaction has removed.
  * @throws RecordError when malformed.
  */
 export function readEndTransactionMarker(buffer: Buffer, position: number): EndTransactionMarker | undefined {

@@ -1,12 +1,15 @@
 /**
- * CRC-32C (Castagnoli), the checksum of record batches: it is 40 % of a small broker's work, so it runs sixteen bytes at a
- * time, in WebAssembly where there is one. Must not become asynchronous: a batch is checked inside its Produce request.
+ * CRC-32C (Castagnoli), the checksum of record batches: it is 40 % of a small broker's work, so it runs
+ * sixteen bytes at a time, in WebAssembly where there is one. Must not become asynchronous: a batch is
+ * checked inside its Produce request.
  */
 import { crc32cModule, tableBytes } from './crc32cModule.ts';
 
 /** The polynomial 0x1EDC6F41 with its bits reversed. */
 const polynomial = 0x82f63b78;
-/** Table n advances a byte's remainder over n further zero bytes (slicing-by-16: Kounavis and Berry, 2005). */
+/**
+ * Table n advances a byte's remainder over n further zero bytes (slicing-by-16: Kounavis and Berry, 2005).
+ */
 const sliceCount = 16;
 /** Below this many bytes, copying into WebAssembly memory costs more than it saves. */
 const smallInput = 96;

@@ -1,6 +1,7 @@
 /**
- * The WebAssembly module behind `crc32c.ts`, assembled here from its instructions instead of kept as an opaque blob: this
- * file is its source. It only folds bytes into a CRC; memory, tables and copying belong to the caller.
+ * The WebAssembly module behind `crc32c.ts`, assembled here from its instructions instead of kept as an
+ * opaque blob: this file is its source. It only folds bytes into a CRC; memory, tables and copying belong to
+ * the caller.
  *
  *   (import "host" "memory")                        tables at 0, input behind them
  *   (func (export "update") (param $crc $position $end) (result i32)

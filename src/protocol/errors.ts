@@ -221,7 +221,9 @@ export const errorCodes = Object.fromEntries(descriptions.map(({ name, code }) =
   readonly [Name in ErrorName]: (typeof table)[Name][0];
 };
 
-/** What a code means. A code that Kafka has not assigned reads as UNKNOWN_SERVER_ERROR, as in Kafka's clients. */
+/**
+ * What a code means. A code that Kafka has not assigned reads as UNKNOWN_SERVER_ERROR, as in Kafka's clients.
+ */
 export function errorByCode(code: number): ErrorDescription {
   return byCode.get(code) ?? (byCode.get(-1) as ErrorDescription);
 }

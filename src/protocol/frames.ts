@@ -62,7 +62,10 @@ export class FrameReader {
     return end;
   }
 
-  /** Keeps the bytes of a frame of `total` bytes, with room for three times as many more: few are moved a second time. */
+  /**
+   * Keeps the bytes of a frame of `total` bytes, with room for three times as many more: few are moved a
+   * second time.
+   */
   #keep(bytes: Buffer, total: number): void {
     const arrived = this.#arrived + bytes.length;
     if (arrived > this.#partial.length) {

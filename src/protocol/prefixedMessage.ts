@@ -1,6 +1,6 @@
 /**
- * A message behind an int16, which says its version or, in the key of a record, its kind. So stand the records of
- * coordinators, and what consumers tell each other through JoinGroup and SyncGroup.
+ * A message behind an int16, which says its version or, in the key of a record, its kind. So stand the
+ * records of coordinators, and what consumers tell each other through JoinGroup and SyncGroup.
  */
 import { Reader, Writer } from './bytes.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Encodable, type Message } from './schema.ts';

@@ -1,6 +1,6 @@
 /**
- * The 61-byte header of a record batch (message format v2), read and written in place: functions over (buffer, position),
- * so that no object is made per batch. Must not parse records: that is `records.ts`.
+ * The 61-byte header of a record batch (message format v2), read and written in place: functions over
+ * (buffer, position), so that no object is made per batch. Must not parse records: that is `records.ts`.
  */
 
 /** Where each header field stands, in bytes from the batch's first byte (Kafka's DefaultRecordBatch). */
@@ -36,7 +36,10 @@ export const noProducerId = -1;
 export const noTimestamp = -1;
 export const noSequence = -1;
 
-/** Kafka's error numbers for records that cannot be used; kept as values here so that this file imports nothing. */
+/**
+ * Kafka's error numbers for records that cannot be used; kept as values here so that this file imports
+ * nothing.
+ */
 const corruptMessage = 2;
 const invalidRecord = 87;
 
@@ -59,7 +62,8 @@ export class RecordError extends Error {
 }
 
 /**
- * Size in bytes of the whole batch at `position`, or 0 when the bytes end before it does (Kafka ignores such a tail).
+ * Size in bytes of the whole batch at `position`, or 0 when the bytes end before it does (Kafka ignores such
+ * a tail).
  * @throws RecordError when the length field or the magic byte is impossible.
  */
 export function batchSizeAt(buffer: Buffer, position: number): number {
@@ -145,12 +149,18 @@ export function readLastOffset(buffer: Buffer, position: number): number {
   return readBaseOffset(buffer, position) + readLastOffsetDelta(buffer, position);
 }
 
-/** Timestamp that the records' deltas count from; with attribute bit 6, the time after which tombstones may go. */
+/**
+ * Timestamp that the records' deltas count from; with attribute bit 6, the time after which tombstones may
+ * go.
+ */
 export function readBaseTimestamp(buffer: Buffer, position: number): number {
   return readInt64(buffer, position + baseTimestampOffset);
 }
 
-/** The time from which compaction may remove this batch's tombstones or its marker; undefined while none is set (KIP-534). */
+/**
+ * The time from which compaction may remove this batch's tombstones or its marker; undefined while none is
+ * set (KIP-534).
+ */
 export function readDeleteHorizon(buffer: Buffer, position: number): number | undefined {
   const hasHorizon = (readAttributes(buffer, position) & deleteHorizonBit) !== 0;
   return hasHorizon ? readBaseTimestamp(buffer, position) : undefined;
@@ -182,7 +192,10 @@ export function readRecordCount(buffer: Buffer, position: number): number {
   return buffer.readInt32BE(position + countOffset);
 }
 
-/** Outside the CRC, as `writeLeaderEpoch` is: assigning offsets leaves every other byte as the producer sent it. */
+/**
+ * Outside the CRC, as `writeLeaderEpoch` is: assigning offsets leaves every other byte as the producer sent
+ * it.
+ */
 export function writeBaseOffset(buffer: Buffer, position: number, offset: number): void {
   writeInt64(buffer, position, offset);
 }

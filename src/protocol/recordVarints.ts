@@ -1,6 +1,6 @@
 /**
- * Zigzag varints as records use them, for reading and writing between known bounds. Values are numbers, exact to 2^53.
- * Request and response fields have their own reader in `bytes.ts`; nothing here knows of messages.
+ * Zigzag varints as records use them, for reading and writing between known bounds. Values are numbers, exact
+ * to 2^53. Request and response fields have their own reader in `bytes.ts`; nothing here knows of messages.
  */
 import { RecordError } from './recordBatch.ts';
 

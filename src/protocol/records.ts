@@ -1,6 +1,7 @@
 /**
- * The records inside a batch: parsed lazily for viewers, replay and compaction, and built for internal topics and tests.
- * Must not be used on the produce and fetch paths, which only look at batch headers (`recordBatch.ts`).
+ * The records inside a batch: parsed lazily for viewers, replay and compaction, and built for internal topics
+ * and tests. Must not be used on the produce and fetch paths, which only look at batch headers
+ * (`recordBatch.ts`).
  */
 import type { Compression } from './compression.ts';
 import { compressionCodec } from './compression.ts';
@@ -53,7 +54,10 @@ export interface DecodedRecord {
   readonly storedSize: number;
 }
 
-/** A record to be written. `timestamp` in milliseconds, -1 for none; `offsetDelta` only to leave gaps (compaction). */
+/**
+ * A record to be written. `timestamp` in milliseconds, -1 for none; `offsetDelta` only to leave gaps
+ * (compaction).
+ */
 export interface NewRecord {
   readonly key: Buffer | null;
   readonly value: Buffer | null;
@@ -73,7 +77,10 @@ export interface NewBatch {
   readonly control?: boolean;
   /** The time the leader wrote it, when its topic has LogAppendTime. */
   readonly logAppendTime?: number;
-  /** Set by compaction: from when on tombstones, or the marker, may go (KIP-534). Takes the base timestamp's place. */
+  /**
+   * Set by compaction: from when on tombstones, or the marker, may go (KIP-534). Takes the base timestamp's
+   * place.
+   */
   readonly deleteHorizon?: number;
   /** Set by compaction, which may have removed the last record. */
   readonly lastOffsetDelta?: number;
@@ -114,7 +121,10 @@ export function* decodeRecords(
   if (reader.remaining > 0) throw RecordError.invalid(`${reader.remaining} bytes follow the last record`);
 }
 
-/** One batch with its CRC, uncompressed unless a codec is given. Offsets count up from `baseOffset` (default 0). */
+/**
+ * One batch with its CRC, uncompressed unless a codec is given. Offsets count up from `baseOffset` (default
+ * 0).
+ */
 export function encodeBatch(batch: NewBatch): Buffer {
   const baseTimestamp = batch.deleteHorizon ?? batch.records[0]?.timestamp ?? noTimestamp;
   const plain = encodeRecords(batch.records, baseTimestamp);

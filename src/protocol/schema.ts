@@ -113,7 +113,9 @@ export function array<T, E, const P extends FieldOptions<readonly never[] | null
   return { type: 'array', element, options: options ?? {} };
 }
 
-/** A nullable struct is preceded by one byte: -1 when it is null, in a tagged field 0, and 1 when it is there. */
+/**
+ * A nullable struct is preceded by one byte: -1 when it is null, in a tagged field 0, and 1 when it is there.
+ */
 export function struct<F extends Fields, const P extends FieldOptions<null> = None>(
   fields: F,
   options?: P,

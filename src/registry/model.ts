@@ -1,4 +1,7 @@
-/** What the registry holds, and how it is read from JSON. Requests and the records of `_schemas` use the same field names. */
+/**
+ * What the registry holds, and how it is read from JSON. Requests and the records of `_schemas` use the same
+ * field names.
+ */
 import { errorMessage } from '../base/errors.ts';
 import type { SchemaKind } from '../schema/schema.ts';
 import { Refusal } from './refusal.ts';

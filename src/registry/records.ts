@@ -1,4 +1,7 @@
-/** The records of `_schemas`, with the keys of Confluent's registry. Each sets or removes one key, so writing it twice does no harm. */
+/**
+ * The records of `_schemas`, with the keys of Confluent's registry. Each sets or removes one key, so writing
+ * it twice does no harm.
+ */
 import { fieldsOf, type Level, type Version } from './model.ts';
 
 export interface RegistryRecord {
@@ -23,7 +26,10 @@ export function levelRecord(subject: string | null, level: Level | undefined): R
   };
 }
 
-/** Compaction removes all traces of a deleted schema. Its id is still in messages and caches, and must never be used again. */
+/**
+ * Compaction removes all traces of a deleted schema. Its id is still in messages and caches, and must never
+ * be used again.
+ */
 export function highestIdRecord(highestId: number): RegistryRecord {
   return { key: JSON.stringify({ keytype: 'NOOP', magic: 0 }), value: JSON.stringify({ highestId }) };
 }

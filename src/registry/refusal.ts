@@ -1,4 +1,6 @@
-/** The errors of Confluent's REST API. Clients decide by the code; its first three digits are the HTTP status. */
+/**
+ * The errors of Confluent's REST API. Clients decide by the code; its first three digits are the HTTP status.
+ */
 
 const codes = {
   badRequest: 400,

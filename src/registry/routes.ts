@@ -1,4 +1,7 @@
-/** The registry as a function: a request and the state in, a response and records for `_schemas` out. It changes nothing itself. */
+/**
+ * The registry as a function: a request and the state in, a response and records for `_schemas` out. It
+ * changes nothing itself.
+ */
 import { SchemaError } from '../schema/schema.ts';
 import type { Call, Outcome } from './call.ts';
 import { deleteSubject, deleteVersion } from './deleting.ts';

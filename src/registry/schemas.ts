@@ -1,4 +1,7 @@
-/** What the registry needs to know of a schema's content: whether it is valid, the same as another, or compatible with it. */
+/**
+ * What the registry needs to know of a schema's content: whether it is valid, the same as another, or
+ * compatible with it.
+ */
 import type { SchemaKinds } from '../schema/kinds.ts';
 import { SchemaError, type SchemaSource } from '../schema/schema.ts';
 import type { Definition, Reference, Version } from './model.ts';
@@ -23,7 +26,10 @@ export class Schemas {
     this.#loaded = tools;
   }
 
-  /** As it is stored: with numbered references, and Protobuf as text. @throws {Refusal} when it is not valid */
+  /**
+   * As it is stored: with numbered references, and Protobuf as text.
+   * @throws {Refusal} when it is not valid
+   */
   accept(sent: Definition): Definition {
     const { kinds } = this.#tools;
     const references = sent.references.map((each) => ({
@@ -126,8 +132,8 @@ export class Schemas {
 }
 
 /**
- * A text that was made from a descriptor has a message for each map. Clients that parse the text then see a list, and count other
- * message indexes. So whoever registers `map<…>` must get that back.
+ * A text that was made from a descriptor has a message for each map. Clients that parse the text then see a
+ * list, and count other message indexes. So whoever registers `map<…>` must get that back.
  */
 function hasMapEntries({ schemaType, schema }: Definition): boolean {
   return schemaType === 'PROTOBUF' && /\bmap_entry\s*=\s*true/.test(schema);

@@ -1,4 +1,7 @@
-/** The schemas of a consumer block: those that its formats name, else the team's, else those that the messages name. */
+/**
+ * The schemas of a consumer block: those that its formats name, else the team's, else those that the messages
+ * name.
+ */
 import type { EncoderContext } from '../client/schemas/encoder.ts';
 import { type DecoderOptions, undecoded } from '../client/schemas/recordDecoder.ts';
 import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';

@@ -1,4 +1,6 @@
-/** Reads `.eddy/environments.json`: a set of variables for each cluster. Of a secret it holds only the name. */
+/**
+ * Reads `.eddy/environments.json`: a set of variables for each cluster. Of a secret it holds only the name.
+ */
 
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';

@@ -1,4 +1,7 @@
-/** Does the steps of a run to the brokers of the embedded cluster, and takes back at its end what is left of them. */
+/**
+ * Does the steps of a run to the brokers of the embedded cluster, and takes back at its end what is left of
+ * them.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { Step } from '../kafkaFile/steps.ts';
@@ -48,8 +51,8 @@ export class Faults {
   }
 
   /**
-   * Waits until leaders have moved and replicas are in sync, so that a file does the same on a fast and on a slow machine. Without
-   * a majority nothing will change.
+   * Waits until leaders have moved and replicas are in sync, so that a file does the same on a fast and on a
+   * slow machine. Without a majority nothing will change.
    */
   async #settle(): Promise<void> {
     const nodes = this.#brokers.nodes();

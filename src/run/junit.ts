@@ -1,4 +1,7 @@
-/** The results of runs as JUnit XML: a suite for each file, a case for each expectation and for whatever ended a run. Pure. */
+/**
+ * The results of runs as JUnit XML: a suite for each file, a case for each expectation and for whatever ended
+ * a run. Pure.
+ */
 import { countOf, isTest, type Result, resultLines } from './outcome.ts';
 
 export interface FileResults {

@@ -1,4 +1,7 @@
-/** What became of one block or step of a run, in the words that the terminal, JUnit, the Test Explorer and the debugger show. Pure. */
+/**
+ * What became of one block or step of a run, in the words that the terminal, JUnit, the Test Explorer and the
+ * debugger show. Pure.
+ */
 import type { Localizer } from '../base/localizer.ts';
 import { printable } from '../base/textWidth.ts';
 import type { BlockResult } from '../kafkaFile/variables/scope.ts';

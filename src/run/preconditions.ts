@@ -3,7 +3,10 @@
 import type { Localizer } from '../base/localizer.ts';
 import type { ClusterProfile, TopicInfo } from '../client/model.ts';
 
-/** A block with `-- @cluster: x` runs on x only: a record for production must not land elsewhere, or the reverse. */
+/**
+ * A block with `-- @cluster: x` runs on x only: a record for production must not land elsewhere, or the
+ * reverse.
+ */
 export function insistsOnAnother(
   cluster: string | undefined,
   profile: ClusterProfile,

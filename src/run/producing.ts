@@ -1,4 +1,7 @@
-/** Publishes a PRODUCER block with its variables, rows and schemas: for a lens, the Test Explorer and the command line alike. */
+/**
+ * Publishes a PRODUCER block with its variables, rows and schemas: for a lens, the Test Explorer and the
+ * command line alike.
+ */
 import { basename } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import type { Localizer } from '../base/localizer.ts';

@@ -52,7 +52,9 @@ export class RecordHistory {
     }
   }
 
-  /** Everything that is kept. Records are only put into words here, so that those nobody sees cost nothing. */
+  /**
+   * Everything that is kept. Records are only put into words here, so that those nobody sees cost nothing.
+   */
   async text(): Promise<string> {
     this.#take();
     const entries = this.#entries;

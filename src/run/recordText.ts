@@ -1,4 +1,6 @@
-/** A consumed record as a few readable lines. Pure: words come through the localizer, bytes by their formats. */
+/**
+ * A consumed record as a few readable lines. Pure: words come through the localizer, bytes by their formats.
+ */
 
 import type { Localizer } from '../base/localizer.ts';
 import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';

@@ -1,4 +1,7 @@
-/** Why a file is not run at all, found before anything is sent. A warning is among them where a part of the file would be left out. */
+/**
+ * Why a file is not run at all, found before anything is sent. A warning is among them where a part of the
+ * file would be left out.
+ */
 import { LineIndex } from '../base/lineIndex.ts';
 import { diagnose } from '../kafkaFile/diagnose.ts';
 import { isExpectation } from '../kafkaFile/expectation.ts';

@@ -1,4 +1,7 @@
-/** The rows of a file that `-- @messages:` names: CSV with a header line, JSON Lines, or a JSON array. One bad row refuses the file. */
+/**
+ * The rows of a file that `-- @messages:` names: CSV with a header line, JSON Lines, or a JSON array. One bad
+ * row refuses the file.
+ */
 
 import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';

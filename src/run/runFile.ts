@@ -1,6 +1,6 @@
 /**
- * Runs the blocks and steps of a file in their order, for the command line and the Test Explorer. It goes on after an expectation
- * that is not met, and skips the rest after an error.
+ * Runs the blocks and steps of a file in their order, for the command line and the Test Explorer. It goes on
+ * after an expectation that is not met, and skips the rest after an error.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,6 +1,6 @@
 /**
- * The debug adapter of one run. It holds the run before a block or step and after a failure, and shows the variables and what
- * was sent and read so far. It knows the Debug Adapter Protocol, and no `vscode`.
+ * The debug adapter of one run. It holds the run before a block or step and after a failure, and shows the
+ * variables and what was sent and read so far. It knows the Debug Adapter Protocol, and no `vscode`.
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { Action } from './actions.ts';

@@ -1,4 +1,7 @@
-/** Extracts the name that a module declares in its Spring configuration or manifest. Only the linter's bundle may import it, because it needs YAML. */
+/**
+ * Extracts the name that a module declares in its Spring configuration or manifest. Only the linter's bundle
+ * may import it, because it needs YAML.
+ */
 import { settingsOf } from './text/configTree.ts';
 import { propertiesTree } from './text/properties.ts';
 import { yamlTrees } from './text/yamlTree.ts';

@@ -1,6 +1,6 @@
 /**
- * Tells programs that a program has written: minified, bundled, compiled. Their names stand in a source elsewhere, where they can
- * be changed. Only what the text itself shows counts, not what the file is called.
+ * Tells programs that a program has written: minified, bundled, compiled. Their names stand in a source
+ * elsewhere, where they can be changed. Only what the text itself shows counts, not what the file is called.
  */
 
 /** Marks of webpack, esbuild, Parcel and Browserify; a minified bundle is known by its lines. */

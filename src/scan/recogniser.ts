@@ -1,6 +1,6 @@
 /**
- * What a recogniser is: it finds the topic names in one kind of source file. It reads nothing but what it is given,
- * and it judges no name; `recognisers.ts` lists them all.
+ * What a recogniser is: it finds the topic names in one kind of source file. It reads nothing but what it is
+ * given, and it judges no name; `recognisers.ts` lists them all.
  */
 import type { Language } from './code/codeRecogniser.ts';
 import type { SyntaxTree } from './syntaxTree.ts';
@@ -12,9 +12,9 @@ export type Role = 'writes' | 'reads';
 export interface Occurrence {
   readonly name: string;
   /**
-   * Offsets in the text, in UTF-16 units, `end` exclusive: the name without its quotes. What lies between them is
-   * the name itself unless the name is put together from parts or written with escapes; only then must nobody
-   * replace it.
+   * Offsets in the text, in UTF-16 units, `end` exclusive: the name without its quotes. What lies between
+   * them is the name itself unless the name is put together from parts or written with escapes; only then
+   * must nobody replace it.
    */
   readonly start: number;
   readonly end: number;
@@ -23,13 +23,17 @@ export interface Occurrence {
   /** Set by configuration that declares the direction itself, such as a Spring Cloud Stream binding. */
   readonly role?: Role | undefined;
   readonly tentative?: Tentative;
-  /** What makes a topic of it in another file: `Topics.ORDERS` in the one that sends to it, `Bus.publish` in the one that has it. */
+  /**
+   * What makes a topic of it in another file: `Topics.ORDERS` in the one that sends to it, `Bus.publish` in
+   * the one that has it.
+   */
   readonly through?: { readonly name: string; readonly path: string } | undefined;
 }
 
 /**
  * The reason why a name counts only if the same topic is known from another place:
- * - `binding`: it names a Spring Cloud Stream binding, and is a topic itself only if the configuration has no such binding.
+ * - `binding`: it names a Spring Cloud Stream binding, and is a topic itself only if the configuration has no
+ *   such binding.
  * - `outbox`: it is stored in an outbox row that a connector may route by.
  * - `label`: only the name of its variable or key shows that it is a topic.
  */
@@ -57,8 +61,8 @@ export interface Source {
   /** The syntax tree, for recognisers with a grammar. */
   readonly tree?: SyntaxTree;
   /**
-   * Keys of Spring's properties, such as `app.topics.orders`, whose values are topic names because code elsewhere in
-   * the folder says `${app.topics.orders}` where a topic belongs.
+   * Keys of Spring's properties, such as `app.topics.orders`, whose values are topic names because code
+   * elsewhere in the folder says `${app.topics.orders}` where a topic belongs.
    */
   readonly topicProperties: ReadonlySet<string>;
 }

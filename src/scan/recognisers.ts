@@ -1,4 +1,6 @@
-/** Every kind of file that names are looked for in. The first recogniser whose `paths` matches reads the file. */
+/**
+ * Every kind of file that names are looked for in. The first recogniser whose `paths` matches reads the file.
+ */
 import { codeRecogniser } from './code/codeRecogniser.ts';
 import { csharpLibraries, csharpRules, withoutSettings } from './code/csharpRules.ts';
 import { csharpSyntax } from './code/csharpSyntax.ts';
@@ -120,7 +122,10 @@ const code: readonly Recogniser[] = [
 
 const recognisers: readonly Recogniser[] = [...code, ...tokenRecognisers, ...textRecognisers];
 
-/** The recogniser of a file, undefined when no name is looked for in such a file. `path` is relative, with `/`. */
+/**
+ * The recogniser of a file, undefined when no name is looked for in such a file. `path` is relative, with
+ * `/`.
+ */
 export function recogniserOf(path: string): Recogniser | undefined {
   return recognisers.find(({ paths }) => paths.test(path));
 }

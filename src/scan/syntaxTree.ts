@@ -1,4 +1,7 @@
-/** A syntax tree without its comments, as plain data: it needs no parser any more, and passes from thread to thread. */
+/**
+ * A syntax tree without its comments, as plain data: it needs no parser any more, and passes from thread to
+ * thread.
+ */
 export interface SyntaxTree {
   readonly text: string;
   /** A row of `column`s for each node, in the order of the text: a node's children follow it. */

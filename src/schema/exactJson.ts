@@ -1,6 +1,7 @@
 /**
- * JSON with every digit and with places: text becomes a tree that knows where each value stands, and a tree becomes text again.
- * `JSON.parse` would lose digits of a long, the places, and the order of names such as "10".
+ * JSON with every digit and with places: text becomes a tree that knows where each value stands, and a tree
+ * becomes text again. `JSON.parse` would lose digits of a long, the places, and the order of names such as
+ * "10".
  */
 import { limits, type SchemaProblem } from './schema.ts';
 

@@ -1,4 +1,7 @@
-/** What Avro and JSON Schema share because their schemas are JSON: the tree of a text, pointers into it, and an order of names. */
+/**
+ * What Avro and JSON Schema share because their schemas are JSON: the tree of a text, pointers into it, and
+ * an order of names.
+ */
 import { arrayNode, type JsonNode, memberOf, objectNode, parseJson, printJson } from './exactJson.ts';
 import { SchemaError, type SchemaSource } from './schema.ts';
 

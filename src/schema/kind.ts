@@ -1,4 +1,6 @@
-/** What each of the three kinds of schemas can do. `kinds.ts` describes the operations and chooses the kind. */
+/**
+ * What each of the three kinds of schemas can do. `kinds.ts` describes the operations and chooses the kind.
+ */
 import type { Incompatibility, Schema, SchemaProblem, SchemaSource } from './schema.ts';
 
 export interface Kind {

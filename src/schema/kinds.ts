@@ -1,5 +1,6 @@
 /**
- * Schemas of any kind. This is the entry of the bundle `schemas.cjs`: load it with `import()`, and hand it to pure code.
+ * Schemas of any kind. This is the entry of the bundle `schemas.cjs`: load it with `import()`, and hand it to
+ * pure code.
  */
 import { avro } from './avro/avroKind.ts';
 import { jsonSchema } from './jsonSchema/jsonSchemaKind.ts';
@@ -31,7 +32,10 @@ export function readSchema(source: SchemaSource, message?: string): Schema {
   return kindOf(source).read(source, message);
 }
 
-/** What is wrong in the schema's own text. Stricter than `readSchema`, which reads whatever a registry may hold. */
+/**
+ * What is wrong in the schema's own text. Stricter than `readSchema`, which reads whatever a registry may
+ * hold.
+ */
 export function findSchemaProblems(source: SchemaSource): readonly SchemaProblem[] {
   try {
     return kindOf(source).problems(source);
@@ -55,7 +59,8 @@ export function findIncompatibilities(
 }
 
 /**
- * Equal for two texts of the same schema, however they are written. For comparing only; references are not part of it.
+ * Equal for two texts of the same schema, however they are written. For comparing only; references are not
+ * part of it.
  * @throws {SchemaError} when the text cannot be read
  */
 export function canonicalText(source: SchemaSource): string {

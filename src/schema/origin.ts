@@ -1,4 +1,7 @@
-/** How a person names a schema: a file, or a subject with its version. The same in `.kafka` files, the form and the terminal. */
+/**
+ * How a person names a schema: a file, or a subject with its version. The same in `.kafka` files, the form
+ * and the terminal.
+ */
 import type { SchemaKind } from './schema.ts';
 
 export type SchemaOrigin =
@@ -21,8 +24,8 @@ export interface WantedSchema {
 export const formatOfKind = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'json-schema' } as const;
 
 /**
- * `orders-value`, `orders-value 3`, `order.avsc`; empty = the topic's subject. A subject that is named like a file, as those of
- * Protobuf's imports are, needs its version: `money.proto latest`.
+ * `orders-value`, `orders-value 3`, `order.avsc`; empty = the topic's subject. A subject that is named like a
+ * file, as those of Protobuf's imports are, needs its version: `money.proto latest`.
  */
 export function readOrigin(text: string): SchemaOrigin {
   if (/\.(?:avsc|proto|json)$/i.test(text)) return { type: 'registeredFile', path: text };

@@ -1,6 +1,7 @@
 /**
- * A schema that has been read, of whichever kind: it makes JSON text of a message's bytes, and bytes of JSON text that a person has
- * typed. No code is ever made of a schema: it comes from registries and repositories of strangers.
+ * A schema that has been read, of whichever kind: it makes JSON text of a message's bytes, and bytes of JSON
+ * text that a person has typed. No code is ever made of a schema: it comes from registries and repositories
+ * of strangers.
  */
 
 export type SchemaKind = 'AVRO' | 'JSON' | 'PROTOBUF';
@@ -15,7 +16,10 @@ export interface Schema {
   readonly kind: SchemaKind;
   /** Its full name, such as `shop.Order`; undefined where it has none. */
   readonly name: string | undefined;
-  /** One line of JSON, with every digit. @throws {SchemaError} when the bytes are of another schema, or cut off */
+  /**
+   * One line of JSON, with every digit.
+   * @throws {SchemaError} when the bytes are of another schema, or cut off
+   */
   decode(bytes: Uint8Array): string;
   encode(json: string): Encoded;
   /** The smallest value that is valid, as JSON text over several lines. */
@@ -76,7 +80,9 @@ export class SchemaError extends Error {
   }
 }
 
-/** A schema that others refer to: by its type's name in Avro, its path in Protobuf, its `$ref` in JSON Schema. */
+/**
+ * A schema that others refer to: by its type's name in Avro, its path in Protobuf, its `$ref` in JSON Schema.
+ */
 export interface SchemaReference {
   readonly name: string;
   readonly text: string;

@@ -1,4 +1,7 @@
-/** Under which subjects a registry has the schemas of a topic: the three strategies of Confluent's serializers. */
+/**
+ * Under which subjects a registry has the schemas of a topic: the three strategies of Confluent's
+ * serializers.
+ */
 import type { Side } from './wire.ts';
 
 export type SubjectStrategy = 'TopicNameStrategy' | 'RecordNameStrategy' | 'TopicRecordNameStrategy';

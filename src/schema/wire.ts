@@ -1,6 +1,7 @@
 /**
- * What names the schema of a key or value, and where its body begins, as the serializers of Confluent, Apicurio, AWS Glue and Azure
- * write it. A frame is a guess: bytes that only look like one begin with an id that no registry has.
+ * What names the schema of a key or value, and where its body begins, as the serializers of Confluent,
+ * Apicurio, AWS Glue and Azure write it. A frame is a guess: bytes that only look like one begin with an id
+ * that no registry has.
  */
 import { SchemaError } from './schema.ts';
 

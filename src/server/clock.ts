@@ -1,6 +1,6 @@
 /**
- * The time that a cluster is told: the system's, as long as that goes forward. A cluster's deadlines are times of day, and
- * would stand still for an hour when somebody sets the clock back by one.
+ * The time that a cluster is told: the system's, as long as that goes forward. A cluster's deadlines are
+ * times of day, and would stand still for an hour when somebody sets the clock back by one.
  */
 
 export interface ClockReadings {

@@ -1,6 +1,6 @@
 /**
- * What the cluster did by itself, for a person: controllers, fenced brokers, leaders, ISRs, topics, and why. It compares the active
- * controller's metadata with what it saw before; it must not change anything.
+ * What the cluster did by itself, for a person: controllers, fenced brokers, leaders, ISRs, topics, and why.
+ * It compares the active controller's metadata with what it saw before; it must not change anything.
  */
 import type { Broker } from '../broker/broker.ts';
 import type { Cluster } from '../broker/cluster.ts';

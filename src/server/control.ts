@@ -17,8 +17,8 @@ export type { RequestTrace } from '../broker/observer.ts';
 export type { ErrorName } from '../protocol/errors.ts';
 
 /**
- * When written files are forced to disk. `os`: when the operating system does it, as Kafka has it; the process may die at any
- * moment, the machine may not. `always`: before anybody hears of what they hold.
+ * When written files are forced to disk. `os`: when the operating system does it, as Kafka has it; the
+ * process may die at any moment, the machine may not. `always`: before anybody hears of what they hold.
  */
 export type FlushPolicy = 'os' | 'always';
 
@@ -37,7 +37,10 @@ export type SaslMechanismName = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'O
 
 /** Which tokens let a user in by OAUTHBEARER. */
 export interface TokenSettings extends TokenRules {
-  /** Keys of those who sign tokens, secrets among them. Without any, tokens without a signature are taken, and no others. */
+  /**
+   * Keys of those who sign tokens, secrets among them. Without any, tokens without a signature are taken, and
+   * no others.
+   */
   readonly keys?: readonly JsonWebKey[];
 }
 
@@ -49,7 +52,10 @@ export interface AuthorizerSettings {
   readonly allowsWithoutAcl: boolean;
 }
 
-/** How clients reach the brokers, and what they may do there: Kafka's listeners are PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL by what is there. */
+/**
+ * How clients reach the brokers, and what they may do there: Kafka's listeners are PLAINTEXT, SSL,
+ * SASL_PLAINTEXT or SASL_SSL by what is there.
+ */
 export interface ListenerSecurity {
   /** PEM texts. With `clientCa` clients need a certificate that it has signed. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
@@ -76,17 +82,23 @@ export interface ServerOptions {
   /** Kafka's `num.partitions` and `default.replication.factor`. */
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
-  /** What the logs of all brokers together may hold in memory; at the cap old records go, then producers are refused. */
+  /**
+   * What the logs of all brokers together may hold in memory; at the cap old records go, then producers are
+   * refused.
+   */
   readonly memoryLimitMebibytes: number;
   /** Everybody on this machine is served, in plain text, when left out. */
   readonly security?: ListenerSecurity;
-  /** The host that brokers tell their clients to connect to: Kafka's advertised.listeners. 127.0.0.1 when left out. */
+  /**
+   * The host that brokers tell their clients to connect to: Kafka's advertised.listeners. 127.0.0.1 when left
+   * out.
+   */
   readonly advertisedHost?: string;
   /** Where the cluster is kept; in memory only when left out. */
   readonly storage?: StorageOptions;
   /**
-   * Where a cluster in memory is written when its window closes, and begins again when the next one starts it; it ends with its
-   * process when left out.
+   * Where a cluster in memory is written when its window closes, and begins again when the next one starts
+   * it; it ends with its process when left out.
    */
   readonly memoryFile?: string;
   /** What topics may be called; whatever Kafka allows when left out. */
@@ -127,7 +139,10 @@ export interface NodeStatus {
   readonly faults?: readonly Fault[];
 }
 
-/** What can be done to a node. `isolateNode`, `slowNode` and `injectFault` last until `healNode`, or `healAll` for every node. */
+/**
+ * What can be done to a node. `isolateNode`, `slowNode` and `injectFault` last until `healNode`, or `healAll`
+ * for every node.
+ */
 export type NodeRequest =
   | {
       readonly type: 'stopNode' | 'killNode' | 'startNode' | 'isolateNode' | 'healNode';
@@ -140,7 +155,9 @@ export type NodeRequest =
 /** Why a broker is out of touch with the controller, or leads no longer. */
 export type Absence = 'stops' | 'notHeard' | 'startedAnew' | 'gone' | 'gaveUp';
 
-/** Why a partition has another leader: the one before is absent, or the first of its replicas gets it back. */
+/**
+ * Why a partition has another leader: the one before is absent, or the first of its replicas gets it back.
+ */
 export type LeaderReason = Absence | 'preferred';
 
 /** What has happened in the cluster, for a timeline. `at` is in milliseconds since the epoch. */
@@ -207,7 +224,10 @@ export type ControlRequest =
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'status' };
 
-/** Every request is answered by one event of the same `id`; `failed` events without `id` end the cluster, the others are news. */
+/**
+ * Every request is answered by one event of the same `id`; `failed` events without `id` end the cluster, the
+ * others are news.
+ */
 export type ControlEvent =
   | {
       readonly type: 'listening';
@@ -243,7 +263,9 @@ export type ControlEvent =
       /** The nodes that are registered and unfenced according to their own metadata. */
       readonly readyNodeIds: readonly number[];
       readonly memory: MemoryStatus;
-      /** How many requests of clients each node has taken since the cluster started, in order of the nodes. */
+      /**
+       * How many requests of clients each node has taken since the cluster started, in order of the nodes.
+       */
       readonly requests: readonly number[];
       /** The client ids of all who are connected. */
       readonly clients: readonly string[];

@@ -1,6 +1,7 @@
 /**
- * A data directory as it is found when a process starts: `node-1`, `node-2`, … with Kafka's files in each. It reads, and removes
- * only what a crash left half written; what replicas have in common is kept in memory once.
+ * A data directory as it is found when a process starts: `node-1`, `node-2`, … with Kafka's files in each. It
+ * reads, and removes only what a crash left half written; what replicas have in common is kept in memory
+ * once.
  */
 
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -43,7 +44,9 @@ export async function readNodes(
   return nodes;
 }
 
-/** Paths of files with `/` between their parts; what a crash left half written is not among them, and goes. */
+/**
+ * Paths of files with `/` between their parts; what a crash left half written is not among them, and goes.
+ */
 async function filesIn(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(
     (error: unknown) => {

@@ -1,4 +1,7 @@
-/** Keeps two processes from writing to one data directory: a `.lock` file, as Kafka has one, that names its holder. */
+/**
+ * Keeps two processes from writing to one data directory: a `.lock` file, as Kafka has one, that names its
+ * holder.
+ */
 
 import { writeFileSync } from 'node:fs';
 import { mkdir, readFile, rename, rm, stat } from 'node:fs/promises';
@@ -77,7 +80,10 @@ async function tryTake(path: string): Promise<ProcessName | undefined> {
   }
 }
 
-/** Of two who find a dead process's lock, one moves it away; what the other moves then is not dead, and goes back. */
+/**
+ * Of two who find a dead process's lock, one moves it away; what the other moves then is not dead, and goes
+ * back.
+ */
 async function moveAway(path: string, dead: string | undefined): Promise<void> {
   const aside = `${path}.${process.pid}`;
   try {

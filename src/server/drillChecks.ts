@@ -1,4 +1,6 @@
-/** What a drill may be: it may come from a webview or a command line, so nothing of it is taken for granted. */
+/**
+ * What a drill may be: it may come from a webview or a command line, so nothing of it is taken for granted.
+ */
 import { canAnswerWithError, type Fault, faultyApis } from '../broker/faults.ts';
 import { errorCodes } from '../protocol/errors.ts';
 

@@ -4,7 +4,10 @@ import { parseDuration } from '../base/duration.ts';
 /** Ten years. A longer retention time is meant to be unlimited. */
 const maxAdvanceMs = 3_653 * 86_400_000;
 
-/** @param duration a number without a unit is milliseconds. @throws RangeError if it is invalid or out of range */
+/**
+ * @param duration a number without a unit is milliseconds.
+ * @throws RangeError if it is invalid or out of range
+ */
 export function parseClockAdvance(duration: string | number): number {
   const ms = parseDuration(String(duration).replace(/\d$/, '$&ms')) ?? 0;
   if (ms >= 1 && ms <= maxAdvanceMs) return ms;

@@ -1,6 +1,7 @@
 /**
- * Does to files what the cluster's nodes ask for, in the background and in their order: one step after the other, so that
- * whenever the process dies, the files are as they were at one moment of the cluster's history. Must not decide what is written.
+ * Does to files what the cluster's nodes ask for, in the background and in their order: one step after the
+ * other, so that whenever the process dies, the files are as they were at one moment of the cluster's
+ * history. Must not decide what is written.
  */
 
 import { type FileHandle, mkdir, open, rename, rm, truncate } from 'node:fs/promises';
@@ -20,7 +21,10 @@ const gatherBytes = 256 * 1024;
 export const temporarySuffix = '.tmp';
 
 export interface FileStorageHost {
-  /** Everything up to this position of the queue is in the files, and on the disk where the policy asks for it. */
+  /**
+   * Everything up to this position of the queue is in the files, and on the disk where the policy asks for
+   * it.
+   */
   written(position: number): void;
   /** The files cannot be written any more; nothing further is attempted. */
   failed(error: unknown): void;

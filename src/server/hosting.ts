@@ -1,4 +1,7 @@
-/** From what a host asks for to a cluster that serves it: configs, start, first topics. Shared by worker and command line. */
+/**
+ * From what a host asks for to a cluster that serves it: configs, start, first topics. Shared by worker and
+ * command line.
+ */
 import { hostname, platform } from 'node:os';
 import type { ServerOptions } from './control.ts';
 import type { RegistryServer } from './registryServer.ts';
@@ -6,8 +9,8 @@ import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
 
 /**
- * What differs from Kafka's defaults, as a server.properties for development would have it: all nodes share one
- * process, so that failures are noticed sooner, and memory is the disk.
+ * What differs from Kafka's defaults, as a server.properties for development would have it: all nodes share
+ * one process, so that failures are noticed sooner, and memory is the disk.
  */
 export const developmentConfigs: Readonly<Record<string, string>> = {
   'broker.heartbeat.interval.ms': '100',
@@ -90,7 +93,9 @@ async function start(options: ServerOptions, host: Host): Promise<KafkaServer> {
   return await KafkaServer.start(options.ports, serverHost, options.topics);
 }
 
-/** Memory is the disk and is freed by segments: 16 MiB, and less where a few of them would be all there is. */
+/**
+ * Memory is the disk and is freed by segments: 16 MiB, and less where a few of them would be all there is.
+ */
 function segmentBytes(memoryLimitMebibytes: number): number {
   return Math.min(16, Math.max(1, Math.floor(memoryLimitMebibytes / 64))) * mebibyte;
 }

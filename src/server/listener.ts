@@ -86,7 +86,10 @@ function certificateName(socket: Socket): string | undefined {
   return socket.getPeerX509Certificate()?.subject.split('\n').reverse().join(',');
 }
 
-/** What is answered within one turn of the event loop goes to the kernel in one call. The client may have gone meanwhile. */
+/**
+ * What is answered within one turn of the event loop goes to the kernel in one call. The client may have gone
+ * meanwhile.
+ */
 export function write(socket: Socket, parts: readonly Buffer[]): void {
   if (socket.destroyed) return;
   if (socket.writableCorked === 0) {

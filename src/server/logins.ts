@@ -1,4 +1,7 @@
-/** The users that may log in, as the broker's mechanisms want them. Passwords of SCRAM are salted and hashed at once. */
+/**
+ * The users that may log in, as the broker's mechanisms want them. Passwords of SCRAM are salted and hashed
+ * at once.
+ */
 import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { SaslMechanism } from '../broker/sasl/mechanism.ts';
 import { oauthBearerMechanism } from '../broker/sasl/oauthBearer.ts';

@@ -1,7 +1,8 @@
 /**
- * One file that holds the disks of a cluster in memory: segments one after the other, and at the end a table of what is where, as in
- * a ZIP. Whoever stops in the middle leaves no table, and so nothing that could be taken for the whole. It is written while an editor
- * waits: the newest messages first, and what a deadline or a full disk leaves no room for is counted.
+ * One file that holds the disks of a cluster in memory: segments one after the other, and at the end a table
+ * of what is where, as in a ZIP. Whoever stops in the middle leaves no table, and so nothing that could be
+ * taken for the whole. It is written while an editor waits: the newest messages first, and what a deadline or
+ * a full disk leaves no room for is counted.
  */
 import {
   closeSync,

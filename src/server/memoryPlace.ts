@@ -1,6 +1,7 @@
 /**
- * Where a cluster in memory outlives its process: a file that is written when its window closes, and that the next window's cluster
- * begins with. It is never a reason not to start: what cannot be read or written is told, and the cluster goes without.
+ * Where a cluster in memory outlives its process: a file that is written when its window closes, and that the
+ * next window's cluster begins with. It is never a reason not to start: what cannot be read or written is
+ * told, and the cluster goes without.
  */
 
 import { existsSync, rmSync, statfsSync } from 'node:fs';
@@ -48,7 +49,10 @@ export class MemoryPlace {
   readonly #lock: DirectoryLock;
   readonly #log: Log;
 
-  /** Waits for the host of before, which may still be writing. @returns undefined when the place cannot be used */
+  /**
+   * Waits for the host of before, which may still be writing.
+   * @returns undefined when the place cannot be used
+   */
   static async open(file: string, nodeIds: readonly number[], log: Log): Promise<MemoryPlace | undefined> {
     try {
       const lock = await DirectoryLock.take(dirname(file));

@@ -1,6 +1,6 @@
 /**
- * What there is to tell of the cluster's memory: now and then the figures, and one line when something begins or ends that
- * a user wants to know of. Reads no clock and tells nobody itself.
+ * What there is to tell of the cluster's memory: now and then the figures, and one line when something begins
+ * or ends that a user wants to know of. Reads no clock and tells nobody itself.
  */
 import type { MemoryUse } from '../broker/memoryLimit.ts';
 

@@ -1,4 +1,6 @@
-/** The naming convention as the cluster's create-topic policy. It can change at any time, without a restart. */
+/**
+ * The naming convention as the cluster's create-topic policy. It can change at any time, without a restart.
+ */
 import { type NamingPolicy, violation } from '../naming/policy.ts';
 
 export class NamingGuard {
@@ -6,7 +8,9 @@ export class NamingGuard {
   #policy: NamingPolicy | undefined;
   #lastLine: string | undefined;
 
-  /** @param log gets a line for every refusal: a client that counts on automatic creation never hears of it */
+  /**
+   * @param log gets a line for every refusal: a client that counts on automatic creation never hears of it
+   */
   constructor(log: (message: string) => void) {
     this.#log = log;
   }

@@ -1,6 +1,7 @@
 /**
- * The cluster's life on disk: takes a data directory, gives each node the disk it had, writes in the background what the nodes
- * do, and holds every answer to a client back until everything it may tell of is written (output commit).
+ * The cluster's life on disk: takes a data directory, gives each node the disk it had, writes in the
+ * background what the nodes do, and holds every answer to a client back until everything it may tell of is
+ * written (output commit).
  */
 import { resolve } from 'node:path';
 import type { Disk } from '../broker/disk.ts';
@@ -116,21 +117,29 @@ export class Persistence {
     return disk;
   }
 
-  /** Whether so much waits to be written that a client has to wait, too, until `progress` says to look again. */
+  /**
+   * Whether so much waits to be written that a client has to wait, too, until `progress` says to look again.
+   */
   mustWait(): boolean {
     const mustWait = this.#queue.waitingBytes > maxWaitingBytes;
     this.#hasPushedBack ||= mustWait;
     return mustWait;
   }
 
-  /** Calls back, at once or later and in the order of the calls, when everything that has been done so far is written. */
+  /**
+   * Calls back, at once or later and in the order of the calls, when everything that has been done so far is
+   * written.
+   */
   whenWritten(send: () => void): void {
     const { position } = this.#queue;
     if (position === this.#written) send();
     else this.#held.push({ position, send });
   }
 
-  /** Resolves when everything that has been done so far is written; never when it cannot be: the follower hears of that. */
+  /**
+   * Resolves when everything that has been done so far is written; never when it cannot be: the follower
+   * hears of that.
+   */
   written(): Promise<void> {
     return new Promise((resolve) => this.whenWritten(resolve));
   }

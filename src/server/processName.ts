@@ -1,6 +1,7 @@
 /**
- * Names a process so that no other is taken for it: by its number, which is given again after its end, by when it began, and by
- * the machine or container whose numbers these are. A lock on a disk outlives all three.
+ * Names a process so that no other is taken for it: by its number, which is given again after its end, by
+ * when it began, and by the machine or container whose numbers these are. A lock on a disk outlives all
+ * three.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -32,8 +33,8 @@ export function parseProcess(text: string): ProcessName | undefined {
 }
 
 /**
- * Whether it may still live; of another machine's nobody here can say that it does not. What names this very process is
- * left over: it asks for nothing that it has.
+ * Whether it may still live; of another machine's nobody here can say that it does not. What names this very
+ * process is left over: it asks for nothing that it has.
  */
 export function isRunning({ pid, began: then, host: there }: ProcessName): boolean {
   if (there !== undefined && there !== host()) return true;
@@ -46,7 +47,10 @@ export function describeProcess({ pid, host: there }: ProcessName): string {
   return there === undefined || there === host() ? `process ${pid}` : `process ${pid} on ${there}`;
 }
 
-/** A Mac's name changes with the network it is in; containers, whose numbers mean nothing to each other, are Linux's. */
+/**
+ * A Mac's name changes with the network it is in; containers, whose numbers mean nothing to each other, are
+ * Linux's.
+ */
 function host(): string | undefined {
   return process.platform === 'linux' ? hostname() : undefined;
 }

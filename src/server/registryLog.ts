@@ -1,6 +1,7 @@
 /**
- * The topic `_schemas` as the registry's storage. Like a group coordinator it reads and appends at the partition's leader, inside the
- * process, so it needs no login; like any client it sees only what is committed.
+ * The topic `_schemas` as the registry's storage. Like a group coordinator it reads and appends at the
+ * partition's leader, inside the process, so it needs no login; like any client it sees only what is
+ * committed.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Broker } from '../broker/broker.ts';
@@ -54,7 +55,8 @@ export class RegistryLog {
   }
 
   /**
-   * What `decide` responds, once its records are on all in-sync replicas. Without records it works without brokers, too.
+   * What `decide` responds, once its records are on all in-sync replicas. Without records it works without
+   * brokers, too.
    * @param decide has no effects, and may be called twice
    * @throws {Refusal}
    */
@@ -85,7 +87,10 @@ export class RegistryLog {
     return response;
   }
 
-  /** With as many replicas as brokers run, up to three. It also returns when another broker becomes the controller. */
+  /**
+   * With as many replicas as brokers run, up to three. It also returns when another broker becomes the
+   * controller.
+   */
   async #createTopic(deadline: number): Promise<void> {
     const { cluster, run } = this.#host;
     const controller = await this.#until(deadline, () => activeController(cluster));

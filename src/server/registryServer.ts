@@ -1,4 +1,7 @@
-/** The schema registry's port: HTTP on 127.0.0.1, for programs and not for web pages. It decides nothing about schemas. */
+/**
+ * The schema registry's port: HTTP on 127.0.0.1, for programs and not for web pages. It decides nothing about
+ * schemas.
+ */
 
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';

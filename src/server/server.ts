@@ -91,8 +91,8 @@ export class KafkaServer {
   /**
    * Opens a port for each node and starts them all; resolves when every broker is registered and serves.
    * @param ports 0 lets the system choose
-   * @throws PortInUseError when a port is taken, StorageError when the directory cannot be used, RangeError when a topic is
-   * refused; nothing stays open then
+   * @throws PortInUseError when a port is taken, StorageError when the directory cannot be used, RangeError
+   * when a topic is refused; nothing stays open then
    */
   static async start(
     ports: readonly number[],
@@ -180,7 +180,10 @@ export class KafkaServer {
     this.#observer.requestAnswered = on ? (trace) => this.#host.requestAnswered?.(trace) : undefined;
   }
 
-  /** Makes topics that do not exist yet, and keeps them. @throws RangeError with Kafka's reason when one is refused */
+  /**
+   * Makes topics that do not exist yet, and keeps them.
+   * @throws RangeError with Kafka's reason when one is refused
+   */
   async createTopics(topics: ServerOptions['topics']): Promise<void> {
     const broker = this.#cluster.broker(1);
     if (topics.length > 0 && broker !== undefined) await makeTopics(broker, topics, (ask) => this.#run(ask));
@@ -209,7 +212,10 @@ export class KafkaServer {
     this.#nodeDown(nodeId);
   }
 
-  /** A controlled stop: the node's leaders move first. Resolves when it is down, be it that it was killed meanwhile. */
+  /**
+   * A controlled stop: the node's leaders move first. Resolves when it is down, be it that it was killed
+   * meanwhile.
+   */
   stopNode(nodeId: number): Promise<void> {
     this.#listener(nodeId);
     if (stateOf(this.#cluster, nodeId) !== 'running') return Promise.resolve();
@@ -219,13 +225,18 @@ export class KafkaServer {
     });
   }
 
-  /** The node and the others no longer hear each other, as when a switch fails; its clients still reach it. */
+  /**
+   * The node and the others no longer hear each other, as when a switch fails; its clients still reach it.
+   */
   isolateNode(nodeId: number): void {
     this.#listener(nodeId);
     this.#run(() => this.#network.begin(nodeId, { kind: 'isolated' }));
   }
 
-  /** Everything between the node and the others takes `delayMs`. @throws RangeError for a delay that makes no sense */
+  /**
+   * Everything between the node and the others takes `delayMs`.
+   * @throws RangeError for a delay that makes no sense
+   */
   slowNode(nodeId: number, delayMs: number): void {
     this.#listener(nodeId);
     checkDelay(delayMs);
@@ -247,8 +258,9 @@ export class KafkaServer {
   }
 
   /**
-   * It is so much later at once for what clients and stored data have a certain time for: sessions, transactions, retention. The
-   * brokers do not miss each other meanwhile. @throws RangeError for what is no duration
+   * It is so much later at once for what clients and stored data have a certain time for: sessions,
+   * transactions, retention. The brokers do not miss each other meanwhile.
+   * @throws RangeError for what is no duration
    */
   advance(by: string | number): void {
     const ms = parseClockAdvance(by);
@@ -264,7 +276,10 @@ export class KafkaServer {
     for (const nodeId of this.#listeners.keys()) this.healNode(nodeId);
   }
 
-  /** Closes every port and connection. Kept on disk, all of it is written then. @returns what the nodes have left in memory */
+  /**
+   * Closes every port and connection. Kept on disk, all of it is written then.
+   * @returns what the nodes have left in memory
+   */
   async close(): Promise<Remains> {
     if (!this.#closed) {
       this.#shut();

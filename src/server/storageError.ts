@@ -1,4 +1,7 @@
-/** The data directory cannot be used, or not any more. The message is for a person: why, and then which directory. */
+/**
+ * The data directory cannot be used, or not any more. The message is for a person: why, and then which
+ * directory.
+ */
 export class StorageError extends Error {
   override readonly name = 'StorageError';
   /** The system's code, such as ENOSPC, or EBUSY when somebody else has the directory. */

@@ -1,4 +1,6 @@
-/** Who has signed a token: the signatures of JSON Web Tokens (RFC 7515, 7518), by the keys that a host trusts. */
+/**
+ * Who has signed a token: the signatures of JSON Web Tokens (RFC 7515, 7518), by the keys that a host trusts.
+ */
 import {
   constants,
   createHmac,

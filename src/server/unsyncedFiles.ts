@@ -1,6 +1,6 @@
 /**
- * Names of what was written, and is not known to be on the disk itself: files, and directories that have got or lost names. By
- * directory, since logs come and go with theirs, and there may be tens of thousands.
+ * Names of what was written, and is not known to be on the disk itself: files, and directories that have got
+ * or lost names. By directory, since logs come and go with theirs, and there may be tens of thousands.
  */
 import { basename, dirname, join } from 'node:path/posix';
 

@@ -1,4 +1,7 @@
-/** The thread that holds the cluster: takes control messages from the host and answers each once. Records never pass here. */
+/**
+ * The thread that holds the cluster: takes control messages from the host and answers each once. Records
+ * never pass here.
+ */
 
 import { parentPort } from 'node:worker_threads';
 import { errorStack } from '../base/errors.ts';

@@ -8,7 +8,10 @@ import { joined, list } from './labels.ts';
 import { notice } from './notices.ts';
 import type { TreeNode } from './tree.ts';
 
-/** What is known of a cluster's rights: those it has, or why they could not be read; undefined where nobody looks at rights. */
+/**
+ * What is known of a cluster's rights: those it has, or why they could not be read; undefined where nobody
+ * looks at rights.
+ */
 export type KnownAcls = readonly AclResource[] | KafkaError | undefined;
 
 export function aclsNodes(known: KnownAcls, words: Words): readonly TreeNode[] {

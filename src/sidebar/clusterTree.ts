@@ -1,6 +1,7 @@
 /**
- * Clusters, brokers and topics from what is known at one moment: `tree = f(state)`. Pure. A row for each cluster; the one that is
- * worked with is open. Without a cluster it is empty, so that the welcome view shows.
+ * Clusters, brokers and topics from what is known at one moment: `tree = f(state)`. Pure. A row for each
+ * cluster; the one that is worked with is open. Without a cluster it is empty, so that the welcome view
+ * shows.
  */
 
 import type { Words } from '../base/words.ts';

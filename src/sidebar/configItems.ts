@@ -1,4 +1,7 @@
-/** The configs of a topic or a broker as rows: those that were changed first, each with what holds and what the default is. Pure. */
+/**
+ * The configs of a topic or a broker as rows: those that were changed first, each with what holds and what
+ * the default is. Pure.
+ */
 
 import type { Words } from '../base/words.ts';
 import type { ConfigEntry } from '../client/adminService.ts';

@@ -1,4 +1,7 @@
-/** Whose configs there are to show and to edit: a topic's, a broker's, and those of all brokers. It knows no VS Code. */
+/**
+ * Whose configs there are to show and to edit: a topic's, a broker's, and those of all brokers. It knows no
+ * VS Code.
+ */
 import type {
   AdminService,
   ConfigChange,

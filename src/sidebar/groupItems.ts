@@ -59,7 +59,10 @@ function stateText({ state, lastKnown }: KnownGroup, words: Words): string {
   return lastKnown === true ? words.t('last known: {0}', state) : state;
 }
 
-/** Of most groups the number of members says the same; of one that cannot be asked it matters more how old it is. */
+/**
+ * Of most groups the number of members says the same; of one that cannot be asked it matters more how old it
+ * is.
+ */
 export function unusualState(group: KnownGroup, words: Words): string | undefined {
   const { state, lastKnown, at } = group;
   if (lastKnown === true) return at === undefined ? stateText(group, words) : asOfText(at, words);

@@ -1,4 +1,7 @@
-/** The view of consumer groups, which stands below the topics, however many there are: its rows, and what its title says. Pure. */
+/**
+ * The view of consumer groups, which stands below the topics, however many there are: its rows, and what its
+ * title says. Pure.
+ */
 import type { Words } from '../base/words.ts';
 import { matcher } from './arrangement.ts';
 import type { ExplorerState } from './clusterTree.ts';

@@ -1,4 +1,7 @@
-/** What only some kinds of groups have, in Kafka's words, for rows of the tree and what one sees on hovering over them. Pure. */
+/**
+ * What only some kinds of groups have, in Kafka's words, for rows of the tree and what one sees on hovering
+ * over them. Pure.
+ */
 
 import type { Words } from '../base/words.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';

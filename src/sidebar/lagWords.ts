@@ -1,4 +1,6 @@
-/** A group's lag in words: short for rows and links, in sentences for tooltips. Pure: the language comes in. */
+/**
+ * A group's lag in words: short for rows and links, in sentences for tooltips. Pure: the language comes in.
+ */
 
 import type { Words } from '../base/words.ts';
 import { isBeyondEnd, type TotalLag, totalLag } from '../client/groups/lag.ts';

@@ -1,4 +1,7 @@
-/** Rows of topics and partitions: leaders, replicas in sync, offsets, the groups that read them, and the name's mark. Pure. */
+/**
+ * Rows of topics and partitions: leaders, replicas in sync, offsets, the groups that read them, and the
+ * name's mark. Pure.
+ */
 
 import type { Words } from '../base/words.ts';
 import type { PartitionMove } from '../client/adminService.ts';
@@ -260,7 +263,8 @@ function partitionNode(
     id: `partition ${topic}/${partition.partition}`,
     target: { topic, partition: partition.partition },
     view: {
-      // The whole word would leave no room for the numbers in a narrow side bar. While something is wrong, the leader comes first.
+      // The whole word would leave no room for the numbers in a narrow side bar. While something is wrong,
+      // the leader comes first.
       label: `P${partition.partition}`,
       description: joined(health === undefined ? [short, leader] : [leader, word, short]),
       tooltip: [

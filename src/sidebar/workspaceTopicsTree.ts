@@ -1,4 +1,7 @@
-/** The rows of Topics in This Workspace: below each topic who publishes to it and who reads it, by service and file. Pure. */
+/**
+ * The rows of Topics in This Workspace: below each topic who publishes to it and who reads it, by service and
+ * file. Pure.
+ */
 
 import type { Words } from '../base/words.ts';
 import {
@@ -21,7 +24,9 @@ export interface ShownPlace extends TopicPlace {
 
 type Topic = MappedTopic<ShownPlace>;
 
-/** @param isOnCluster whether the connected cluster has a topic; nobody knows of any while none is connected */
+/**
+ * @param isOnCluster whether the connected cluster has a topic; nobody knows of any while none is connected
+ */
 export function workspaceTopicsTree(
   places: readonly ShownPlace[],
   isOnCluster: (topic: string) => boolean,

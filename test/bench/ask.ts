@@ -51,7 +51,11 @@ export function askerOf(address: string): Asker {
   };
 }
 
-/** One request on a connection of its own. @returns undefined when the broker does not answer. @param address `host:port` */
+/**
+ * One request on a connection of its own.
+ * @returns undefined when the broker does not answer.
+ * @param address `host:port`
+ */
 export async function ask<A extends Api>(
   address: string,
   api: A,

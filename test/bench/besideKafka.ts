@@ -1,7 +1,8 @@
 /**
- * Eddy beside Apache Kafka 4.4 on the same machine: three brokers each, topics of three partitions on three replicas,
- * acks=all, and Kafka's own performance tools as the client of both in turn. Kafka runs with the memory and the collector of
- * its start script, its logs in memory where the system offers that. Each figure is a median; the first round only warms up.
+ * Eddy beside Apache Kafka 4.4 on the same machine: three brokers each, topics of three partitions on three
+ * replicas, acks=all, and Kafka's own performance tools as the client of both in turn. Kafka runs with the
+ * memory and the collector of its start script, its logs in memory where the system offers that. Each figure
+ * is a median; the first round only warms up.
  */
 import { createTopicsApi } from '../../src/protocol/messages/createTopics.ts';
 import { deleteTopicsApi } from '../../src/protocol/messages/deleteTopics.ts';
@@ -34,7 +35,10 @@ const javaFlags = [
   ...['-Xms1g', '-Xmx1g', '-XX:+UseG1GC', '-XX:MaxGCPauseMillis=20'],
   ...['-XX:InitiatingHeapOccupancyPercent=35', '-XX:+ExplicitGCInvokesConcurrent'],
 ];
-/** The defaults, where the conformance tests ask for less; what is deleted shall not fill the memory for a minute. */
+/**
+ * The defaults, where the conformance tests ask for less; what is deleted shall not fill the memory for a
+ * minute.
+ */
 const settings = { 'num.network.threads': '3', 'num.io.threads': '8', 'file.delete.delay.ms': '1000' };
 
 const tools = await PerformanceTools.start();

@@ -1,6 +1,7 @@
 /**
- * What an editor pays for the cluster: the extension's size, the worker thread's start, memory at rest and with 100 MB of
- * records on three replicas, and what a producer of the editor's own kind (KafkaJS, acks=all) gets through.
+ * What an editor pays for the cluster: the extension's size, the worker thread's start, memory at rest and
+ * with 100 MB of records on three replicas, and what a producer of the editor's own kind (KafkaJS, acks=all)
+ * gets through.
  */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
 /**
- * How long the cluster does without a leader: from the kill of a partition's leader until another one takes a record
- * at acks=all, and from the kill of the controller until the others name a new one.
+ * How long the cluster does without a leader: from the kill of a partition's leader until another one takes a
+ * record at acks=all, and from the kill of the controller until the others name a new one.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';

@@ -1,8 +1,8 @@
 /**
- * What a test waits for: from nothing until the first message is acknowledged, with a cluster that is new each time. One
- * cluster alone, and four that start at the same time, as parallel tests do; then the last of them counts. Beside Eddy
- * stand the broker that Spring for Apache Kafka brings to tests, and Apache Kafka 4.4, whose start has its folder formatted
- * first. Needs Java 17 and Maven.
+ * What a test waits for: from nothing until the first message is acknowledged, with a cluster that is new
+ * each time. One cluster alone, and four that start at the same time, as parallel tests do; then the last of
+ * them counts. Beside Eddy stand the broker that Spring for Apache Kafka brings to tests, and Apache Kafka
+ * 4.4, whose start has its folder formatted first. Needs Java 17 and Maven.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';

@@ -1,6 +1,6 @@
 /**
- * How long the collector holds a cluster up that has 200,000 live batches: one batch of 1 KB a request, acks=all, three
- * replicas. The product as built, in a process of its own; V8 itself tells its pauses.
+ * How long the collector holds a cluster up that has 200,000 live batches: one batch of 1 KB a request,
+ * acks=all, three replicas. The product as built, in a process of its own; V8 itself tells its pauses.
  */
 import { startEddy } from './processes.ts';
 import { replay } from './replay.ts';

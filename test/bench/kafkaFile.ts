@@ -1,6 +1,7 @@
 /**
- * What a large `.kafka` file costs at a keystroke: its first reading, and an edit in its middle. Each kind of file is measured at
- * 0.5 and at 5 MB, so that time which grows with the square shows as a factor of a hundred where ten is honest.
+ * What a large `.kafka` file costs at a keystroke: its first reading, and an edit in its middle. Each kind of
+ * file is measured at 0.5 and at 5 MB, so that time which grows with the square shows as a factor of a
+ * hundred where ten is honest.
  */
 import { diagnose } from '../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';

@@ -1,6 +1,7 @@
 /**
- * Measures `cli.cjs lint` on large folders, without and with its cache, as a ratio to `rg -c topic` in the same run. Without
- * arguments, it measures long files and generated folders. `EDDY_CLI` names the `cli.cjs` of another build.
+ * Measures `cli.cjs lint` on large folders, without and with its cache, as a ratio to `rg -c topic` in the
+ * same run. Without arguments, it measures long files and generated folders. `EDDY_CLI` names the `cli.cjs`
+ * of another build.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';

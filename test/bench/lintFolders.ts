@@ -1,4 +1,6 @@
-/** Generated folders of the kinds that the linter meets: without Kafka, with a little, and with nothing else. */
+/**
+ * Generated folders of the kinds that the linter meets: without Kafka, with a little, and with nothing else.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

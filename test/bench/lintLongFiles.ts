@@ -1,6 +1,7 @@
 /**
- * `cli.cjs lint` on one long file of each sort, at a length and at ten times that: a cost that grows with the square of the
- * length shows as a factor of a hundred. Time and memory are those of the process, above what it takes for an empty file.
+ * `cli.cjs lint` on one long file of each sort, at a length and at ten times that: a cost that grows with the
+ * square of the length shows as a factor of a hundred. Time and memory are those of the process, above what
+ * it takes for an empty file.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,7 +1,7 @@
 /**
- * What partitions cost while nothing happens in them, for a number of them and for ten times as many, so that a square
- * shows: memory, a record at acks=all beside them, topics made with KafkaJS, and the processor at rest. Each figure comes
- * out of a process of its own.
+ * What partitions cost while nothing happens in them, for a number of them and for ten times as many, so that
+ * a square shows: memory, a record at acks=all beside them, topics made with KafkaJS, and the processor at
+ * rest. Each figure comes out of a process of its own.
  */
 import { spawnSync } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -19,7 +19,10 @@ import { startForBench } from './startForBench.ts';
 type Figures = Readonly<Record<string, number>>;
 
 const sizes = [1_000, 10_000] as const;
-/** As large a part of the heap for new objects as the extension gives its cluster: 48 MiB, which V8 divides by three. */
+/**
+ * As large a part of the heap for new objects as the extension gives its cluster: 48 MiB, which V8 divides by
+ * three.
+ */
 const nodeFlags = ['--max-semi-space-size=16'];
 const rows: readonly (readonly [part: string, what: string, figure: string, unit: string])[] = [
   ['partitions', 'partitions on 3 replicas: live memory above the empty cluster', 'live', 'MiB'],

@@ -1,4 +1,7 @@
-/** Kafka's own performance tools, as functions; `PerformanceTools.java` keeps them warm. Needs Java 17 and Maven. */
+/**
+ * Kafka's own performance tools, as functions; `PerformanceTools.java` keeps them warm. Needs Java 17 and
+ * Maven.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -9,7 +12,9 @@ const source = join(import.meta.dirname, 'PerformanceTools.java');
 
 export interface Produced {
   readonly messagesPerSecond: number;
-  /** Milliseconds from send to acknowledgement, once the connections stand; NaN when nothing was to warm up. */
+  /**
+   * Milliseconds from send to acknowledgement, once the connections stand; NaN when nothing was to warm up.
+   */
   readonly latency: { readonly average: number; readonly p99: number };
 }
 

@@ -1,4 +1,7 @@
-/** Servers as processes of their own, and what they cost: in the client's process nobody could tell whose time it was. */
+/**
+ * Servers as processes of their own, and what they cost: in the client's process nobody could tell whose time
+ * it was.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
@@ -48,7 +51,10 @@ export async function startServer(program: string, args: readonly string[]): Pro
   return { processIds: child.pid === undefined ? [] : [child.pid], ready, printed, end };
 }
 
-/** Eddy's command line as `npm run build` left it: three brokers on free ports, whose addresses follow `ready`. */
+/**
+ * Eddy's command line as `npm run build` left it: three brokers on free ports, whose addresses follow
+ * `ready`.
+ */
 export function startEddy(options: readonly string[] = [], nodeFlags: readonly string[] = []) {
   return startProcess(...nodeFlags, cli, 'broker', '--port', '0', ...options);
 }
@@ -56,7 +62,8 @@ export function startEddy(options: readonly string[] = [], nodeFlags: readonly s
 /** Processor time that the processes have taken so far, in seconds. Linux only. */
 export function cpuSeconds(processIds: readonly number[]): number {
   return sum(processIds, (processId) => {
-    // The name, in brackets, may hold spaces. Time in user and system mode are the twelfth and thirteenth field after it.
+    // The name, in brackets, may hold spaces. Time in user and system mode are the twelfth and thirteenth
+    // field after it.
     const fields = readFileSync(`/proc/${processId}/stat`, 'utf8')
       .replace(/^.*\) /, '')
       .split(' ');

@@ -1,6 +1,6 @@
 /**
- * The least that a server in Node can do: cut a stream into frames and answer each with as many bytes as it is told. What
- * Eddy costs beyond this is Kafka. A process of its own: `rawSocket.ts BYTES`.
+ * The least that a server in Node can do: cut a stream into frames and answer each with as many bytes as it
+ * is told. What Eddy costs beyond this is Kafka. A process of its own: `rawSocket.ts BYTES`.
  */
 import { createServer } from 'node:net';
 import { FrameReader } from '../../src/protocol/frames.ts';

@@ -1,4 +1,6 @@
-/** A client that costs next to nothing: it sends one frame again and again, and only counts what comes back. */
+/**
+ * A client that costs next to nothing: it sends one frame again and again, and only counts what comes back.
+ */
 import { once } from 'node:events';
 import { connect } from 'node:net';
 

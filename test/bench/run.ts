@@ -1,8 +1,8 @@
 /**
- * `npm run bench`: what Eddy costs on this machine, in one table: in the editor, beside a bare Node socket, without a leader,
- * with many partitions and topics, in the collector, in the simulation, in the linter, in large `.kafka` files, and in the terminal.
- * `-- --kafka` sets Apache Kafka 4.4 beside it where that takes Java only. Each script is a process of its own and runs alone
- * as well. Never a test.
+ * `npm run bench`: what Eddy costs on this machine, in one table: in the editor, beside a bare Node socket,
+ * without a leader, with many partitions and topics, in the collector, in the simulation, in the linter, in
+ * large `.kafka` files, and in the terminal. `-- --kafka` sets Apache Kafka 4.4 beside it where that takes
+ * Java only. Each script is a process of its own and runs alone as well. Never a test.
  */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** What a reload of the window costs a cluster in memory: writing it when the window closes, and the start that goes on with it. */
+/**
+ * What a reload of the window costs a cluster in memory: writing it when the window closes, and the start
+ * that goes on with it.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,6 +1,7 @@
 /**
- * How figures are printed: one a row, so that all scripts together make one table. What is compared stands side by side with
- * its ratio; what grows with its input is told for an input and for ten times as much, where a square shows as 100.
+ * How figures are printed: one a row, so that all scripts together make one table. What is compared stands
+ * side by side with its ratio; what grows with its input is told for an input and for ten times as much,
+ * where a square shows as 100.
  */
 
 export const mebibyte = 1024 * 1024;

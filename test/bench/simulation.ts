@@ -1,4 +1,7 @@
-/** How much faster than life the simulation is: seconds of three brokers and their clients in one second of a core. */
+/**
+ * How much faster than life the simulation is: seconds of three brokers and their clients in one second of a
+ * core.
+ */
 import { simulate } from '../simulation/clusterSimulator.ts';
 import { heading, say } from './say.ts';
 

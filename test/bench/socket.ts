@@ -1,7 +1,7 @@
 /**
- * How much of what a Node socket can do is left once it speaks Kafka: requests at acks=all on three replicas beside a server
- * that only cuts its stream into frames. Both have one thread, so what counts is its processor time a request; a clock would
- * also measure the client, and whatever else the machine does.
+ * How much of what a Node socket can do is left once it speaks Kafka: requests at acks=all on three replicas
+ * beside a server that only cuts its stream into frames. Both have one thread, so what counts is its
+ * processor time a request; a clock would also measure the client, and whatever else the machine does.
  */
 import { join } from 'node:path';
 import { cpuSeconds, startEddy, startProcess } from './processes.ts';

@@ -1,4 +1,7 @@
-/** How long a cluster takes to start with 1 GB of stored messages, three replicas each, and how much memory its process takes. */
+/**
+ * How long a cluster takes to start with 1 GB of stored messages, three replicas each, and how much memory
+ * its process takes.
+ */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

@@ -1,6 +1,6 @@
 /**
- * What it costs to read, publish and copy 100,000 messages in the terminal, beside kcat on the same cluster. kcat is written in C
- * and publishes lines as they are; Eddy reads each as a message with headers and a time.
+ * What it costs to read, publish and copy 100,000 messages in the terminal, beside kcat on the same cluster.
+ * kcat is written in C and publishes lines as they are; Eddy reads each as a message with headers and a time.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

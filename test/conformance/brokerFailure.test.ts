@@ -128,7 +128,8 @@ describe('when brokers fail', function () {
     const [coordinator] = await admin.findCoordinator({ keyType: 0, keys: [groupId] });
     assert.ok(coordinator !== undefined);
     await killBroker(coordinator.nodeId);
-    // KafkaJS backs off for many seconds before it looks for the new coordinator; until then it could commit nothing.
+    // KafkaJS backs off for many seconds before it looks for the new coordinator; until then it could commit
+    // nothing.
     let back = false;
     consumer.on(consumer.events.HEARTBEAT, () => {
       back = true;

@@ -70,12 +70,17 @@ export function bootstrapServers(): readonly string[] {
   return addresses;
 }
 
-/** Whether this run started our own cluster: some limits Apache Kafka does not have, or would be slow to reach. */
+/**
+ * Whether this run started our own cluster: some limits Apache Kafka does not have, or would be slow to
+ * reach.
+ */
 export function isOurs(): boolean {
   return child !== undefined && !clusterName().startsWith('apache-kafka');
 }
 
-/** Whether the cluster is Apache Kafka of this release or a later one, e.g. `3.9`; ours speaks as the newest. */
+/**
+ * Whether the cluster is Apache Kafka of this release or a later one, e.g. `3.9`; ours speaks as the newest.
+ */
 export function isSince(release: number): boolean {
   const [, older] = /^apache-kafka-(.*)$/.exec(clusterName()) ?? [];
   return older === undefined || Number(older) >= release;
@@ -122,11 +127,13 @@ export async function crashBrokers(...nodeIds: readonly number[]): Promise<void>
 }
 
 /**
- * Resolves when the crashed brokers have registered again. Metadata cannot show this: after the crash of a majority it still lists
- * their old registrations, and the next controller fences those only after the brokers have restarted.
+ * Resolves when the crashed brokers have registered again. Metadata cannot show this: after the crash of a
+ * majority it still lists their old registrations, and the next controller fences those only after the
+ * brokers have restarted.
  */
 export async function crashedBrokersRegistered(): Promise<void> {
-  // The log has no line for a broker that is fenced and unfenced in one step, so the deadline is not a failure.
+  // The log has no line for a broker that is fenced and unfenced in one step, so the deadline is not a
+  // failure.
   const deadline = Date.now() + registrationTimeoutMs;
   await eventually('new registrations', () => crashed.size === 0 || Date.now() > deadline || undefined);
   crashed.clear();
@@ -156,7 +163,9 @@ export async function startBrokers(...nodeIds: readonly number[]): Promise<void>
   await eventually(`a start of ${nodeIds}`, ask, nodeIds.length * changeTimeoutMs);
 }
 
-/** Cuts a broker of ours off from the others; resolves once no other lists it. It goes on to list them all. */
+/**
+ * Cuts a broker of ours off from the others; resolves once no other lists it. It goes on to list them all.
+ */
 export async function isolateBroker(nodeId: number): Promise<void> {
   const notListed = (view: readonly number[]): boolean => !view.includes(nodeId);
   await command(`isolate ${nodeId}`, (views) => views.filter(notListed).length === views.length - 1);
@@ -167,7 +176,10 @@ export async function healBroker(nodeId: number): Promise<void> {
   await command(`heal ${nodeId}`, (views) => views.every((view) => view.includes(nodeId)));
 }
 
-/** Makes requests of a broker's clients fail; resolves at once. @param fault `Produce NOT_ENOUGH_REPLICAS 1` */
+/**
+ * Makes requests of a broker's clients fail; resolves at once.
+ * @param fault `Produce NOT_ENOUGH_REPLICAS 1`
+ */
 export async function injectFault(nodeId: number, fault: string): Promise<void> {
   parseFault(fault.split(' '));
   await command(`fault ${nodeId} ${fault}`, () => true);

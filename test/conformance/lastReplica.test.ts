@@ -1,6 +1,6 @@
 /**
- * The last replica goes: who may lead then, and what is lost (KIP-966). Only where this run may stop brokers. Two of
- * three down is no majority, so that nobody is fenced until one is back: the tests rely on it.
+ * The last replica goes: who may lead then, and what is lost (KIP-966). Only where this run may stop brokers.
+ * Two of three down is no majority, so that nobody is fenced until one is back: the tests rely on it.
  */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
@@ -112,7 +112,8 @@ describe('when the last replica goes', function () {
   it('an unclean election loses what only the others had, and they cut it off', async () => {
     const topic = await topicOn([2, 3], { 'unclean.leader.election.enable': 'true' });
     await write(topic, 'on both');
-    // One that is stopped is out of the ISR before its last fetch is, and might take along what is to be lost.
+    // One that is stopped is out of the ISR before its last fetch is, and might take along what is to be
+    // lost.
     await killBroker(3);
     await becomes(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
     await write(topic, 'lost');
@@ -168,7 +169,10 @@ describe('when the last replica goes', function () {
     }).catch((error: unknown) => assert.deepEqual(last, roles, String(error)));
   }
 
-  /** Either broker may lead: once broker 2 is in sync, the periodic preferred election can give it the partition. */
+  /**
+   * Either broker may lead: once broker 2 is in sync, the periodic preferred election can give it the
+   * partition.
+   */
   async function bothInSync(topic: string): Promise<void> {
     await becomesOf(
       topic,

@@ -1,7 +1,7 @@
 /**
- * The promise of replication, kept to real clients over sockets: an idempotent producer at acks=all and a group of
- * three go on while every broker, and the active controller once more, is killed and started again in turn. Only
- * where this run may stop brokers.
+ * The promise of replication, kept to real clients over sockets: an idempotent producer at acks=all and a
+ * group of three go on while every broker, and the active controller once more, is killed and started again
+ * in turn. Only where this run may stop brokers.
  */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -73,8 +73,9 @@ async function makeTopic(clean: CleanUp): Promise<string> {
 }
 
 /**
- * Sends everything, a share of it in each round of kills, so that none of them meets an idle producer. One request
- * has one partition: of a request to several leaders, KafkaJS loses or repeats a part when leadership moves between.
+ * Sends everything, a share of it in each round of kills, so that none of them meets an idle producer. One
+ * request has one partition: of a request to several leaders, KafkaJS loses or repeats a part when leadership
+ * moves between.
  */
 async function produceAll(
   producer: Producer,

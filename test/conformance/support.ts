@@ -11,7 +11,9 @@ export function unique(prefix: string): string {
 }
 
 export interface CleanUp {
-  /** Runs after the test, the last one added first; a failure in one does not keep the others from running. */
+  /**
+   * Runs after the test, the last one added first; a failure in one does not keep the others from running.
+   */
   defer(action: () => Promise<unknown>): void;
 }
 

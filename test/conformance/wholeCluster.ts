@@ -1,4 +1,7 @@
-/** Puts a cluster back together after a test that took brokers down: every broker there, every replica in sync. */
+/**
+ * Puts a cluster back together after a test that took brokers down: every broker there, every replica in
+ * sync.
+ */
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { aliveBrokers, bootstrapServers, crashedBrokersRegistered, startBrokers } from './cluster.ts';
 import { connectRaw } from './raw/connection.ts';

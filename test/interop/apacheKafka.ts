@@ -1,7 +1,7 @@
 /**
- * Apache Kafka itself on 127.0.0.1, each node its own Java process, with logs in memory where the system offers that: three
- * nodes of 4.4 unless told. What it answers is the expectation of the conformance tests. Run as a script it obeys the same
- * lines on standard input as our own `broker`.
+ * Apache Kafka itself on 127.0.0.1, each node its own Java process, with logs in memory where the system
+ * offers that: three nodes of 4.4 unless told. What it answers is the expectation of the conformance tests.
+ * Run as a script it obeys the same lines on standard input as our own `broker`.
  */
 import { once } from 'node:events';
 import { rmSync } from 'node:fs';
@@ -173,7 +173,10 @@ async function memoryFolder(): Promise<string> {
   );
 }
 
-/** Arguments: release, then `name=value` of settings. Lines: `kill 1`, `stop 1`, `start 1`, each answered by `done`; the end of input stops everything. */
+/**
+ * Arguments: release, then `name=value` of settings. Lines: `kill 1`, `stop 1`, `start 1`, each answered by
+ * `done`; the end of input stops everything.
+ */
 async function main(): Promise<void> {
   process.once('SIGTERM', () => process.exit(0));
   process.once('SIGINT', () => process.exit(0));

@@ -123,7 +123,10 @@ function structOf(field: KafkaField, definition: KafkaMessage): readonly KafkaFi
   return field.fields ?? definition.commonStructs?.find((struct) => struct.name === name)?.fields;
 }
 
-/** What the field is when nothing is said: Kafka writes defaults as text, as numbers, and leaves most of them out. */
+/**
+ * What the field is when nothing is said: Kafka writes defaults as text, as numbers, and leaves most of them
+ * out.
+ */
 function defaultOf(field: KafkaField, type: string): string {
   const value = field.default;
   // JSON's null says nothing to Kafka's generator, only the word does.

@@ -1,4 +1,7 @@
-/** The Java programs of this folder: compiled once per content into the cache folder, and run with small heaps. */
+/**
+ * The Java programs of this folder: compiled once per content into the cache folder, and run with small
+ * heaps.
+ */
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { type CommandOptions, run } from './clients/command.ts';

@@ -1,6 +1,7 @@
 /**
- * Which nodes a cluster of Apache Kafka consists of, by its release, and how each is configured: 4.4 in KRaft combined mode,
- * 3.9 with a controller on a node of its own, 2.8 with ZooKeeper. All on 127.0.0.1. It starts nothing.
+ * Which nodes a cluster of Apache Kafka consists of, by its release, and how each is configured: 4.4 in KRaft
+ * combined mode, 3.9 with a controller on a node of its own, 2.8 with ZooKeeper. All on 127.0.0.1. It starts
+ * nothing.
  */
 
 export type KafkaRelease = '4.4' | '3.9' | '2.8';

@@ -1,4 +1,6 @@
-/** One node of Apache Kafka (or its ZooKeeper) as a Java process, with a folder of its own that outlives it. */
+/**
+ * One node of Apache Kafka (or its ZooKeeper) as a Java process, with a folder of its own that outlives it.
+ */
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, open, readFile, writeFile } from 'node:fs/promises';

@@ -1,8 +1,8 @@
 /**
- * `npm run test:interop`: our message declarations against Kafka's own, the examples, then the conformance tests and the
- * clients of other languages against Apache Kafka 4.4, then those clients against our cluster, then the
- * explorer's client against older Kafka and its logins. What Apache Kafka does is the expectation, so a test
- * that fails there is wrong. Needs Java 17, Maven and kcat; uses Python and Go where they are.
+ * `npm run test:interop`: our message declarations against Kafka's own, the examples, then the conformance
+ * tests and the clients of other languages against Apache Kafka 4.4, then those clients against our cluster,
+ * then the explorer's client against older Kafka and its logins. What Apache Kafka does is the expectation,
+ * so a test that fails there is wrong. Needs Java 17, Maven and kcat; uses Python and Go where they are.
  */
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -77,8 +77,8 @@ async function protocol(): Promise<Outcome> {
 }
 
 /**
- * A test may be retried twice: other people's clients, and three JVMs on a small machine, set the
- * pace. A run that ends without its summary, or with an exit code that its summary does not explain, has failed.
+ * A test may be retried twice: other people's clients, and three JVMs on a small machine, set the pace. A run
+ * that ends without its summary, or with an exit code that its summary does not explain, has failed.
  */
 async function tests(cluster: string, ...files: readonly string[]): Promise<Outcome> {
   const { code, output } = await node([mocha, '--exit', '--retries', '2', ...files], {

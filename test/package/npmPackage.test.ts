@@ -1,6 +1,6 @@
 /**
- * The npm package as a project gets it: packed, and installed into an empty folder without a registry. Commands and code run
- * there with the Node of the tests and with that of the machine.
+ * The npm package as a project gets it: packed, and installed into an empty folder without a registry.
+ * Commands and code run there with the Node of the tests and with that of the machine.
  */
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
@@ -42,7 +42,8 @@ const typedPrograms = {
 };
 
 describe('the npm package', function () {
-  // npm packs and installs for several seconds of processor time, which takes minutes on an overloaded machine.
+  // npm packs and installs for several seconds of processor time, which takes minutes on an overloaded
+  // machine.
   this.timeout(600_000);
   let folder = '';
   const run = (command: string, args: readonly string[], path = process.env.PATH): string =>

@@ -1,4 +1,7 @@
-/** The cluster that other people's tests hold, from the built bundles. How they are installed, `npmPackage.test.ts` sees. */
+/**
+ * The cluster that other people's tests hold, from the built bundles. How they are installed,
+ * `npmPackage.test.ts` sees.
+ */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync } from 'node:fs';

@@ -11,7 +11,10 @@ export interface Climate {
   readonly strikes: number;
   /** How likely a leader is struck at the very moment at which it has committed something. */
   readonly commitStrikes: number;
-  /** How likely a fault is two leaders of a partition cut off in turn, so that each writes what the other never sees. */
+  /**
+   * How likely a fault is two leaders of a partition cut off in turn, so that each writes what the other
+   * never sees.
+   */
   readonly turns: number;
   /** Replicas of a topic, as far as there are nodes. */
   readonly replicas: number;
@@ -20,8 +23,8 @@ export interface Climate {
   /** `min.insync.replicas` of the topic whose records must survive; of the other one it is 1. */
   readonly minInsyncReplicas: number;
   /**
-   * Whether nodes lose what their disks have not synced. Kafka promises then what at least two in-sync replicas must have,
-   * so that no topic has a `min.insync.replicas` of 1 in such a climate.
+   * Whether nodes lose what their disks have not synced. Kafka promises then what at least two in-sync
+   * replicas must have, so that no topic has a `min.insync.replicas` of 1 in such a climate.
    */
   readonly powerCuts: boolean;
   /** Longest time until the network heals after a fault; when left out, that is left to chance. */
@@ -67,8 +70,8 @@ export function climateOf(seed: number): Climate {
 }
 
 /**
- * For histories with transactions, which take many steps in many places: without a pause between faults hardly one would end. Every
- * fourth keeps its weather all the same.
+ * For histories with transactions, which take many steps in many places: without a pause between faults
+ * hardly one would end. Every fourth keeps its weather all the same.
  */
 export function calmerClimateOf(seed: number): Climate {
   const climate = climateOf(seed);

@@ -1,7 +1,7 @@
 /**
- * Whole clusters under loss, delay, partitions, crashes and restarts, each history a function of its seed. The checkers
- * fail a history that loses an acknowledged record; this file runs one seed of each climate, some seeds with
- * power cuts, and some with little memory. A soak run adds as many extra seeds.
+ * Whole clusters under loss, delay, partitions, crashes and restarts, each history a function of its seed.
+ * The checkers fail a history that loses an acknowledged record; this file runs one seed of each climate,
+ * some seeds with power cuts, and some with little memory. A soak run adds as many extra seeds.
  */
 import assert from 'node:assert/strict';
 import { availableParallelism } from 'node:os';

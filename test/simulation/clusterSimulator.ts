@@ -1,6 +1,6 @@
 /**
- * A whole cluster with its clients in simulated time: nodes with disks that survive, a network that fails, clients
- * that speak the wire, faults, and checkers that look on. The same seed gives the same history.
+ * A whole cluster with its clients in simulated time: nodes with disks that survive, a network that fails,
+ * clients that speak the wire, faults, and checkers that look on. The same seed gives the same history.
  */
 import { createHash } from 'node:crypto';
 import { Cluster } from '../../src/broker/cluster.ts';
@@ -35,7 +35,10 @@ export interface SimulationOptions extends WorkloadExtras {
   readonly seed: number;
   /** Simulated milliseconds with faults; time to recover comes on top. */
   readonly durationMs: number;
-  /** What all logs may hold together; no limit when left out. Segments are small then, so that there is something to drop. */
+  /**
+   * What all logs may hold together; no limit when left out. Segments are small then, so that there is
+   * something to drop.
+   */
   readonly memoryLimitBytes?: number;
 }
 
@@ -54,7 +57,9 @@ export interface SimulationResult {
   readonly elections: number;
   readonly controllers: number;
   readonly generations: number;
-  /** How many pieces of snapshots nodes asked for, because the metadata log no longer had what they needed. */
+  /**
+   * How many pieces of snapshots nodes asked for, because the metadata log no longer had what they needed.
+   */
   readonly snapshotFetches: number;
   /** How often a compacted partition was read from its start to its end. */
   readonly replays: number;

@@ -1,4 +1,7 @@
-/** A group of the new protocol under loss, crashes and partitions: a partition has one owner, and no record is left out. */
+/**
+ * A group of the new protocol under loss, crashes and partitions: a partition has one owner, and no record is
+ * left out.
+ */
 import assert from 'node:assert/strict';
 import { itKeepsEveryPromise } from './keptPromises.ts';
 

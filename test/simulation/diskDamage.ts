@@ -1,6 +1,7 @@
 /**
- * What happens to files while the process that has all nodes is down: bits flip, files are cut off or gone, whole directories are lost.
- * Of each partition, and of the metadata, one copy that has everything stays whole: what it has must never be lost.
+ * What happens to files while the process that has all nodes is down: bits flip, files are cut off or gone,
+ * whole directories are lost. Of each partition, and of the metadata, one copy that has everything stays
+ * whole: what it has must never be lost.
  */
 import type { Cluster } from '../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
@@ -57,8 +58,9 @@ function directoryOf(path: string): string {
 export type SparedCopies = ReadonlyMap<string, number>;
 
 /**
- * For each partition one in sync that has all that any other replica has, and whose metadata log goes furthest. What only one log
- * has, not yet committed, would leave a gap with it, or be there without what came before.
+ * For each partition one in sync that has all that any other replica has, and whose metadata log goes
+ * furthest. What only one log has, not yet committed, would leave a gap with it, or be there without what
+ * came before.
  */
 export function sparedCopies({ cluster, image, random }: DamageHost): SparedCopies {
   const spared = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * What a person sees who isolates a broker or slows it down, in simulated time and with the timeouts of the embedded
- * cluster: what is acknowledged by all survives, what an isolated leader took alone does not.
+ * What a person sees who isolates a broker or slows it down, in simulated time and with the timeouts of the
+ * embedded cluster: what is acknowledged by all survives, what an isolated leader took alone does not.
  */
 import assert from 'node:assert/strict';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';

@@ -1,7 +1,8 @@
 /**
- * What goes wrong in a simulation, and when, by the seed: crashes, power cuts, controlled stops, restarts, partitions of
- * the network, bad weather, slow nodes and disks, broken and stalled client connections, jumps of the clock. The nodes
- * have one clock, that of their process, and it never goes back: neither is it made to here.
+ * What goes wrong in a simulation, and when, by the seed: crashes, power cuts, controlled stops, restarts,
+ * partitions of the network, bad weather, slow nodes and disks, broken and stalled client connections, jumps
+ * of the clock. The nodes have one clock, that of their process, and it never goes back: neither is it made
+ * to here.
  */
 import type { Cluster } from '../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../src/broker/controller/metadataImage.ts';
@@ -140,8 +141,8 @@ export class Faults {
   }
 
   /**
-   * Replication survives that one node loses something, not that others crash while it may still lead; nor that they stop: who is
-   * not answered when it registers again cannot prove that it had stopped.
+   * Replication survives that one node loses something, not that others crash while it may still lead; nor
+   * that they stop: who is not answered when it registers again cannot prove that it had stopped.
    */
   #isNeeded(nodeId: number): boolean {
     return (this.#host.powerCuts.atStake ?? nodeId) !== nodeId;
@@ -155,7 +156,8 @@ export class Faults {
 
   /**
    * All nodes live in one process: it ends, in order or not, files are damaged, and it starts again.
-   * @returns false while a replica is believed that has lost something: who leads next hangs on who else is there
+   * @returns false while a replica is believed that has lost something: who leads next hangs on who else is
+   * there
    */
   #restartProcess(disks: SimulatedDisks): boolean {
     const { cluster, clients, network, powerCuts } = this.#host;
@@ -200,8 +202,8 @@ export class Faults {
   }
 
   /**
-   * A leader is cut off until another has taken over, then that one, while the first one comes back: both have gone on
-   * writing what nobody else has, and neither has heard of the other.
+   * A leader is cut off until another has taken over, then that one, while the first one comes back: both
+   * have gone on writing what nobody else has, and neither has heard of the other.
    */
   #cutOffInTurn(): void {
     const leader = this.#host.leader();

@@ -1,6 +1,6 @@
 /**
- * Runs many histories over the cores of this machine. A history is a function of its seed alone: how many threads
- * there are, and which of them runs it, changes nothing but the time.
+ * Runs many histories over the cores of this machine. A history is a function of its seed alone: how many
+ * threads there are, and which of them runs it, changes nothing but the time.
  */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
@@ -8,8 +8,8 @@ import type { SimulationOptions, SimulationResult } from './clusterSimulator.ts'
 import type { Mutation } from './mutations/installMutation.ts';
 
 /**
- * The first of the extra seeds, which run in addition to the seeds that a test lists. They run only in `npm run test:soak`, which
- * always uses the same ones, and with `EDDY_SEED=N`.
+ * The first of the extra seeds, which run in addition to the seeds that a test lists. They run only in
+ * `npm run test:soak`, which always uses the same ones, and with `EDDY_SEED=N`.
  */
 export const firstExtraSeed = Number(process.env.EDDY_SEED ?? 1_000);
 export const runsExtraSeeds = process.env.EDDY_SOAK === '1' || process.env.EDDY_SEED !== undefined;

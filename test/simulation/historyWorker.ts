@@ -1,6 +1,6 @@
 /**
- * A thread that runs histories one after the other, as it is asked. With a mutation it runs them on sources that have
- * that mistake in them, so the simulator must be imported only after the mistake has been made.
+ * A thread that runs histories one after the other, as it is asked. With a mutation it runs them on sources
+ * that have that mistake in them, so the simulator must be imported only after the mistake has been made.
  */
 import { parentPort, workerData } from 'node:worker_threads';
 import type { History, HistoryOutcome, WorkerOptions } from './histories.ts';

@@ -1,6 +1,7 @@
 /**
- * The simulation can fail: deliberate mistakes in the sources are found. Every mutation must apply; one that no seed was
- * found for yet is shown as pending. Some are made again here, `npm run simulate:mutations` makes them all.
+ * The simulation can fail: deliberate mistakes in the sources are found. Every mutation must apply; one that
+ * no seed was found for yet is shown as pending. Some are made again here, `npm run simulate:mutations` makes
+ * them all.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Takes messages between nodes through their bytes, so that no node gets at the objects or the records of another. */
+/**
+ * Takes messages between nodes through their bytes, so that no node gets at the objects or the records of
+ * another.
+ */
 import type { Carrier } from '../../src/broker/peers.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../../src/protocol/schema.ts';
 

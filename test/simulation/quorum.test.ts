@@ -1,4 +1,7 @@
-/** Many seeded histories of quorums of three and five nodes under faults. A failure names the command that replays it. */
+/**
+ * Many seeded histories of quorums of three and five nodes under faults. A failure names the command that
+ * replays it.
+ */
 import assert from 'node:assert/strict';
 import { type QuorumSimulationResult, simulateQuorum } from './quorumSimulator.ts';
 

@@ -119,7 +119,10 @@ export class QuorumChecker {
     return `${life.delivered} ${life.digest}`;
   }
 
-  /** A snapshot holds exactly what others have delivered up to its end, is of that epoch, and takes nobody back. */
+  /**
+   * A snapshot holds exactly what others have delivered up to its end, is of that epoch, and takes nobody
+   * back.
+   */
   loads(life: Life, { offset, epoch, bytes }: Snapshot, state: string): void {
     const [delivered, digest = ''] = state.split(' ');
     const count = Number(delivered);

@@ -1,6 +1,7 @@
 /**
- * What a person would watch a quorum do, over the production network that takes no time: a cold start, a killed
- * or departing leader, a node or a leader cut off and coming back. Every bound is a multiple of a Kafka timeout.
+ * What a person would watch a quorum do, over the production network that takes no time: a cold start, a
+ * killed or departing leader, a node or a leader cut off and coming back. Every bound is a multiple of a
+ * Kafka timeout.
  */
 import assert from 'node:assert/strict';
 import { Log } from '../../src/broker/log/log.ts';

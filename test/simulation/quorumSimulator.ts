@@ -54,7 +54,10 @@ interface Climate {
   readonly faultInterval: number;
   /** How likely a new leader is struck in its first moments, which are the dangerous ones. */
   readonly strikes: number;
-  /** Less than a batch: one batch a fetch, so that followers stop at every offset; and a snapshot in many pieces. */
+  /**
+   * Less than a batch: one batch a fetch, so that followers stop at every offset; and a snapshot in many
+   * pieces.
+   */
   readonly fetchMaxBytes: number;
 }
 
@@ -73,7 +76,10 @@ const snapshotRate = 0.1;
 /** So little that followers which were away for a while need the snapshot. */
 const retention = { bytes: 500, ms: -1 };
 const segmentBytes = 150;
-/** After the last fault a quorum must have elected a leader, and then committed, within this many fetch timeouts each. */
+/**
+ * After the last fault a quorum must have elected a leader, and then committed, within this many fetch
+ * timeouts each.
+ */
 const recovery = 16;
 
 /** Runs one history. @throws SafetyViolation, InvariantError, or an Error when the quorum does not recover */
@@ -134,7 +140,10 @@ class QuorumSimulator {
     };
   }
 
-  /** Faults stop. A majority alone soon elects and commits; then, with everyone back, all have delivered everything. */
+  /**
+   * Faults stop. A majority alone soon elects and commits; then, with everyone back, all have delivered
+   * everything.
+   */
   #recover(): void {
     this.#calm = true;
     this.#heal();
@@ -334,7 +343,9 @@ class QuorumSimulator {
     else this.#part([machine]);
   }
 
-  /** Down and up at once, just after it voted or was elected: whatever it did not save, it may now do again. */
+  /**
+   * Down and up at once, just after it voted or was elected: whatever it did not save, it may now do again.
+   */
   #blink(machine: Machine): void {
     if (this.#calm || machine.node === undefined) return;
     this.#note(`blink ${machine.id}`);

@@ -1,4 +1,7 @@
-/** Takes a quorum message through its bytes in Kafka's newest version, so that no field lives only in our objects. */
+/**
+ * Takes a quorum message through its bytes in Kafka's newest version, so that no field lives only in our
+ * objects.
+ */
 import type { QuorumApi, QuorumRequest, QuorumResponse } from '../../src/broker/quorum/messages.ts';
 import { beginQuorumEpochApi } from '../../src/protocol/messages/beginQuorumEpoch.ts';
 import { endQuorumEpochApi } from '../../src/protocol/messages/endQuorumEpoch.ts';

@@ -1,4 +1,7 @@
-/** What a person sees who starts a cluster again that was kept on disk, in simulated time and with the embedded cluster's configs. */
+/**
+ * What a person sees who starts a cluster again that was kept on disk, in simulated time and with the
+ * embedded cluster's configs.
+ */
 import assert from 'node:assert/strict';
 import { developmentConfigs } from '../../src/server/hosting.ts';
 import { TestCluster } from '../unit/broker/testCluster.ts';

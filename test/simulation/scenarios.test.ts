@@ -1,6 +1,6 @@
 /**
- * Golden transcripts: each file in `scenarios/` tells what a cluster does, command by command, and must still be what it
- * does. `EDDY_REWRITE=1` writes them anew, for a person to review as a diff.
+ * Golden transcripts: each file in `scenarios/` tells what a cluster does, command by command, and must still
+ * be what it does. `EDDY_REWRITE=1` writes them anew, for a person to review as a diff.
  */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';

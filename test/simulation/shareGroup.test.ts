@@ -1,4 +1,7 @@
-/** A share group under loss, crashes and partitions: no record is lost, had by two at once, or had again once it was accepted. */
+/**
+ * A share group under loss, crashes and partitions: no record is lost, had by two at once, or had again once
+ * it was accepted.
+ */
 import assert from 'node:assert/strict';
 import { itKeepsEveryPromise } from './keptPromises.ts';
 

@@ -1,10 +1,11 @@
 /**
- * The files of one node on a disk that takes its time: what the node does is done at once for a process that comes after it,
- * as in the system's cache, and is there after a power cut only once the disk has synced it.
+ * The files of one node on a disk that takes its time: what the node does is done at once for a process that
+ * comes after it, as in the system's cache, and is there after a power cut only once the disk has synced it.
  *
- * It is as strict as Kafka is with itself: what happens in the metadata log's directory, the vote among it, is synced at once,
- * because a voter answers only for what it cannot lose (KafkaRaftClient flushes first). The product promises that with
- * `flush=always`; with `flush=os` it has it from the system, for as long as that lives. Records are synced when it suits the disk, as in Kafka: replication covers them.
+ * It is as strict as Kafka is with itself: what happens in the metadata log's directory, the vote among it,
+ * is synced at once, because a voter answers only for what it cannot lose (KafkaRaftClient flushes first).
+ * The product promises that with `flush=always`; with `flush=os` it has it from the system, for as long as
+ * that lives. Records are synced when it suits the disk, as in Kafka: replication covers them.
  */
 import { metadataDirectory } from '../../src/broker/storage/nodeDirectory.ts';
 import { cleanShutdownName, metaPropertiesName } from '../../src/broker/storage/nodeFiles.ts';
@@ -69,7 +70,8 @@ export class SimulatedDisk {
   }
 
   /**
-   * What is not synced is lost but for a first part of each lane, and the append in which that ends may be torn.
+   * What is not synced is lost but for a first part of each lane, and the append in which that ends may be
+   * torn.
    * @returns how many operations were lost
    */
   cutPower(): number {
@@ -95,7 +97,10 @@ export class SimulatedDisk {
     return lost;
   }
 
-  /** Something happens to the files while no process uses them. What a dead one has written is there, synced or not. */
+  /**
+   * Something happens to the files while no process uses them. What a dead one has written is there, synced
+   * or not.
+   */
   damage(harm: (files: Map<string, Buffer>) => void): void {
     this.#openings += 1;
     this.#syncAll();
@@ -172,7 +177,10 @@ export class SimulatedDisk {
     for (const operation of this.#unsynced.splice(0)) operation.perform(this.#synced, operation.at);
   }
 
-  /** A first part of the bytes, or all of them with zeros for the rest: the file grew before its contents were written. */
+  /**
+   * A first part of the bytes, or all of them with zeros for the rest: the file grew before its contents were
+   * written.
+   */
   #tear(bytes: Buffer): Buffer {
     const kept = this.#below(bytes.length);
     if (this.#below(2) === 0) return bytes.subarray(0, kept);

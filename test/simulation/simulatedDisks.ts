@@ -1,6 +1,7 @@
 /**
- * The disks of all nodes of a simulated cluster: each start reads its files by the real recovery, after whatever end there was.
- * Their memory is counted as that of one process, and what a dead process held is free.
+ * The disks of all nodes of a simulated cluster: each start reads its files by the real recovery, after
+ * whatever end there was. Their memory is counted as that of one process, and what a dead process held is
+ * free.
  */
 import type { Disk } from '../../src/broker/disk.ts';
 import { LogMemory } from '../../src/broker/log/logMemory.ts';
@@ -36,7 +37,9 @@ export class SimulatedDisks {
     );
   }
 
-  /** The process that has all nodes is down. They start together, each from what its files are after `harm`. */
+  /**
+   * The process that has all nodes is down. They start together, each from what its files are after `harm`.
+   */
   reopenAll(harm: (nodeId: number, files: Map<string, Buffer>) => void): void {
     for (const [nodeId, { files }] of this.#disks) files.damage((found) => harm(nodeId, found));
     this.#recovered = new Map(recoverDisks([...this.#disks.keys()].map((nodeId) => this.#recovery(nodeId))));

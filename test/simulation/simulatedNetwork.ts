@@ -1,6 +1,6 @@
 /**
- * The network between nodes in simulated time: it delays, reorders and loses messages and parts nodes from each
- * other, all by the seed. A node always reaches itself.
+ * The network between nodes in simulated time: it delays, reorders and loses messages and parts nodes from
+ * each other, all by the seed. A node always reaches itself.
  */
 import type { Network } from '../../src/broker/network.ts';
 
@@ -23,7 +23,10 @@ export interface Weather {
 
 export const fairWeather: Weather = { loss: 0, maxDelay: 3, stray: 0 };
 
-/** Below the time limits of requests between nodes (2 s): a connection that has failed brings nothing any more. */
+/**
+ * Below the time limits of requests between nodes (2 s): a connection that has failed brings nothing any
+ * more.
+ */
 const longestStray = 1_500;
 /** More messages than this in one millisecond is a conversation that never ends. */
 const tooManyAtOnce = 100_000;

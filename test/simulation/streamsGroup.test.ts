@@ -1,4 +1,7 @@
-/** An application of Kafka Streams under loss, crashes and partitions: a task has one owner, and no record is left out. */
+/**
+ * An application of Kafka Streams under loss, crashes and partitions: a task has one owner, and no record is
+ * left out.
+ */
 import assert from 'node:assert/strict';
 import { itKeepsEveryPromise } from './keptPromises.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Producers with transactions under loss, crashes and partitions: each transaction is whole or absent, and its offsets count with it. A
- * chain that reads, processes and writes gives every message exactly one result.
+ * Producers with transactions under loss, crashes and partitions: each transaction is whole or absent, and
+ * its offsets count with it. A chain that reads, processes and writes gives every message exactly one result.
  */
 import assert from 'node:assert/strict';
 import { itKeepsEveryPromise } from './keptPromises.ts';

@@ -1,4 +1,7 @@
-/** What the tests of stored data ask a cluster: single requests on connections of their own, until they are answered well. */
+/**
+ * What the tests of stored data ask a cluster: single requests on connections of their own, until they are
+ * answered well.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { apiVersionsApi } from '../../src/protocol/messages/apiVersions.ts';

@@ -1,6 +1,7 @@
 /**
- * `node test/storedData/write.ts format-1` writes what a later Eddy must open: a small cluster in today's data format after a
- * clean stop, and the same after a crash, each as one packed file. `contents.ts` says what is in them.
+ * `node test/storedData/write.ts format-1` writes what a later Eddy must open: a small cluster in today's
+ * data format after a clean stop, and the same after a crash, each as one packed file. `contents.ts` says
+ * what is in them.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Links in the documents lead somewhere, in the repository and on the extension's page, and README stays short. */
+/**
+ * Links in the documents lead somewhere, in the repository and on the extension's page, and README stays
+ * short.
+ */
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

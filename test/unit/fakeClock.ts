@@ -1,12 +1,20 @@
-/** A fake clock for unit tests: `Date`, `performance.now`, timeouts and intervals move only when the test advances them. */
+/**
+ * A fake clock for unit tests: `Date`, `performance.now`, timeouts and intervals move only when the test
+ * advances them.
+ */
 import { syncBuiltinESMExports } from 'node:module';
 import { mock } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
 export interface FakeClock {
-  /** Advances the time by one millisecond per turn of the event loop, so that promises settle between timers. */
+  /**
+   * Advances the time by one millisecond per turn of the event loop, so that promises settle between timers.
+   */
   advance(durationMs: number): Promise<void>;
-  /** Advances the time until the condition holds. The limit is real time, because the condition may need real I/O. */
+  /**
+   * Advances the time until the condition holds. The limit is real time, because the condition may need real
+   * I/O.
+   */
   advanceUntil(condition: () => boolean): Promise<void>;
 }
 
@@ -28,7 +36,8 @@ export function useFakeClock(): FakeClock {
     syncBuiltinESMExports();
   });
 
-  // Added late, so that it runs after the suite's own hooks: timers that they start must not reach the next test.
+  // Added late, so that it runs after the suite's own hooks: timers that they start must not reach the next
+  // test.
   before(function () {
     this.test?.parent?.afterEach(() => {
       mock.timers.reset();

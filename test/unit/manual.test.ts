@@ -1,4 +1,7 @@
-/** What the manual names is there: settings with their defaults, options of the command line, keys, and texts of the product. */
+/**
+ * What the manual names is there: settings with their defaults, options of the command line, keys, and texts
+ * of the product.
+ */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -118,7 +118,10 @@ function countWords({ counts: { leads, follows, out } }: TopicChips, strings: Pa
     .join(', ');
 }
 
-/** Never by colour alone: the leader is filled and says so, who is out of sync is dashed, who is off is dotted. */
+/**
+ * Never by colour alone: the leader is filled and says so, who is out of sync is dashed, who is off is
+ * dotted.
+ */
 export function chip(partition: number, role: ReplicaRole, strings: PanelStrings): TemplateResult {
   const words = {
     leads: strings.legendLeader,

@@ -1,4 +1,7 @@
-/** What a person can do in the Cluster view: each function changes the state and tells the host. It renders nothing. */
+/**
+ * What a person can do in the Cluster view: each function changes the state and tells the host. It renders
+ * nothing.
+ */
 import type { BrokerAction } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';

@@ -1,5 +1,6 @@
 /**
- * A timeline out of events: what follows from a cause stands under it, in the order in which it came; the newest cause first. Pure.
+ * A timeline out of events: what follows from a cause stands under it, in the order in which it came; the
+ * newest cause first. Pure.
  */
 import type { ClusterEvent } from '../../src/dashboard/panelProtocol.ts';
 

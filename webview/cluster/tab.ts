@@ -1,4 +1,7 @@
-/** The Cluster view as the frame sees it: quorum, broker cards, timeline and requests, its status line and keys. */
+/**
+ * The Cluster view as the frame sees it: quorum, broker cards, timeline and requests, its status line and
+ * keys.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { fill } from '../../src/base/localizer.ts';

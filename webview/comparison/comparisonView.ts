@@ -1,4 +1,7 @@
-/** The same fault with KRaft and with ZooKeeper: two lanes on one time axis, and a table that says what happens in them. */
+/**
+ * The same fault with KRaft and with ZooKeeper: two lanes on one time axis, and a table that says what
+ * happens in them.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
 import { fill } from '../../src/base/localizer.ts';

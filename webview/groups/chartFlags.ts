@@ -1,7 +1,7 @@
 /**
- * What happened to the group and to brokers, as flags on the chart: a line each, and words where they cover no others.
- * What lies closer together than one can point at shares a flag, with a count; the title tells all of it, and a list
- * beside the chart tells it to those who do not see it.
+ * What happened to the group and to brokers, as flags on the chart: a line each, and words where they cover
+ * no others. What lies closer together than one can point at shares a flag, with a count; the title tells all
+ * of it, and a list beside the chart tells it to those who do not see it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';
@@ -74,8 +74,8 @@ export function flagLines(events: readonly GroupEvent[], frame: Frame): readonly
 }
 
 /**
- * Where each flag and its words stand, for labels given oldest first: to the right of the line, to the left where that
- * is taken or past the edge, a row lower where neither is free. The newer ones choose first.
+ * Where each flag and its words stand, for labels given oldest first: to the right of the line, to the left
+ * where that is taken or past the edge, a row lower where neither is free. The newer ones choose first.
  */
 export function layOut(labels: readonly Label[], width: number): readonly Flag[] {
   const taken: { readonly row: number; readonly from: number; readonly to: number }[] = [];

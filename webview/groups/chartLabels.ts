@@ -1,6 +1,6 @@
 /**
- * What is read on the chart, as HTML over the canvas: ticks, times, markers; flags are in `chartFlags.ts`. Placed in percent of the
- * plot, so that a resize moves nothing that is wrong.
+ * What is read on the chart, as HTML over the canvas: ticks, times, markers; flags are in `chartFlags.ts`.
+ * Placed in percent of the plot, so that a resize moves nothing that is wrong.
  */
 import { html, type TemplateResult } from 'lit-html';
 import { mark } from '../marks.ts';

@@ -1,6 +1,6 @@
 /**
- * The consumers of the group: those with partitions first, the idle ones apart, dashed, with the sentence that
- * says why. Each keeps its place by name. Practice consumers are slowed and killed here.
+ * The consumers of the group: those with partitions first, the idle ones apart, dashed, with the sentence
+ * that says why. Each keeps its place by name. Practice consumers are slowed and killed here.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';

@@ -1,4 +1,7 @@
-/** The state of a group in words: what is known of it while its coordinator is silent is from earlier, and never green. */
+/**
+ * The state of a group in words: what is known of it while its coordinator is silent is from earlier, and
+ * never green.
+ */
 import { html, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';

@@ -1,6 +1,7 @@
 /**
- * Lag, in messages or in seconds, over the last minutes and the rates below it, on one time axis. The canvas draws lines; everything
- * that is read is HTML over it. One cursor, moved by pointer or arrow keys; its values stand in the header.
+ * Lag, in messages or in seconds, over the last minutes and the rates below it, on one time axis. The canvas
+ * draws lines; everything that is read is HTML over it. One cursor, moved by pointer or arrow keys; its
+ * values stand in the header.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';

@@ -86,7 +86,10 @@ export function sentenceOf(
   }
 }
 
-/** A share group commits nothing, and all of its consumers may read a partition. undefined where that makes no difference. */
+/**
+ * A share group commits nothing, and all of its consumers may read a partition. undefined where that makes no
+ * difference.
+ */
 function queueSentence(reading: Reading, strings: PanelStrings, numbers: Numbers): Sentence | undefined {
   switch (reading.kind) {
     case 'neverCommitted':

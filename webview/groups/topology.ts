@@ -1,4 +1,7 @@
-/** What an application of Kafka Streams is made of: each subtopology with the topics that it reads, and the internal ones behind it. */
+/**
+ * What an application of Kafka Streams is made of: each subtopology with the topics that it reads, and the
+ * internal ones behind it.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupSnapshot, PanelStrings, SubtopologyRow } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';

@@ -1,4 +1,7 @@
-/** The Learn view in the browser: draws the page that the host sends, and says which button was pressed. Built as `learn.js`. */
+/**
+ * The Learn view in the browser: draws the page that the host sends, and says which button was pressed. Built
+ * as `learn.js`.
+ */
 import '../language.ts';
 import './learn.css';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
@@ -89,7 +92,8 @@ function noticeOf({ text, button: act }: Notice): TemplateResult {
 }
 
 function button({ label, request }: Button, appearance: 'primary' | 'secondary'): TemplateResult {
-  // The next step's button stands where the last one was: the second half of a double click is not meant for it.
+  // The next step's button stands where the last one was: the second half of a double click is not meant for
+  // it.
   const press = (): void => {
     if (performance.now() - openedAt > doubleClickMs) api.postMessage(request);
   };

@@ -1,4 +1,6 @@
-/** Which buckets of a histogram a stretch of time selects, and how keys and the pointer move its edges. Pure. */
+/**
+ * Which buckets of a histogram a stretch of time selects, and how keys and the pointer move its edges. Pure.
+ */
 import type { Histogram, TimeRange } from '../../src/dashboard/panelProtocol.ts';
 
 /** The first bucket selected, and the one after the last. */

@@ -1,6 +1,6 @@
 /**
- * Many lines of fixed height of which only those in view are in the page. Lines of a huge value are made in the background, a few
- * milliseconds at a time.
+ * Many lines of fixed height of which only those in view are in the page. Lines of a huge value are made in
+ * the background, a few milliseconds at a time.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';

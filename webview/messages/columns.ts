@@ -19,7 +19,10 @@ const gap = 12;
 /** Of a column that was added, as below. */
 const addedSize = 9;
 
-/** As they are until a person changes them, in sizes of the editor's font; records of several days show their date. */
+/**
+ * As they are until a person changes them, in sizes of the editor's font; records of several days show their
+ * date.
+ */
 function defaults(day: boolean): Readonly<Record<FixedColumn, number>> {
   return { time: day ? 11.4 : 7.7, partition: 2, offset: 5, key: 9, size: 5 };
 }

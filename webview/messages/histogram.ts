@@ -1,6 +1,6 @@
 /**
- * Records over time, above the list, with a brush over what the list holds. Moving the brush reads that time. The numbers come
- * from offsets: nothing is read for them.
+ * Records over time, above the list, with a brush over what the list holds. Moving the brush reads that time.
+ * The numbers come from offsets: nothing is read for them.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';
@@ -180,7 +180,10 @@ function drag(event: PointerEvent, histogram: Histogram): void {
   );
 }
 
-/** Where the edge that is not being moved stands, as a share of the width; a little inside, so that rounding keeps it. */
+/**
+ * Where the edge that is not being moved stands, as a share of the width; a little inside, so that rounding
+ * keeps it.
+ */
 function otherEdge(grabbed: Element, left: number, width: number): number {
   const brush = grabbed.parentElement?.getBoundingClientRect();
   const isFrom = grabbed.classList.contains('from');

@@ -1,6 +1,7 @@
 /**
- * The records as a virtual grid: only the rows in view are in the page, however many there are. The newest is row 0. The host
- * tells the rows around those in view; one that is not known yet is an empty line for a moment.
+ * The records as a virtual grid: only the rows in view are in the page, however many there are. The newest is
+ * row 0. The host tells the rows around those in view; one that is not known yet is an empty line for a
+ * moment.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';

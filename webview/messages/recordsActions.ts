@@ -1,4 +1,7 @@
-/** What a person can do in the Messages view: each function changes the state and tells the host. It renders nothing. */
+/**
+ * What a person can do in the Messages view: each function changes the state and tells the host. It renders
+ * nothing.
+ */
 import { computed, effect } from '@preact/signals-core';
 import type {
   MessagesStart,
@@ -43,7 +46,9 @@ export const recordsModel: ViewModel = {
   },
 };
 
-/** Reads something else; what is left out stays, but partitions, an offset and a time end with their topic. */
+/**
+ * Reads something else; what is left out stays, but partitions, an offset and a time end with their topic.
+ */
 export function read(change: Partial<RecordsQuery>): void {
   const before = state.query.value;
   const isOther = change.topic !== undefined && change.topic !== before.topic;
@@ -318,7 +323,10 @@ function take(message: PanelNews): void {
 /** Where the selected record stood last; messages from before the selection know nothing of it. */
 let placed: RecordsState['selected'] = null;
 
-/** Rows that came at the moment of the selection, or that another filter shows, move the list and not the selected row. */
+/**
+ * Rows that came at the moment of the selection, or that another filter shows, move the list and not the
+ * selected row.
+ */
 function keepInPlace(): void {
   const now = state.records.value?.selected ?? null;
   if (now === null || placed === null || now.index < 0) {
@@ -332,7 +340,10 @@ function keepInPlace(): void {
   }
 }
 
-/** Says what to read and to show; from then on the filter as it is typed, and the rows as the list is scrolled. */
+/**
+ * Says what to read and to show; from then on the filter as it is typed, and the rows as the list is
+ * scrolled.
+ */
 function begin(): void {
   if (isKnown(state.query.value.from)) {
     post({ type: 'readRecords', query: state.query.value });

@@ -1,4 +1,6 @@
-/** The status line of the Messages view: how much is shown of what was read, and why the list stands still. */
+/**
+ * The status line of the Messages view: how much is shown of what was read, and why the list stands still.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsResult, RecordsState } from '../../src/dashboard/panelProtocol.ts';

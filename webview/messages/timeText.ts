@@ -3,7 +3,10 @@ import { parseTimeAgo } from '../../src/base/duration.ts';
 import { momentOf, partsOf } from '../timeZone.ts';
 import { clock } from '../words.ts';
 
-/** `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ago), or milliseconds since the epoch; undefined for anything else. */
+/**
+ * `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ago), or milliseconds since the epoch; undefined for
+ * anything else.
+ */
 export function parseTime(text: string, now: number): number | undefined {
   const trimmed = text.trim();
   const past = parseTimeAgo(trimmed, now);

@@ -1,4 +1,6 @@
-/** What to read and what of it to show: topic, start, partitions, filter, and beside them pause and export. */
+/**
+ * What to read and what of it to show: topic, start, partitions, filter, and beside them pause and export.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { fill } from '../../src/base/localizer.ts';

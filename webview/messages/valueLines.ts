@@ -1,6 +1,6 @@
 /**
- * A value as numbered lines: as it is, or JSON set out so that it can be read. Lines come one at a time, so that who shows a
- * huge value can stop in between. Pure.
+ * A value as numbered lines: as it is, or JSON set out so that it can be read. Lines come one at a time, so
+ * that who shows a huge value can stop in between. Pure.
  */
 import type { Token } from '../token.ts';
 
@@ -26,7 +26,10 @@ export function* rawLines(text: string): Generator<Line> {
   }
 }
 
-/** JSON with a line for each item. It takes what is cut off or not quite JSON as it comes, and changes no digit. */
+/**
+ * JSON with a line for each item. It takes what is cut off or not quite JSON as it comes, and changes no
+ * digit.
+ */
 export function* prettyLines(text: string): Generator<Line> {
   const lexer = new Lexer(text);
   let number = 1;

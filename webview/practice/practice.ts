@@ -113,7 +113,10 @@ function wordsOf(input: PracticeBarInput, own: number): TemplateResult {
   return html`<span class="muted cut grow" title=${words}>${words}</span>`;
 }
 
-/** Kafka's own words, as in `group.protocol`. Where the cluster does not serve the new one, the control says why. */
+/**
+ * Kafka's own words, as in `group.protocol`. Where the cluster does not serve the new one, the control says
+ * why.
+ */
 function protocolDropdown({ strings, running, protocol, support, target }: PracticeBarInput): TemplateResult {
   const isServed = support === 'served';
   const why = support === 'off' ? strings.protocolOff : support === 'absent' ? strings.protocolAbsent : '';

@@ -1,4 +1,7 @@
-/** In which form a key, a value or a header is written: the formats of `.kafka` files, and what says that there are no bytes. Pure. */
+/**
+ * In which form a key, a value or a header is written: the formats of `.kafka` files, and what says that
+ * there are no bytes. Pure.
+ */
 
 /** As `src/kafkaFile/producerText.ts` and `jsonPragmas.ts` have them. */
 export const emptyFormat = 'empty';

@@ -1,6 +1,6 @@
 /**
- * The host keeps a large value while the page is hidden or closed. It gets it in parts: all at once would hold the page up, and so
- * would the page's own state.
+ * The host keeps a large value while the page is hidden or closed. It gets it in parts: all at once would
+ * hold the page up, and so would the page's own state.
  */
 import { effect } from '@preact/signals-core';
 import { post } from '../host.ts';

@@ -1,6 +1,6 @@
 /**
- * Values that are too long for a text field: the browser takes its time for each of their lines. Such a value is kept and sent
- * whole, and its beginning is shown. Pure.
+ * Values that are too long for a text field: the browser takes its time for each of their lines. Such a value
+ * is kept and sent whole, and its beginning is shown. Pure.
  */
 
 const longestEdited = 64 * 1024;

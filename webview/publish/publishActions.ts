@@ -1,4 +1,7 @@
-/** What a person can do in the Publish view: each function changes the state and tells the host. It renders nothing. */
+/**
+ * What a person can do in the Publish view: each function changes the state and tells the host. It renders
+ * nothing.
+ */
 import { computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
 import type { Draft, PanelNews, Send } from '../../src/dashboard/panelProtocol.ts';

@@ -1,6 +1,6 @@
 /**
- * The form of one record. Nothing in it blocks but what Kafka itself would refuse, a failure never empties it,
- * and nothing is sent without a press.
+ * The form of one record. Nothing in it blocks but what Kafka itself would refuse, a failure never empties
+ * it, and nothing is sent without a press.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';

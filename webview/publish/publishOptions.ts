@@ -96,7 +96,10 @@ function acksChoice({ acks }: Draft, strings: PanelStrings): TemplateResult {
   });
 }
 
-/** What may go wrong with few acks, and where copies will go: a lesson that otherwise waits until it surprises. */
+/**
+ * What may go wrong with few acks, and where copies will go: a lesson that otherwise waits until it
+ * surprises.
+ */
 function optionHint({ strings, draft, facts }: FormInput): string {
   if (draft.acks === '0') return strings.hintAcksNone;
   if (draft.acks === '1') return strings.hintAcksLeader;

@@ -1,5 +1,6 @@
 /**
- * The Publish view: the practice consumers that read the topic, the form, and what was sent. It arranges the parts.
+ * The Publish view: the practice consumers that read the topic, the form, and what was sent. It arranges the
+ * parts.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fill } from '../../src/base/localizer.ts';

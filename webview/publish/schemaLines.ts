@@ -1,4 +1,7 @@
-/** Under a key or value: its schema, examples of it, and what does not match it. Plain text is offered the topic's schema. */
+/**
+ * Under a key or value: its schema, examples of it, and what does not match it. Plain text is offered the
+ * topic's schema.
+ */
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';

@@ -1,4 +1,7 @@
-/** What in a text is filled in when it is sent, and what is not. Pure; as `src/kafkaFile/template.ts` has it, for colours and hints. */
+/**
+ * What in a text is filled in when it is sent, and what is not. Pure; as `src/kafkaFile/template.ts` has it,
+ * for colours and hints.
+ */
 import type { Draft } from '../../src/dashboard/panelProtocol.ts';
 
 /** `{{'{{name}}'}}`: sent as it stands between the quotes. */

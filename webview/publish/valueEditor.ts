@@ -1,6 +1,6 @@
 /**
- * The value as text with line numbers beside it: a textarea, since nothing but what a person types is in it. Its colours lie
- * over it in a layer of their own, which nobody can touch, focus or hear.
+ * The value as text with line numbers beside it: a textarea, since nothing but what a person types is in it.
+ * Its colours lie over it in a layer of their own, which nobody can touch, focus or hear.
  */
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -75,7 +75,9 @@ export function insertAtCaret(id: string, text: string): void {
   area.dispatchEvent(new Event('input', { bubbles: true }));
 }
 
-/** Selects a part of the text. The caret goes there first, since focus scrolls to it and a selection does not. */
+/**
+ * Selects a part of the text. The caret goes there first, since focus scrolls to it and a selection does not.
+ */
 export function selectIn(id: string, start: number, end: number): void {
   const area = document.getElementById(id);
   if (!(area instanceof HTMLTextAreaElement)) return;
@@ -101,7 +103,10 @@ function follow(area: Element): void {
   if (colours !== null) colours.scrollTo(area.scrollLeft, area.scrollTop);
 }
 
-/** Colours that come back, after a tombstone or a text too long for them, find the text where it was scrolled to. */
+/**
+ * Colours that come back, after a tombstone or a text too long for them, find the text where it was scrolled
+ * to.
+ */
 function catchUp(colours: Element | undefined): void {
   queueMicrotask(() => {
     const area = colours?.previousElementSibling;

@@ -15,7 +15,10 @@ export interface TextPlace {
   readonly column: number;
 }
 
-/** Something goes out in its place: in JSON, be it in a string or for a value, digits will do; as many, so that columns stay. */
+/**
+ * Something goes out in its place: in JSON, be it in a string or for a value, digits will do; as many, so
+ * that columns stay.
+ */
 const template = new RegExp(`${literalPattern}|${templatePattern}`, 'g');
 export function valueHint(written: string): ValueHint {
   const text = written.replaceAll(template, ({ length }) => '1'.repeat(length));

@@ -1,6 +1,6 @@
 /**
- * A value as it is typed, cut into pieces that can be coloured: JSON, and the templates in any text. The pieces joined are
- * the text again, to the last blank, since they lie exactly over it. Pure.
+ * A value as it is typed, cut into pieces that can be coloured: JSON, and the templates in any text. The
+ * pieces joined are the text again, to the last blank, since they lie exactly over it. Pure.
  */
 import type { Token } from '../token.ts';
 import { literalPattern, templatePattern } from './templates.ts';

@@ -1,6 +1,7 @@
 /**
- * What the broker that is asked refuses of AlterConfigs and IncrementalAlterConfigs before the controller hears of the
- * rest, broker configs above all: it knows what it can change while it runs (Kafka's ConfigAdminManager).
+ * What the broker that is asked refuses of AlterConfigs and IncrementalAlterConfigs before the controller
+ * hears of the rest, broker configs above all: it knows what it can change while it runs (Kafka's
+ * ConfigAdminManager).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { type AskedChange, operationOf, valueAfter } from '../controller/configOperation.ts';

@@ -1,4 +1,7 @@
-/** Which clients a subscription to metrics is for (KIP-714): `client_id=app.*`, with an expression for the whole of what a client says. */
+/**
+ * Which clients a subscription to metrics is for (KIP-714): `client_id=app.*`, with an expression for the
+ * whole of what a client says.
+ */
 import { RE2JS } from 're2js';
 
 /** What a client may be known by. */

@@ -1,6 +1,6 @@
 /**
- * What is known of a config: its name, its type, what it may be, and whether it means anything here. The tables of them stand beside
- * this file.
+ * What is known of a config: its name, its type, what it may be, and whether it means anything here. The
+ * tables of them stand beside this file.
  */
 
 export type ConfigType =
@@ -17,7 +17,9 @@ export type ConfigType =
 export interface ConfigDefinition {
   readonly name: string;
   readonly type: ConfigType;
-  /** null when nothing is set unless somebody sets it; another config may hold then (`log.retention.hours`). */
+  /**
+   * null when nothing is set unless somebody sets it; another config may hold then (`log.retention.hours`).
+   */
   readonly default: string | null;
   readonly documentation: string;
   /** Whether Eddy does what it says. Any other is kept and described, and has no effect. */
@@ -26,7 +28,10 @@ export interface ConfigDefinition {
   readonly brokerConfig?: string;
   /** For configs of groups: the broker configs that say between what a group may choose. */
   readonly limitedBy?: { readonly least?: string; readonly most: string };
-  /** For broker configs: whether it may be changed while brokers run, and if so, for all of them at once (KIP-226). */
+  /**
+   * For broker configs: whether it may be changed while brokers run, and if so, for all of them at once
+   * (KIP-226).
+   */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
   /** Sizes a thread pool, which Kafka at most halves or doubles in one step. */
   readonly gradual?: boolean;

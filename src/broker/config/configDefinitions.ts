@@ -1,7 +1,8 @@
 /**
- * Every config of a broker in Kafka 4.4, and one of Eddy's own: name, type, default, and what it does. One table for validation, for
- * DescribeConfigs, for the manual and for the code that reads values; `brokerConfigs/` holds it by subject, and what topics take
- * their defaults from is made of topicConfigDefinitions.ts.
+ * Every config of a broker in Kafka 4.4, and one of Eddy's own: name, type, default, and what it does. One
+ * table for validation, for DescribeConfigs, for the manual and for the code that reads values;
+ * `brokerConfigs/` holds it by subject, and what topics take their defaults from is made of
+ * topicConfigDefinitions.ts.
  */
 import { groups } from './brokerConfigs/groups.ts';
 import { logins } from './brokerConfigs/logins.ts';
@@ -20,8 +21,8 @@ import { type ConfigDefinition, definitions } from './configDefinition.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
 /**
- * What differs from the topic's config in those that say in milliseconds what others say in hours: they have no default
- * of their own, and their own limits.
+ * What differs from the topic's config in those that say in milliseconds what others say in hours: they have
+ * no default of their own, and their own limits.
  */
 const timesInMilliseconds = new Map<string, Partial<ConfigDefinition>>([
   ['log.flush.interval.ms', {}],
@@ -36,7 +37,10 @@ const timesInMilliseconds = new Map<string, Partial<ConfigDefinition>>([
   ['log.roll.ms', { min: 1 }],
 ]);
 
-/** Every config of a broker: its own, and those that give topics their defaults, which may be changed at any time. */
+/**
+ * Every config of a broker: its own, and those that give topics their defaults, which may be changed at any
+ * time.
+ */
 export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   ...groups,
   ...logins,
@@ -57,8 +61,8 @@ export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = definitions(
 ]);
 
 /**
- * A config set for one listener (`listener.name.internal.ssl.keystore.location`), perhaps for one of its mechanisms
- * (`listener.name.internal.plain.sasl.jaas.config`), is the one that its name ends with.
+ * A config set for one listener (`listener.name.internal.ssl.keystore.location`), perhaps for one of its
+ * mechanisms (`listener.name.internal.plain.sasl.jaas.config`), is the one that its name ends with.
  */
 export function withoutListener(name: string): string {
   if (!name.startsWith('listener.name.')) return name;

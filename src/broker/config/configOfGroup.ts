@@ -1,4 +1,7 @@
-/** What holds for a group: its own value of a config within what brokers allow, else the broker's, else Kafka's default. */
+/**
+ * What holds for a group: its own value of a config within what brokers allow, else the broker's, else
+ * Kafka's default.
+ */
 import { groupResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
 import type { BrokerConfigs } from './configs.ts';
@@ -19,7 +22,10 @@ export function configOfGroup(
   return limits === undefined ? value : String(Math.min(Math.max(Number(value), limits.least), limits.most));
 }
 
-/** Between what a group may choose, as the brokers' `group.*.min.*` and `group.*.max.*` say; undefined where they say nothing. */
+/**
+ * Between what a group may choose, as the brokers' `group.*.min.*` and `group.*.max.*` say; undefined where
+ * they say nothing.
+ */
 export function limitsOfBrokers(
   configs: BrokerConfigs,
   { limitedBy }: ConfigDefinition,

@@ -1,6 +1,7 @@
 /**
- * What holds for a broker or a topic, once all layers lie over each other: the topic's own configs, what is set on
- * this broker and on all brokers while they run, the settings this broker started with, Kafka's defaults (KIP-226).
+ * What holds for a broker or a topic, once all layers lie over each other: the topic's own configs, what is
+ * set on this broker and on all brokers while they run, the settings this broker started with, Kafka's
+ * defaults (KIP-226).
  */
 import { brokerResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
@@ -53,8 +54,8 @@ const minute = 60_000;
 const hour = 60 * minute;
 
 /**
- * Configs that say the same as others, and how many milliseconds their unit has: of those that a layer sets, the first holds (Kafka's
- * brokerConfigSynonyms).
+ * Configs that say the same as others, and how many milliseconds their unit has: of those that a layer sets,
+ * the first holds (Kafka's brokerConfigSynonyms).
  */
 const synonyms: ReadonlyMap<string, ReadonlyMap<string, number>> = new Map([
   [
@@ -93,7 +94,8 @@ export class BrokerConfigs {
   readonly #dynamic: DynamicConfigs;
 
   /**
-   * @param values a broker's `server.properties`; unknown names and illegal values throw a RangeError that says which
+   * @param values a broker's `server.properties`; unknown names and illegal values throw a RangeError that
+   * says which
    */
   constructor(values: Readonly<Record<string, string>>, dynamic = noDynamicConfigs) {
     for (const [name, value] of Object.entries(values)) {

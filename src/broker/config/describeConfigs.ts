@@ -97,7 +97,10 @@ function describeBrokerConfig(definition: ConfigDefinition, synonyms: readonly S
   return described(definition, value, definition.dynamic === undefined, synonyms);
 }
 
-/** Kafka takes configs that it does not know, for plug-ins, and shows nobody their values. Those of one listener it knows. */
+/**
+ * Kafka takes configs that it does not know, for plug-ins, and shows nobody their values. Those of one
+ * listener it knows.
+ */
 function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedConfig {
   const known = brokerConfigs.get(withoutListener(name));
   if (known !== undefined) {
@@ -115,7 +118,10 @@ function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedC
   };
 }
 
-/** Kafka leaves out what comes before the first value under the config's own name, and so all when there is none. */
+/**
+ * Kafka leaves out what comes before the first value under the config's own name, and so all when there is
+ * none.
+ */
 function synonymsShown(configs: BrokerConfigs, name: string): readonly Synonym[] {
   const all = [...configs.synonymsOf(name)];
   const first = all.findIndex((synonym) => synonym.name === name);

@@ -86,7 +86,10 @@ function asBroker(name: string, brokerConfig = `group.${name}`): ConfigDefinitio
   return { name, type, default: byDefault, documentation, obeyed, brokerConfig };
 }
 
-/** The same between two limits of the brokers: `group.share.min.session.timeout.ms` is one of `share.session.timeout.ms`. */
+/**
+ * The same between two limits of the brokers: `group.share.min.session.timeout.ms` is one of
+ * `share.session.timeout.ms`.
+ */
 function limited(name: string, min: number): ConfigDefinition {
   const limit = (which: 'min' | 'max'): string => `group.${name.replace('.', `.${which}.`)}`;
   return { ...asBroker(name), min, limitedBy: { least: limit('min'), most: limit('max') } };

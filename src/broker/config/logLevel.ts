@@ -1,6 +1,6 @@
 /**
- * The loggers of a broker. There is one, `root`, and its level decides nothing: what a cluster tells of itself does not hang on
- * it. It is kept as Kafka keeps levels, until the broker ends.
+ * The loggers of a broker. There is one, `root`, and its level decides nothing: what a cluster tells of
+ * itself does not hang on it. It is kept as Kafka keeps levels, until the broker ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { type AskedChange, operationOf } from '../controller/configOperation.ts';

@@ -1,4 +1,7 @@
-/** What only one node's `server.properties` has: who it is, where clients reach it, and where it keeps its logs. */
+/**
+ * What only one node's `server.properties` has: who it is, where clients reach it, and where it keeps its
+ * logs.
+ */
 import type { Endpoint } from '../controller/metadataImage.ts';
 
 export function ownConfigs(

@@ -1,6 +1,6 @@
 /**
- * Kafka's configs of a topic: name, type, default, the broker config a topic's default comes from, and what it
- * does. One table for validation, for DescribeConfigs and for the code that reads values.
+ * Kafka's configs of a topic: name, type, default, the broker config a topic's default comes from, and what
+ * it does. One table for validation, for DescribeConfigs and for the code that reads values.
  */
 import { type ConfigDefinition, definitions } from './configDefinition.ts';
 

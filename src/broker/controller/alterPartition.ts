@@ -1,4 +1,7 @@
-/** AlterPartition: a leader asks for another ISR; the controller checks that it speaks of the present (KIP-497, KIP-903). */
+/**
+ * AlterPartition: a leader asks for another ISR; the controller checks that it speaks of the present
+ * (KIP-497, KIP-903).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterPartitionApi } from '../../protocol/messages/alterPartition.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
@@ -33,8 +36,8 @@ export function alterPartition(state: ControllerState, request: Request): Contro
       return alterOne(state, request.brokerId, topic, asked, records);
     }),
   }));
-  // A refusal ends what the leader asked for, so it must not come from a controller that has been replaced and
-  // does not know it: committing a record shows that it has not.
+  // A refusal ends what the leader asked for, so it must not come from a controller that has been replaced
+  // and does not know it: committing a record shows that it has not.
   if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isFinal))) {
     records.push({ type: 'NoOp', value: {} });
   }
@@ -104,7 +107,10 @@ function refusalOf(
   return eligible ? errorCodes.NONE : errorCodes.INELIGIBLE_REPLICA;
 }
 
-/** Until a leader has recovered from an unclean election it is alone in sync, and only elections undo a recovery. */
+/**
+ * Until a leader has recovered from an unclean election it is alone in sync, and only elections undo a
+ * recovery.
+ */
 function mayBecome(asked: PartitionRequest, before: PartitionRegistration): boolean {
   if (asked.leaderRecoveryState === recovered) return true;
   return (

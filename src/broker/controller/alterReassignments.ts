@@ -1,6 +1,7 @@
 /**
- * AlterPartitionReassignments and ListPartitionReassignments: partitions move to other brokers while they serve
- * (KIP-455). Here a move begins or is called off; it is the last AlterPartition of the leader that completes it.
+ * AlterPartitionReassignments and ListPartitionReassignments: partitions move to other brokers while they
+ * serve (KIP-455). Here a move begins or is called off; it is the last AlterPartition of the leader that
+ * completes it.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';

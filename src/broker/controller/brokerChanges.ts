@@ -27,8 +27,9 @@ export function registerBroker(
   const { image, sessions } = state;
   const known = image.brokers.get(request.brokerId);
   const otherInstance = known !== undefined && known.incarnationId !== request.incarnationId;
-  // Only a start that ended well says which one it was: any other may come back without what it had (KIP-966). Kafka waits for
-  // the session all the same; its brokers are fenced before they end, where ours may all end at once.
+  // Only a start that ended well says which one it was: any other may come back without what it had
+  // (KIP-966). Kafka waits for the session all the same; its brokers are fenced before they end, where ours
+  // may all end at once.
   const clean = request.previousBrokerEpoch === known?.epoch;
   if (otherInstance && !clean && !known.fenced && sessions.isAlive(request.brokerId, state.lived())) {
     const errorCode = errorCodes.DUPLICATE_BROKER_REGISTRATION;
@@ -108,7 +109,10 @@ export function fenceBroker(state: ControllerState, brokerId: number): MetadataR
   ];
 }
 
-/** A broker that has gone for good is forgotten (UnregisterBroker). What replicas it had wait for it all the same. */
+/**
+ * A broker that has gone for good is forgotten (UnregisterBroker). What replicas it had wait for it all the
+ * same.
+ */
 export function unregisterBroker(
   state: ControllerState,
   { brokerId }: Decoded<typeof unregisterBrokerApi.request>,
@@ -165,8 +169,8 @@ function registrationChange(
 }
 
 /**
- * What becomes of the partitions of a broker that leaves the in-sync replicas, that may have lost what it held, or that
- * may lead again.
+ * What becomes of the partitions of a broker that leaves the in-sync replicas, that may have lost what it
+ * held, or that may lead again.
  */
 function leaderChanges(
   state: ControllerState,

@@ -1,4 +1,7 @@
-/** When the controller last heard of each broker, in lived time. Lost with the controller: the next one starts its own. */
+/**
+ * When the controller last heard of each broker, in lived time. Lost with the controller: the next one starts
+ * its own.
+ */
 
 export class BrokerSessions {
   readonly #timeoutMs: number;

@@ -1,6 +1,7 @@
 /**
- * AlterConfigs and IncrementalAlterConfigs at the controller: a resource is changed as a whole or not at all (Kafka's
- * ConfigurationControlManager). What is asked of a broker's configs has been checked by the broker that was asked.
+ * AlterConfigs and IncrementalAlterConfigs at the controller: a resource is changed as a whole or not at all
+ * (Kafka's ConfigurationControlManager). What is asked of a broker's configs has been checked by the broker
+ * that was asked.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
@@ -27,7 +28,10 @@ interface Resource {
 /** What a resource's configs become: a value each, null for one that goes. */
 type NewValues = ReadonlyMap<string, string | null>;
 
-/** By type of resource, the configs that may be lists to add to. Those of others are none to Kafka's controller. */
+/**
+ * By type of resource, the configs that may be lists to add to. Those of others are none to Kafka's
+ * controller.
+ */
 const extensible = new Map([
   [topicResource, topicConfigs],
   [brokerResource, brokerConfigs],
@@ -151,7 +155,10 @@ function checkTopicName(name: string): void {
   if (illegal !== undefined) throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, illegal);
 }
 
-/** Who may lead a partition without losing records hangs on it, so that all brokers must go by one value (KIP-966). */
+/**
+ * Who may lead a partition without losing records hangs on it, so that all brokers must go by one value
+ * (KIP-966).
+ */
 function checkMinInsyncReplicas(state: ControllerState, brokerName: string, after: NewValues): void {
   const isEnabled = (state.image.featureLevels.get('eligible.leader.replicas.version') ?? 0) > 0;
   if (!isEnabled || !after.has('min.insync.replicas')) return;

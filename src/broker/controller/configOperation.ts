@@ -1,4 +1,7 @@
-/** What IncrementalAlterConfigs does with one config: set it, take it back, add to a list or take from it (KIP-339). */
+/**
+ * What IncrementalAlterConfigs does with one config: set it, take it back, add to a list or take from it
+ * (KIP-339).
+ */
 
 export interface AskedChange {
   readonly name: string;

@@ -25,7 +25,9 @@ export interface ControllerResult<Response> {
   readonly response: Response;
 }
 
-/** Kafka's `create.topic.policy.class.name`: why no topic of this name may be created; undefined when one may. */
+/**
+ * Kafka's `create.topic.policy.class.name`: why no topic of this name may be created; undefined when one may.
+ */
 export type CreateTopicPolicy = (name: string) => string | undefined;
 
 /** What the decisions of a controller are made from. */
@@ -95,7 +97,9 @@ export class Controller {
     this.#watch('leaderless partitions', uncleanElectionIntervalMs, electUncleanLeaders);
   }
 
-  /** The first controller of a new cluster writes down what the cluster may use, as formatting does in Kafka. */
+  /**
+   * The first controller of a new cluster writes down what the cluster may use, as formatting does in Kafka.
+   */
   bootstrap(): void {
     if (this.state.image.featureLevels.size > 0) return;
     const features = [...bootstrapFeatures].map(
@@ -153,7 +157,9 @@ export class Controller {
     return last;
   }
 
-  /** Looks at the very moment at which the first session would end; as a rule its broker was heard of since. */
+  /**
+   * Looks at the very moment at which the first session would end; as a rule its broker was heard of since.
+   */
   #watchSessions(): void {
     const { timers } = this.#options;
     const next = timers.schedule(timers.now + this.state.sessions.untilExpiry(timers.lived), () => {

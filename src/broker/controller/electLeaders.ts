@@ -1,4 +1,7 @@
-/** ElectLeaders: somebody asks for the preferred leaders back, or for any leader, at the price of records (KIP-460). */
+/**
+ * ElectLeaders: somebody asks for the preferred leaders back, or for any leader, at the price of records
+ * (KIP-460).
+ */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';

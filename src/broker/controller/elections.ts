@@ -1,6 +1,6 @@
 /**
- * Elections in topics: by which rules a partition of a topic elects, and the elections that the controller holds of
- * its own accord. What an election comes to for one partition is in `partitionChange.ts`.
+ * Elections in topics: by which rules a partition of a topic elects, and the elections that the controller
+ * holds of its own accord. What an election comes to for one partition is in `partitionChange.ts`.
  */
 import type { ControllerState } from './controller.ts';
 import { remembersLeaders, type TopicImage, topicResource } from './metadataImage.ts';
@@ -49,8 +49,8 @@ export function electPreferredLeaders(state: ControllerState): MetadataRecord[] 
 }
 
 /**
- * What must be written down beside config changes: who is eligible by one min.insync.replicas may lack what is committed
- * by another (as Kafka does; a partition that nobody leads then takes an unclean election).
+ * What must be written down beside config changes: who is eligible by one min.insync.replicas may lack what
+ * is committed by another (as Kafka does; a partition that nobody leads then takes an unclean election).
  */
 export function forgetEligibleLeaders(
   { image }: ControllerState,

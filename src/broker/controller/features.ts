@@ -1,6 +1,6 @@
 /**
- * Features of the cluster, each at a level that the metadata log names (KIP-584): which levels there are, and UpdateFeatures at
- * the controller (Kafka's FeatureControlManager).
+ * Features of the cluster, each at a level that the metadata log names (KIP-584): which levels there are, and
+ * UpdateFeatures at the controller (Kafka's FeatureControlManager).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { updateFeaturesApi } from '../../protocol/messages/updateFeatures.ts';
@@ -63,7 +63,10 @@ export function updateFeatures(
   return { records: validateOnly ? [] : records, response };
 }
 
-/** Version 0 has no upgrade type, and only raises levels, whatever it says in `allowDowngrade`. @throws Refusal */
+/**
+ * Version 0 has no upgrade type, and only raises levels, whatever it says in `allowDowngrade`.
+ * @throws Refusal
+ */
 function checkUpdate(
   { feature, maxVersionLevel: level, upgradeType: type }: Request['featureUpdates'][number],
   current: number,

@@ -1,4 +1,7 @@
-/** What may be set on a group, and on a subscription to the metrics of clients (Kafka's GroupConfig and ClientMetricsConfigs). */
+/**
+ * What may be set on a group, and on a subscription to the metrics of clients (Kafka's GroupConfig and
+ * ClientMetricsConfigs).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ConfigDefinition } from '../config/configDefinition.ts';
 import { limitsOfBrokers } from '../config/configOfGroup.ts';

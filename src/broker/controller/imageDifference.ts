@@ -1,6 +1,6 @@
 /**
- * What a broker must act on when its image is replaced as a whole, as by a snapshot: the changes that lie between
- * two images, told as if they had been replayed.
+ * What a broker must act on when its image is replaced as a whole, as by a snapshot: the changes that lie
+ * between two images, told as if they had been replayed.
  */
 import type { MetadataChange, MetadataImage, ResourceConfigs } from './metadataImage.ts';
 

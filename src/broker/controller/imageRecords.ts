@@ -1,6 +1,7 @@
 /**
- * A metadata image as the records that make it again, in the order of Kafka's ImageWriter: what a snapshot holds
- * (KIP-630). One record per thing that is, however many changes led there: a new field of the image has its line here.
+ * A metadata image as the records that make it again, in the order of Kafka's ImageWriter: what a snapshot
+ * holds (KIP-630). One record per thing that is, however many changes led there: a new field of the image has
+ * its line here.
  */
 import type {
   BrokerRegistration,

@@ -1,7 +1,8 @@
 /**
- * The cluster's metadata as the replayed records tell it: brokers, topics, partitions, configs, ACLs, users, quotas, producer ids.
- * Every node holds one, fed by the committed metadata log; the active controller holds another, fed as it appends.
- * It changes by the records that it replays and by nothing else; `imageRecords.ts` writes it down as such.
+ * The cluster's metadata as the replayed records tell it: brokers, topics, partitions, configs, ACLs, users,
+ * quotas, producer ids. Every node holds one, fed by the committed metadata log; the active controller holds
+ * another, fed as it appends. It changes by the records that it replays and by nothing else;
+ * `imageRecords.ts` writes it down as such.
  */
 import { Acls } from '../security/acls.ts';
 import { Quotas } from '../security/quotas.ts';
@@ -17,7 +18,10 @@ export interface Endpoint {
 
 export interface BrokerRegistration {
   readonly id: number;
-  /** The offset of the registration record: grows with each registration, so that a stale broker is told apart. */
+  /**
+   * The offset of the registration record: grows with each registration, so that a stale broker is told
+   * apart.
+   */
   readonly epoch: number;
   readonly incarnationId: string;
   readonly endpoint: Endpoint;
@@ -80,7 +84,10 @@ export const resourceTypes: ReadonlySet<number> = new Set([
   groupResource,
 ]);
 
-/** Registrations that are looked for among those known; once there are more, the oldest are as good as any to forget. */
+/**
+ * Registrations that are looked for among those known; once there are more, the oldest are as good as any to
+ * forget.
+ */
 const mostShared = 1_000;
 
 export class MetadataImage {
@@ -119,7 +126,10 @@ export class MetadataImage {
     return this.topicsById.get(topicId)?.partitions[partition];
   }
 
-  /** Ids of topics that are new, changed or gone, the first to change first; undefined when that is too long ago to tell. */
+  /**
+   * Ids of topics that are new, changed or gone, the first to change first; undefined when that is too long
+   * ago to tell.
+   */
   topicsChangedSince(offset: number): ReadonlySet<string> | undefined {
     return this.#recentTopics.since(offset);
   }

@@ -1,9 +1,10 @@
 /**
- * One change of one partition: from what it is and what is wanted of it to a PartitionChangeRecord, by the rules of
- * Kafka's PartitionChangeBuilder with eligible leader replicas (KIP-966). Pure: it knows neither brokers nor topics.
+ * One change of one partition: from what it is and what is wanted of it to a PartitionChangeRecord, by the
+ * rules of Kafka's PartitionChangeBuilder with eligible leader replicas (KIP-966). Pure: it knows neither
+ * brokers nor topics.
  *
- * An eligible leader replica (ELR) left the in-sync replicas while fewer than min.insync.replicas were left: nothing
- * was committed without it since, so it may lead. So the ISR may become empty and nothing is lost.
+ * An eligible leader replica (ELR) left the in-sync replicas while fewer than min.insync.replicas were left:
+ * nothing was committed without it since, so it may lead. So the ISR may become empty and nothing is lost.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { noLeaderChange, type PartitionRegistration } from './metadataImage.ts';
@@ -24,8 +25,9 @@ export interface PartitionId {
 }
 
 /**
- * `online` leaves a leader that may stay and else elects one that has every committed record; `preferred` would rather
- * have the first replica of the assignment; `unclean` takes whoever lives before it takes nobody.
+ * `online` leaves a leader that may stay and else elects one that has every committed record; `preferred`
+ * would rather have the first replica of the assignment; `unclean` takes whoever lives before it takes
+ * nobody.
  */
 export type Election = 'online' | 'preferred' | 'unclean';
 
@@ -94,7 +96,9 @@ export function changePartition(
   return isEmpty(change) ? undefined : change;
 }
 
-/** The registration of a partition that is new: every replica that lives is in sync, the first of them leads. */
+/**
+ * The registration of a partition that is new: every replica that lives is in sync, the first of them leads.
+ */
 export function newPartition(
   id: PartitionId,
   replicas: readonly number[],
@@ -120,8 +124,9 @@ export function newPartition(
 }
 
 /**
- * Those that were in sync or eligible and are not in sync now, as long as too few are in sync to commit anything. Kafka
- * also keeps replicas that a reassignment has taken away: a partition that loses all others then waits for them for ever.
+ * Those that were in sync or eligible and are not in sync now, as long as too few are in sync to commit
+ * anything. Kafka also keeps replicas that a reassignment has taken away: a partition that loses all others
+ * then waits for them for ever.
  */
 function eligibleLeaders(
   before: PartitionRegistration,
@@ -154,7 +159,10 @@ function elect(before: PartitionRegistration, wanted: Wanted, rules: ElectionRul
   return survivor === undefined ? clean(noLeader) : { leader: survivor, unclean: true };
 }
 
-/** Whoever leads is in sync with itself; after an unclean election nobody else is, and nobody else is eligible. */
+/**
+ * Whoever leads is in sync with itself; after an unclean election nobody else is, and nobody else is
+ * eligible.
+ */
 function afterElection(
   before: PartitionRegistration,
   { isr, elr }: Wanted,

@@ -1,6 +1,7 @@
 /**
  * A partition on its way from some replicas to others (Kafka's PartitionReassignmentReplicas and
- * PartitionReassignmentRevert): what stands in `replicas` meanwhile, when it has arrived, and the way back. Pure lists.
+ * PartitionReassignmentRevert): what stands in `replicas` meanwhile, when it has arrived, and the way back.
+ * Pure lists.
  */
 import type { PartitionRegistration } from './metadataImage.ts';
 

@@ -1,4 +1,7 @@
-/** Which topics changed lately, by offset of the metadata log: whoever looks again compares those and not thousands. */
+/**
+ * Which topics changed lately, by offset of the metadata log: whoever looks again compares those and not
+ * thousands.
+ */
 
 /** More than between two looks, unless very many topics change at once; then all are compared. */
 const mostKnown = 2_000;
@@ -19,7 +22,10 @@ export class RecentTopics {
     this.#from = dropped.at(-1)?.offset ?? this.#from;
   }
 
-  /** Those that changed behind `offset`, the first to change first; undefined when that is too long ago to tell. */
+  /**
+   * Those that changed behind `offset`, the first to change first; undefined when that is too long ago to
+   * tell.
+   */
   since(offset: number): ReadonlySet<string> | undefined {
     if (offset < this.#from) return undefined;
     let first = this.#changes.length;

@@ -1,4 +1,7 @@
-/** Kafka's own rule for topic names (`Topic.validate` and `Topic.hasCollision`), with its reasons in our words. */
+/**
+ * Kafka's own rule for topic names (`Topic.validate` and `Topic.hasCollision`), with its reasons in our
+ * words.
+ */
 
 const legalCharacters = /^[a-zA-Z0-9._-]+$/;
 const maxLength = 249;

@@ -1,7 +1,7 @@
 /**
- * One fetch as the leader of the partitions sees it: what a follower says with it, whether its answer is due, and what
- * there is to read. Consumers read below the high watermark, followers up to the log's end. What has nothing to tell is
- * looked at once, and then not before it changes.
+ * One fetch as the leader of the partitions sees it: what a follower says with it, whether its answer is due,
+ * and what there is to read. Consumers read below the high watermark, followers up to the log's end. What has
+ * nothing to tell is looked at once, and then not before it changes.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -125,7 +125,10 @@ export class FetchRead {
     return leaderPartition(this.#broker, topic, topicId, request.partition, request.currentLeaderEpoch);
   }
 
-  /** A follower's fetch from an offset says that it has everything before it, unless its log has parted from ours. */
+  /**
+   * A follower's fetch from an offset says that it has everything before it, unless its log has parted from
+   * ours.
+   */
   #acknowledge(fetched: FetchedPartition): void {
     const { partition } = this.#find(fetched);
     if (partition === undefined || divergence(partition, fetched.request) !== undefined) return;
@@ -165,7 +168,8 @@ export class FetchRead {
     }
     if (isOutOfRange(partition, fetched.request)) {
       const failed = this.#failed(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
-      // A follower begins anew where the leader begins; Kafka's would ask with ListOffsets, which consumers have to.
+      // A follower begins anew where the leader begins; Kafka's would ask with ListOffsets, which consumers
+      // have to.
       return { response: this.#isFollower ? { ...failed, ...positions } : failed, bytes: 0 };
     }
     const limit = Math.max(0, Math.min(maxBytes, partitionMaxBytes));
@@ -210,8 +214,8 @@ function divergence({ log }: Partition, request: PartitionRequest): PartitionRes
 }
 
 /**
- * What a follower is told without records: a newer high watermark, or a log start that it has not reached. Kafka lets the
- * latter wait for the end of the fetch; whoever deletes records would wait with it.
+ * What a follower is told without records: a newer high watermark, or a log start that it has not reached.
+ * Kafka lets the latter wait for the end of the fetch; whoever deletes records would wait with it.
  */
 function hasNews({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
   const hasAdvanced = fetched.followsHighWatermark && fetched.toldHighWatermark < highWatermark;

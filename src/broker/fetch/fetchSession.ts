@@ -1,7 +1,7 @@
 /**
- * What one client fetches, from request to request (KIP-227): requests name only what changed, answers tell only what is
- * new. It knows which of its partitions may have something to tell, so that a fetch over thousands of quiet ones costs what
- * the few others cost. It reads no log.
+ * What one client fetches, from request to request (KIP-227): requests name only what changed, answers tell
+ * only what is new. It knows which of its partitions may have something to tell, so that a fetch over
+ * thousands of quiet ones costs what the few others cost. It reads no log.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import type { fetchApi } from '../../protocol/messages/fetch.ts';
@@ -34,7 +34,10 @@ export class FetchedPartition implements Listener {
     this.ask(request);
   }
 
-  /** Whether an answer is due when the high watermark moves: a follower that tells its own asks for that (KIP-1166). */
+  /**
+   * Whether an answer is due when the high watermark moves: a follower that tells its own asks for that
+   * (KIP-1166).
+   */
   get followsHighWatermark(): boolean {
     return this.request.highWatermark < Number.POSITIVE_INFINITY;
   }

@@ -6,7 +6,8 @@ import { type FetchRequest, FetchSession } from './fetchSession.ts';
 
 /**
  * A consumer's session unused for so long ends. Kafka's gives way only when there is no room for another one
- * (MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS); here each costs something whenever one of its partitions changes.
+ * (MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS); here each costs something whenever one of its partitions
+ * changes.
  */
 const abandonedAfterMs = 120_000;
 const firstEpoch = 0;
@@ -95,7 +96,9 @@ export class FetchSessions {
   }
 }
 
-/** Who fetches: -1 is a consumer. Until version 14 a follower says so elsewhere, and not since when it runs. */
+/**
+ * Who fetches: -1 is a consumer. Until version 14 a follower says so elsewhere, and not since when it runs.
+ */
 function speakerOf({ replicaId, replicaState }: FetchRequest): {
   readonly replicaId: number;
   readonly replicaEpoch: number;

@@ -1,6 +1,6 @@
 /**
- * The shard's way to its partition's log: hands records to the owner, and knows which of them are still on their way
- * to being committed. It does not know what a record says.
+ * The shard's way to its partition's log: hands records to the owner, and knows which of them are still on
+ * their way to being committed. It does not know what a record says.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -18,9 +18,10 @@ export interface TransactionalWriter {
 }
 
 /**
- * Writes records as one batch to the shard's partition and calls `done` exactly once: with 0 when they are committed
- * (below the high watermark), else with the error of the append (NOT_ENOUGH_REPLICAS, NOT_LEADER_OR_FOLLOWER when the
- * leadership is lost, REQUEST_TIMED_OUT). It may call `done` at once. Commits are reported in the order of the log.
+ * Writes records as one batch to the shard's partition and calls `done` exactly once: with 0 when they are
+ * committed (below the high watermark), else with the error of the append (NOT_ENOUGH_REPLICAS,
+ * NOT_LEADER_OR_FOLLOWER when the leadership is lost, REQUEST_TIMED_OUT). It may call `done` at once. Commits
+ * are reported in the order of the log.
  */
 export type Append = (
   records: readonly CoordinatorRecord[],
@@ -29,9 +30,9 @@ export type Append = (
 ) => void;
 
 /**
- * Whether the records are in the log although their commit was not seen in time. They stay there as long as this shard
- * exists: who leads truncates nothing, and who loses the leadership drops the shard. So they count, and only the answer
- * is an error; else the shard would contradict the log that its successor reads.
+ * Whether the records are in the log although their commit was not seen in time. They stay there as long as
+ * this shard exists: who leads truncates nothing, and who loses the leadership drops the shard. So they
+ * count, and only the answer is an error; else the shard would contradict the log that its successor reads.
  */
 export function isWritten(error: number): boolean {
   return (
@@ -53,7 +54,10 @@ export class CoordinatorLog {
     this.#append = append;
   }
 
-  /** Whether records are in the log whose commit nobody has seen. The next commit settles it: the log keeps its order. */
+  /**
+   * Whether records are in the log whose commit nobody has seen. The next commit settles it: the log keeps
+   * its order.
+   */
   get isInDoubt(): boolean {
     return this.#isInDoubt;
   }
@@ -81,8 +85,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * As `append`, of records that count as soon as they are in the log: `keep` runs then, and before `done`, so that the next request
-   * goes on from there.
+   * As `append`, of records that count as soon as they are in the log: `keep` runs then, and before `done`,
+   * so that the next request goes on from there.
    */
   write(records: readonly CoordinatorRecord[], keep: () => void, done: (error: number) => void): void {
     let outcome: number | undefined;
@@ -97,8 +101,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * Runs `run` when everything appended so far is committed or has failed: what a stable read waits for. It is told the first
-   * error, or 0.
+   * Runs `run` when everything appended so far is committed or has failed: what a stable read waits for. It
+   * is told the first error, or 0.
    */
   whenSettled(run: (error: number) => void): void {
     if (this.#outstanding.size === 0) run(errorCodes.NONE);

@@ -1,6 +1,7 @@
 /**
- * Which partition of `__consumer_offsets` keeps a group, and so which broker coordinates it: FindCoordinator's
- * arithmetic. Every broker and every client tool must arrive at the same number as Java does.
+ * Which partition of `__consumer_offsets` keeps a group, and so which broker coordinates it:
+ * FindCoordinator's arithmetic. Every broker and every client tool must arrive at the same number as Java
+ * does.
  */
 
 /** The name of the topic whose partitions are the group coordinators. */
@@ -21,7 +22,8 @@ export function javaStringHash(text: string): number {
 }
 
 /**
- * The partition of `__consumer_offsets` (or of `__transaction_state`, for a transactional id) that a key belongs to.
+ * The partition of `__consumer_offsets` (or of `__transaction_state`, for a transactional id) that a key
+ * belongs to.
  * @param key a group id or a transactional id
  * @param partitionCount how many partitions the topic has
  */

@@ -21,8 +21,8 @@ export function coordinatorRecord<K extends AnyStruct, V extends AnyStruct>(
 }
 
 /**
- * The epoch with which the metadata of consumer and share groups begins. The hash that Kafka writes behind it is a number of 64 bits, and
- * of no use here.
+ * The epoch with which the metadata of consumer and share groups begins. The hash that Kafka writes behind it
+ * is a number of 64 bits, and of no use here.
  */
 export function epochInMetadata(value: Buffer): number {
   const reader = new Reader(value);

@@ -1,5 +1,6 @@
 /**
- * DescribeGroups (versions 0 to 6) and ListGroups (0 to 5): what administrators see of a shard's groups. Reads only.
+ * DescribeGroups (versions 0 to 6) and ListGroups (0 to 5): what administrators see of a shard's groups.
+ * Reads only.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { authorizedOperations, everyRight, operationsNotTold } from '../security/rights.ts';

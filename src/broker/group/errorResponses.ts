@@ -1,6 +1,7 @@
 /**
- * Responses that carry one error and nothing else, in the shape each API and version wants. For the coordinator's own
- * refusals and for its owner's: not the coordinator, still loading, the log refused the records.
+ * Responses that carry one error and nothing else, in the shape each API and version wants. For the
+ * coordinator's own refusals and for its owner's: not the coordinator, still loading, the log refused the
+ * records.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { operationsNotTold } from '../security/rights.ts';

@@ -1,6 +1,7 @@
 /**
- * The state of one classic consumer group (the protocol before KIP-848): who is in it, which generation it is in, and
- * which steps are legal. It schedules nothing, writes nothing and answers no request; `rebalance.ts` does.
+ * The state of one classic consumer group (the protocol before KIP-848): who is in it, which generation it is
+ * in, and which steps are legal. It schedules nothing, writes nothing and answers no request; `rebalance.ts`
+ * does.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -132,8 +133,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Gives a static member a new member id and keeps everything else (KIP-345). Whoever still waits under the old id
-   * is fenced: two processes run with one `group.instance.id`.
+   * Gives a static member a new member id and keeps everything else (KIP-345). Whoever still waits under the
+   * old id is fenced: two processes run with one `group.instance.id`.
    */
   replaceStaticMember(groupInstanceId: string, newMemberId: string): Member {
     const oldMemberId = this.#staticMembers.get(groupInstanceId);
@@ -188,13 +189,18 @@ export class ClassicGroup {
     return false;
   }
 
-  /** Whether a member that speaks these protocols can be in the group: one at least is spoken by all others. */
+  /**
+   * Whether a member that speaks these protocols can be in the group: one at least is spoken by all others.
+   */
   supportsProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (this.#state === 'Empty') return protocolType !== '' && protocols.length > 0;
     return this.protocolType === protocolType && protocols.some(({ name }) => this.#isCommon(name));
   }
 
-  /** Each member votes for the common protocol it likes best; the most votes win, the first voted for at a tie. */
+  /**
+   * Each member votes for the common protocol it likes best; the most votes win, the first voted for at a
+   * tie.
+   */
   selectProtocol(): string {
     const votes = new Map<string, number>();
     const members = [...this.members.values()];

@@ -51,7 +51,7 @@ export function groupNumber(configs: GroupConfigs, groupId: string, name: string
 }
 
 /**
- * How long a member that joins for the first time may wait for its answer before the coordinator takes it for gone.
- * It cannot heartbeat while it waits and its connection cannot be watched; Kafka has no setting for it.
+ * How long a member that joins for the first time may wait for its answer before the coordinator takes it for
+ * gone. It cannot heartbeat while it waits and its connection cannot be watched; Kafka has no setting for it.
  */
 export const newMemberJoinTimeoutMs = 5 * 60_000;

@@ -1,6 +1,6 @@
 /**
- * What happens to groups, as plain data for a timeline: why a rebalance began, what came out of it. The coordinator
- * tells it and never listens; nothing here influences a group.
+ * What happens to groups, as plain data for a timeline: why a rebalance began, what came out of it. The
+ * coordinator tells it and never listens; nothing here influences a group.
  */
 
 /** Why a rebalance begins. `clientReason` is the client's own word (KIP-800), null when it gives none. */

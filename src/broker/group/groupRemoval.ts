@@ -1,6 +1,7 @@
 /**
- * Groups that go: at an administrator's wish (DeleteGroups), or because their offsets have expired. Only groups without
- * members go. The group disappears at once, so that nobody joins what is about to be gone; its offsets with the commit.
+ * Groups that go: at an administrator's wish (DeleteGroups), or because their offsets have expired. Only
+ * groups without members go. The group disappears at once, so that nobody joins what is about to be gone; its
+ * offsets with the commit.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -88,8 +89,8 @@ function carryOut(shard: ShardState, removals: readonly Removal[], done: (error:
 }
 
 /**
- * Offsets age from the moment the group lost its last member; those of a group that never had members, and those of
- * topics that a stable group no longer reads, from their commit (KIP-211).
+ * Offsets age from the moment the group lost its last member; those of a group that never had members, and
+ * those of topics that a stable group no longer reads, from their commit (KIP-211).
  */
 function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition: number): boolean {
   const committed = shard.offsets.get(group.groupId, topic, partition);

@@ -1,6 +1,6 @@
 /**
- * The timers of a shard by group and name: scheduling a name again replaces its timer, and a group that goes takes
- * its timers with it. Over the broker's own `Timers`, so that time stays an input.
+ * The timers of a shard by group and name: scheduling a name again replaces its timer, and a group that goes
+ * takes its timers with it. Over the broker's own `Timers`, so that time stays an input.
  */
 import type { Timer, Timers } from '../timers.ts';
 

@@ -1,9 +1,9 @@
 /**
- * JoinGroup, versions 0 to 9: who may join, under which id, and as what. A member without an id is dealt with here,
- * one that is known in `rejoinGroup.ts`. The answer waits for the end of the join phase.
+ * JoinGroup, versions 0 to 9: who may join, under which id, and as what. A member without an id is dealt with
+ * here, one that is known in `rejoinGroup.ts`. The answer waits for the end of the join phase.
  *
- * v0 has no rebalance timeout (the session timeout serves); from v4 a dynamic member is first given an id and joins
- * with it (MEMBER_ID_REQUIRED, KIP-394); v5 static members (KIP-345); v9 skips an assignment (KIP-814).
+ * v0 has no rebalance timeout (the session timeout serves); from v4 a dynamic member is first given an id and
+ * joins with it (MEMBER_ID_REQUIRED, KIP-394); v5 static members (KIP-345); v9 skips an assignment (KIP-814).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { makeWay } from './anyGroup.ts';
@@ -21,7 +21,10 @@ import { expectHeartbeat, expectPendingMember } from './session.ts';
 import { isCurrent, type RequestContext, type ShardState } from './shardState.ts';
 import { replaceStaticMember } from './staticMember.ts';
 
-/** Ids that a group hands out without seeing them used; Kafka has no limit, and no memory of clients that never return. */
+/**
+ * Ids that a group hands out without seeing them used; Kafka has no limit, and no memory of clients that
+ * never return.
+ */
 const maxPendingMembers = 10_000;
 
 /** A JoinGroup on its way through the coordinator. */
@@ -33,8 +36,9 @@ export interface Joining {
 }
 
 /**
- * Answers with the generation once the join phase ends, or at once with INVALID_GROUP_ID, INVALID_SESSION_TIMEOUT,
- * UNKNOWN_MEMBER_ID, MEMBER_ID_REQUIRED, FENCED_INSTANCE_ID, INCONSISTENT_GROUP_PROTOCOL or GROUP_MAX_SIZE_REACHED.
+ * Answers with the generation once the join phase ends, or at once with INVALID_GROUP_ID,
+ * INVALID_SESSION_TIMEOUT, UNKNOWN_MEMBER_ID, MEMBER_ID_REQUIRED, FENCED_INSTANCE_ID,
+ * INCONSISTENT_GROUP_PROTOCOL or GROUP_MAX_SIZE_REACHED.
  */
 export function joinGroup(
   shard: ShardState,
@@ -87,7 +91,8 @@ function admit(shard: ShardState, group: ClassicGroup, joining: Joining): void {
   } else if (memberId === noMemberId) {
     joinWithoutId(shard, group, joining);
   } else if (group.pendingJoin.has(memberId)) {
-    // Only dynamic members are given an id in advance; a client that mixes the two is broken, as Kafka sees it too.
+    // Only dynamic members are given an id in advance; a client that mixes the two is broken, as Kafka sees
+    // it too.
     if (groupInstanceId === null) addMember(shard, group, memberId, joining);
     else respond(joinGroupError(errorCodes.UNKNOWN_SERVER_ERROR, memberId));
   } else {
@@ -127,8 +132,8 @@ function storeNewGroup(shard: ShardState, group: ClassicGroup): void {
 }
 
 /**
- * `group.max.size`. During a join phase those who wait are counted, not the members: the last to come back are the
- * ones to go when the limit was lowered.
+ * `group.max.size`. During a join phase those who wait are counted, not the members: the last to come back
+ * are the ones to go when the limit was lowered.
  */
 function hasRoomFor(shard: ShardState, group: ClassicGroup, memberId: string): boolean {
   const { maxSize } = shard.configs;

@@ -1,6 +1,6 @@
 /**
- * The answer to a successful JoinGroup: the generation, and for the leader everybody's subscriptions, from which it
- * computes the assignment.
+ * The answer to a successful JoinGroup: the generation, and for the leader everybody's subscriptions, from
+ * which it computes the assignment.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';

@@ -1,6 +1,6 @@
 /**
- * LeaveGroup, versions 0 to 5: members that go of their own will, or are sent away by an administrator who knows only
- * their `group.instance.id`. Up to v2 one member by its id, from v3 a batch (KIP-345).
+ * LeaveGroup, versions 0 to 5: members that go of their own will, or are sent away by an administrator who
+ * knows only their `group.instance.id`. Up to v2 one member by its id, from v3 a batch (KIP-345).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { leaveGroupError, noMemberId } from './errorResponses.ts';
@@ -12,7 +12,9 @@ import type { RequestContext, ShardState } from './shardState.ts';
 
 type Leaving = Pick<LeaveGroupRequest['members'][number], 'memberId' | 'groupInstanceId' | 'reason'>;
 
-/** The answer says for each member NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID; those with NONE are gone. */
+/**
+ * The answer says for each member NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID; those with NONE are gone.
+ */
 export function leaveGroup(
   shard: ShardState,
   request: LeaveGroupRequest,

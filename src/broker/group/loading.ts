@@ -1,6 +1,6 @@
 /**
- * From records to state: what the next coordinator knows after reading the partition's log from its start. Members
- * come back with their generation, their assignment and their offsets; requests that waited do not.
+ * From records to state: what the next coordinator knows after reading the partition's log from its start.
+ * Members come back with their generation, their assignment and their offsets; requests that waited do not.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { findGroup } from './anyGroup.ts';
@@ -54,8 +54,8 @@ function replayAssigned(shard: ShardState, key: Buffer, value: Buffer | null): v
 }
 
 /**
- * Applies a committed offset, or its deletion when null. Whoever commits without joining makes a group without
- * members: Kafka's "simple" group.
+ * Applies a committed offset, or its deletion when null. Whoever commits without joining makes a group
+ * without members: Kafka's "simple" group.
  */
 export function applyOffset(
   shard: ShardState,
@@ -109,7 +109,10 @@ export function releaseGroups(shard: ShardState): void {
   }
 }
 
-/** Only the chosen protocol was written, so that a member which offers others when it rejoins causes a rebalance. */
+/**
+ * Only the chosen protocol was written, so that a member which offers others when it rejoins causes a
+ * rebalance.
+ */
 function groupOf(groupId: string, metadata: GroupMetadata): ClassicGroup {
   const { protocol, protocolType, members } = metadata;
   const group = new ClassicGroup(groupId, {

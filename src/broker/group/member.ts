@@ -1,6 +1,6 @@
 /**
- * One member of a classic group: what it told us when it joined, what the leader assigned to it, and the requests
- * of it that still wait for an answer. It decides nothing.
+ * One member of a classic group: what it told us when it joined, what the leader assigned to it, and the
+ * requests of it that still wait for an answer. It decides nothing.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
@@ -60,21 +60,26 @@ export class Member {
     return this.#awaitingSync !== undefined;
   }
 
-  /** A request that waits proves that its sender lives, except the very first join: that client may be gone. */
+  /**
+   * A request that waits proves that its sender lives, except the very first join: that client may be gone.
+   */
   get hasSatisfiedHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);
   }
 
   /**
-   * Keeps the answer to a JoinGroup for the end of the join phase. An older JoinGroup of the same member that still
-   * waits (its connection broke, the client retried) is told to try again, so that nothing waits for ever.
+   * Keeps the answer to a JoinGroup for the end of the join phase. An older JoinGroup of the same member that
+   * still waits (its connection broke, the client retried) is told to try again, so that nothing waits for
+   * ever.
    */
   awaitJoin(respond: Respond<JoinGroupResponse>): void {
     this.answerJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, this.id));
     this.#awaitingJoin = respond;
   }
 
-  /** Keeps the answer to a SyncGroup until the leader's assignment is stored; an older one as in `awaitJoin`. */
+  /**
+   * Keeps the answer to a SyncGroup until the leader's assignment is stored; an older one as in `awaitJoin`.
+   */
   awaitSync(respond: Respond<SyncGroupResponse>): void {
     this.answerSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));
     this.#awaitingSync = respond;

@@ -1,4 +1,7 @@
-/** Whether a member is who it says it is, and comes with the epoch that it was given: for groups whose members the coordinator assigns. */
+/**
+ * Whether a member is who it says it is, and comes with the epoch that it was given: for groups whose members
+ * the coordinator assigns.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
 
@@ -44,7 +47,8 @@ export function checkInstance(known: Known, { memberId, instanceId }: Coming): v
 }
 
 /**
- * One epoch behind is right when the answer with the new one was lost: then it has nothing that is not its own.
+ * One epoch behind is right when the answer with the new one was lost: then it has nothing that is not its
+ * own.
  * @throws Refusal with FENCED_MEMBER_EPOCH
  */
 export function checkEpoch(

@@ -1,6 +1,6 @@
 /**
- * Members whom the coordinator assigns must be heard of in time, and must give up in time what they were told to. Who is late is taken
- * out of the group.
+ * Members whom the coordinator assigns must be heard of in time, and must give up in time what they were told
+ * to. Who is late is taken out of the group.
  */
 import { isWritten } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
@@ -78,7 +78,10 @@ export class MemberTimers<Group extends ExpectedGroup, Change extends ExplainedC
     });
   }
 
-  /** To be called when a member has said that it goes: it is expected no more, unless the log did not take its end. */
+  /**
+   * To be called when a member has said that it goes: it is expected no more, unless the log did not take its
+   * end.
+   */
   left(shard: ShardState, groupId: string, memberId: string): void {
     const isStillThere = this.#kind.groupsOf(shard).get(groupId)?.members.has(memberId);
     if (isStillThere !== true) forgetTimers(shard, groupId, memberId);

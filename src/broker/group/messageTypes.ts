@@ -39,5 +39,8 @@ export type DescribedShareGroup = Encodable<typeof shareGroupDescribeApi.respons
 export type ListedGroup = Decoded<typeof listGroupsApi.response>['groups'][number];
 export type DeletedGroup = Decoded<typeof deleteGroupsApi.response>['results'][number];
 
-/** An answer is a callback: it may be called at once, after a commit, or when a rebalance ends; always exactly once. */
+/**
+ * An answer is a callback: it may be called at once, after a commit, or when a rebalance ends; always exactly
+ * once.
+ */
 export type Respond<Response> = (response: Response) => void;

@@ -19,12 +19,16 @@ interface CommittingGroup<Member> {
   speaksClassic(member: Member): boolean;
 }
 
-/** Tells for each partition whether it may be committed: NONE, UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH and the like. */
+/**
+ * Tells for each partition whether it may be committed: NONE, UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH and the
+ * like.
+ */
 export type CommitCheck = (topic: Topic, partition: number) => number;
 
 /**
- * A member of an older epoch may still commit what it has had since then (KIP-1251). Who names no epoch is an administrator, or
- * assigns itself its partitions: allowed while the group has no members. A producer need not say for which member it commits.
+ * A member of an older epoch may still commit what it has had since then (KIP-1251). Who names no epoch is an
+ * administrator, or assigns itself its partitions: allowed while the group has no members. A producer need
+ * not say for which member it commits.
  */
 export function commitCheck<Member extends { readonly epoch: number }>(
   group: CommittingGroup<Member>,

@@ -1,6 +1,7 @@
 /**
  * OffsetCommit, versions 2 to 10: who may commit for a group, and the records that say how far it has come.
- * An offset counts, and the answer goes out, once its record is committed to the log. From v10 topics come by id.
+ * An offset counts, and the answer goes out, once its record is committed to the log. From v10 topics come by
+ * id.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { isWritten, type TransactionalWriter } from './coordinatorLog.ts';
@@ -30,9 +31,9 @@ interface Commit {
 }
 
 /**
- * Answers for each partition with NONE, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION or OFFSET_METADATA_TOO_LARGE, or
- * for all with what is wrong with the member: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION,
- * REBALANCE_IN_PROGRESS, GROUP_ID_NOT_FOUND.
+ * Answers for each partition with NONE, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION or
+ * OFFSET_METADATA_TOO_LARGE, or for all with what is wrong with the member: UNKNOWN_MEMBER_ID,
+ * FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS, GROUP_ID_NOT_FOUND.
  */
 export function commitOffsets(
   shard: ShardState,
@@ -134,9 +135,9 @@ function commitsOf(
 }
 
 /**
- * Without a generation the commit comes from an administrator or from a consumer that assigns itself its partitions:
- * allowed while the group has no members. With one, the member must be of this very generation. A producer commits in its
- * transaction for consumers that it knows, and need not say for which member.
+ * Without a generation the commit comes from an administrator or from a consumer that assigns itself its
+ * partitions: allowed while the group has no members. With one, the member must be of this very generation. A
+ * producer commits in its transaction for consumers that it knows, and need not say for which member.
  */
 function memberError(
   group: ClassicGroup | undefined,
@@ -159,7 +160,8 @@ function memberError(
   const error = group.memberError(memberId, groupInstanceId);
   if (error !== errorCodes.NONE) return error;
   if (generation !== group.generation) return errorCodes.ILLEGAL_GENERATION;
-  // The member has seen the new generation and not its assignment. A producer is not told: its client would take it for fatal.
+  // The member has seen the new generation and not its assignment. A producer is not told: its client would
+  // take it for fatal.
   const isBetween = group.state === 'CompletingRebalance' && !isTransactional;
   return isBetween ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }

@@ -18,8 +18,8 @@ interface Place {
 }
 
 /**
- * Answers with INVALID_GROUP_ID, GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP (a group with members that are not consumers), or
- * for each partition NONE, UNKNOWN_TOPIC_OR_PARTITION or GROUP_SUBSCRIBED_TO_TOPIC.
+ * Answers with INVALID_GROUP_ID, GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP (a group with members that are not
+ * consumers), or for each partition NONE, UNKNOWN_TOPIC_OR_PARTITION or GROUP_SUBSCRIBED_TO_TOPIC.
  */
 export function deleteOffsets(
   shard: ShardState,
@@ -59,7 +59,10 @@ export function deleteOffsets(
   );
 }
 
-/** Forgets what was committed for a topic that is deleted, and keeps what belongs to a later topic of that name. */
+/**
+ * Forgets what was committed for a topic that is deleted, and keeps what belongs to a later topic of that
+ * name.
+ */
 export function deleteOffsetsOfTopic(shard: ShardState, name: string, topicId: string): void {
   const places: Place[] = [];
   for (const groupId of shard.offsets.groupIds()) {

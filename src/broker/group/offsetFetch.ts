@@ -1,6 +1,7 @@
 /**
- * OffsetFetch, versions 1 to 10: what a group has committed, for some partitions or for all. From v8 one request asks
- * for several groups, which may live in several shards: each shard answers for its own. From v10 topics come by id.
+ * OffsetFetch, versions 1 to 10: what a group has committed, for some partitions or for all. From v8 one
+ * request asks for several groups, which may live in several shards: each shard answers for its own. From v10
+ * topics come by id.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -48,7 +49,9 @@ export function offsetFetchResponse(
   };
 }
 
-/** Offset -1 stands for a partition without a commit, and for every partition of a group that is not there. */
+/**
+ * Offset -1 stands for a partition without a commit, and for every partition of a group that is not there.
+ */
 export function fetchOffsets(
   shard: ShardState,
   group: OffsetFetchGroup,

@@ -1,6 +1,6 @@
 /**
- * The committed offsets of a shard's groups, changed by committed records and by nothing else; and which partitions
- * have a commit on its way to the log, so that nobody deletes a group or an offset under it.
+ * The committed offsets of a shard's groups, changed by committed records and by nothing else; and which
+ * partitions have a commit on its way to the log, so that nobody deletes a group or an offset under it.
  */
 
 export interface CommittedOffset {

@@ -1,6 +1,7 @@
 /**
- * The rebalance of a classic group, from the moment somebody makes it necessary to the new generation: the join phase
- * with its two clocks (the initial delay and the rebalance timeout), and the watch over who fetches the assignment.
+ * The rebalance of a classic group, from the moment somebody makes it necessary to the new generation: the
+ * join phase with its two clocks (the initial delay and the rebalance timeout), and the watch over who
+ * fetches the assignment.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -53,8 +54,8 @@ export function completeJoinPhaseWhenReady(shard: ShardState, group: ClassicGrou
 }
 
 /**
- * Ends the join phase with those who are there: dynamic members that are not have left, static ones keep their place.
- * When nobody is there, the group waits on until the session timeouts have emptied it.
+ * Ends the join phase with those who are there: dynamic members that are not have left, static ones keep
+ * their place. When nobody is there, the group waits on until the session timeouts have emptied it.
  */
 export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void {
   shard.timers.cancel(group.groupId, joinTimer);
@@ -75,7 +76,8 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
     removedMemberIds,
   });
   if (group.state === 'Empty') {
-    // Should the write fail, the next coordinator sees the former generation, whose members will time out there too.
+    // Should the write fail, the next coordinator sees the former generation, whose members will time out
+    // there too.
     shard.log.append([groupMetadataRecord(group, new Map())], () => {});
     return;
   }

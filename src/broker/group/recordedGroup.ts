@@ -1,7 +1,7 @@
 /**
- * Groups whose state is what their records tell: all but the classic ones. A change is the next state and the records that lead
- * there. Until the records are in the log, the group that everybody sees is the one before: a step that is refused halfway leaves
- * nothing behind.
+ * Groups whose state is what their records tell: all but the classic ones. A change is the next state and the
+ * records that lead there. Until the records are in the log, the group that everybody sees is the one before:
+ * a step that is refused halfway leaves nothing behind.
  */
 import type { CoordinatorLog, CoordinatorRecord } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
@@ -46,7 +46,8 @@ export class RecordedChange<Group extends RecordedGroup<Group, Fact>, Fact> {
 
 /**
  * Writes the records of a change.
- * @param keep puts the next state in place: called as soon as the records are in the log, so that the next request goes on from there
+ * @param keep puts the next state in place: called as soon as the records are in the log, so that the next
+ * request goes on from there
  * @param done called when they are committed, or with the log's error
  */
 export function writeChange<Group extends RecordedGroup<Group, Fact>, Fact>(

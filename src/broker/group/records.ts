@@ -1,6 +1,7 @@
 /**
- * The records of `__consumer_offsets` that classic groups live in, in Kafka's own encoding: a committed offset by
- * (group, topic, partition), and a group with its members by group id. Written in the versions that Kafka 4.4 writes.
+ * The records of `__consumer_offsets` that classic groups live in, in Kafka's own encoding: a committed
+ * offset by (group, topic, partition), and a group with its members by group id. Written in the versions that
+ * Kafka 4.4 writes.
  */
 import { Reader } from '../../protocol/bytes.ts';
 import { groupMetadataKey, groupMetadataValue } from '../../protocol/messages/groupMetadataRecord.ts';

@@ -31,8 +31,8 @@ export function rejoinGroup(shard: ShardState, group: ClassicGroup, joining: Joi
 }
 
 /**
- * Undefined when nothing changes: the client lost the answer to its former join. A leader that joins a stable group
- * wants to assign anew, even with the same subscription: it may have seen new partitions.
+ * Undefined when nothing changes: the client lost the answer to its former join. A leader that joins a stable
+ * group wants to assign anew, even with the same subscription: it may have seen new partitions.
  */
 function rebalanceReason(
   group: ClassicGroup,

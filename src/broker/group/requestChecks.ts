@@ -19,7 +19,10 @@ export function checkNames({ memberId, groupId, instanceId, rackId }: Names, nee
   refuseWhen(isBlank(rackId), "RackId can't be empty.");
 }
 
-/** Members of share groups make up their ids themselves, as long as a UUID at most. @throws Refusal with INVALID_REQUEST */
+/**
+ * Members of share groups make up their ids themselves, as long as a UUID at most.
+ * @throws Refusal with INVALID_REQUEST
+ */
 export function checkOwnId(memberId: string | null): asserts memberId is string {
   refuseWhen(!memberId || memberId.length > longestOwnId, 'Invalid member id in the request.');
 }

@@ -1,6 +1,6 @@
 /**
- * The clocks of members: when each is expected to be heard from again; and how a member is taken out of its group.
- * What a missed deadline means for the group is `sessionExpiry.ts`.
+ * The clocks of members: when each is expected to be heard from again; and how a member is taken out of its
+ * group. What a missed deadline means for the group is `sessionExpiry.ts`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError, noMemberId, syncGroupError } from './errorResponses.ts';
@@ -34,8 +34,8 @@ export function forgetHeartbeat(shard: ShardState, group: ClassicGroup, memberId
 }
 
 /**
- * Takes a member out of the group. What it still waits for is answered with UNKNOWN_MEMBER_ID, so that a client that
- * lives starts anew. The caller goes on with the rebalance.
+ * Takes a member out of the group. What it still waits for is answered with UNKNOWN_MEMBER_ID, so that a
+ * client that lives starts anew. The caller goes on with the rebalance.
  */
 export function removeMember(shard: ShardState, group: ClassicGroup, member: Member): void {
   forgetHeartbeat(shard, group, member.id);

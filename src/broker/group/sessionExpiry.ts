@@ -6,7 +6,10 @@ import { completeJoinPhase, rebalanceOrCompleteJoin } from './rebalance.ts';
 import { removeMember } from './session.ts';
 import { isCurrent, type ShardState } from './shardState.ts';
 
-/** Runs when a member's clock has run out. One that waits for the coordinator is spared: the silence is not its own. */
+/**
+ * Runs when a member's clock has run out. One that waits for the coordinator is spared: the silence is not
+ * its own.
+ */
 export function expireSession(shard: ShardState, group: ClassicGroup, memberId: string): void {
   if (!isCurrent(shard, group)) return;
   const member = group.members.get(memberId);

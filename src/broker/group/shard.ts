@@ -1,11 +1,12 @@
 /**
- * The group coordinator of one partition of `__consumer_offsets`: whoever leads the partition holds one of these, feeds
- * it the partition's log, and lets it answer for the groups that live there. Pure: records go out through `append`,
- * time comes in through the broker's timers, answers are callbacks.
+ * The group coordinator of one partition of `__consumer_offsets`: whoever leads the partition holds one of
+ * these, feeds it the partition's log, and lets it answer for the groups that live there. Pure: records go
+ * out through `append`, time comes in through the broker's timers, answers are callbacks.
  *
- * As in Kafka, what a member does changes the group at once, and is answered when the records it led to are committed.
- * Committed offsets are different: they change only once their record is committed, so that nobody reads an offset that
- * could still be lost. Shard and log say the same at any time: a new shard that replays the log goes on from there.
+ * As in Kafka, what a member does changes the group at once, and is answered when the records it led to are
+ * committed. Committed offsets are different: they change only once their record is committed, so that nobody
+ * reads an offset that could still be lost. Shard and log say the same at any time: a new shard that replays
+ * the log goes on from there.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { gather } from '../gather.ts';
@@ -110,7 +111,10 @@ export class GroupCoordinatorShard {
     this.#state = state;
   }
 
-  /** Applies a record of the log, from the first to the high watermark, before `onLoaded`; never the shard's own. */
+  /**
+   * Applies a record of the log, from the first to the high watermark, before `onLoaded`; never the shard's
+   * own.
+   */
   replay(key: Buffer, value: Buffer | null, producerId = -1): void {
     replayRecord(this.#state, key, value, producerId);
   }
@@ -127,8 +131,8 @@ export class GroupCoordinatorShard {
   }
 
   /**
-   * The partition's leadership is lost or moved: answers everybody who waits with NOT_COORDINATOR and stops all timers.
-   * The owner fails the appends under way, and uses the shard no more.
+   * The partition's leadership is lost or moved: answers everybody who waits with NOT_COORDINATOR and stops
+   * all timers. The owner fails the appends under way, and uses the shard no more.
    */
   onUnloaded(): void {
     this.#expiration?.cancel();

@@ -49,10 +49,16 @@ export interface ShardState {
   readonly topics: TopicDirectory;
   /** A new, unique member id that starts with the prefix (a client id or an instance id). */
   readonly newMemberId: (prefix: string) => string;
-  /** Has topics created that applications of Kafka Streams need. @returns why some were refused lately, by their names */
+  /**
+   * Has topics created that applications of Kafka Streams need.
+   * @returns why some were refused lately, by their names
+   */
   readonly createTopics: CreateTopics;
   readonly onEvent: (event: GroupEvent) => void;
-  /** What to do about a member that was not heard of in time: `sessionExpiry.ts`, which the timers do not know. */
+  /**
+   * What to do about a member that was not heard of in time: `sessionExpiry.ts`, which the timers do not
+   * know.
+   */
   readonly onSessionTimeout: (group: ClassicGroup, memberId: string) => void;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A static member that is back without its member id (KIP-345): its process restarted within the session timeout.
- * It takes over its old place, without a rebalance when nothing else changes.
+ * A static member that is back without its member id (KIP-345): its process restarted within the session
+ * timeout. It takes over its old place, without a rebalance when nothing else changes.
  */
 import { isWritten } from './coordinatorLog.ts';
 import { coordinatorError, joinGroupError, noMemberId } from './errorResponses.ts';
@@ -41,7 +41,8 @@ export function replaceStaticMember(
   if (group.state === 'Stable' && group.selectProtocol() === group.protocolName) {
     storeNewId(shard, group, { member, oldMemberId, oldLeaderId, oldTerms }, joining);
   } else if (group.canRebalance) {
-    // In CompletingRebalance too: the leader's assignment names the old id, and nothing would be left for the new one.
+    // In CompletingRebalance too: the leader's assignment names the old id, and nothing would be left for the
+    // new one.
     prepareRebalance(shard, group, reason);
   } else {
     completeJoinPhaseWhenReady(shard, group);
@@ -55,7 +56,10 @@ interface Replacement {
   readonly oldTerms: MemberTerms;
 }
 
-/** No rebalance: only the new id must survive this coordinator. Should it not be written, the old id stays valid. */
+/**
+ * No rebalance: only the new id must survive this coordinator. Should it not be written, the old id stays
+ * valid.
+ */
 function storeNewId(
   shard: ShardState,
   group: ClassicGroup,
@@ -68,7 +72,8 @@ function storeNewId(
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
     const isLeader = group.leaderId === member.id;
     if (error === 0) {
-      // Before v9 a leader cannot be told to keep the assignment: it is told that another member leads (KIP-814).
+      // Before v9 a leader cannot be told to keep the assignment: it is told that another member leads
+      // (KIP-814).
       const exceptions =
         joining.context.apiVersion >= 9
           ? { skipAssignment: isLeader }

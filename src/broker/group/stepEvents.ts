@@ -1,6 +1,6 @@
 /**
- * What a step of a group is in the words of a timeline, where the coordinator assigns: the same events as those of a classic group, an epoch
- * for a generation.
+ * What a step of a group is in the words of a timeline, where the coordinator assigns: the same events as
+ * those of a classic group, an epoch for a generation.
  */
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';

@@ -1,6 +1,7 @@
 /**
- * Which topics the members of a consumer group subscribe to, read from the first fields of their subscriptions:
- * every version of the consumer protocol starts like version 0. The rest belongs to the clients' assignors.
+ * Which topics the members of a consumer group subscribe to, read from the first fields of their
+ * subscriptions: every version of the consumer protocol starts like version 0. The rest belongs to the
+ * clients' assignors.
  */
 import { ProtocolError, Reader } from '../../protocol/bytes.ts';
 import { consumerProtocolSubscription } from '../../protocol/messages/consumerProtocol.ts';
@@ -9,7 +10,8 @@ import type { Member } from './member.ts';
 
 /**
  * @param protocolName the group's protocol, null when there is none
- * @returns null when they cannot be known: no protocol, or a subscription that does not follow the consumer protocol
+ * @returns null when they cannot be known: no protocol, or a subscription that does not follow the consumer
+ * protocol
  */
 export function subscribedTopics(
   members: Iterable<Member>,

@@ -1,6 +1,6 @@
 /**
- * SyncGroup, versions 0 to 5: the leader brings the assignment, everybody fetches its own part. The assignment counts
- * once it is committed to the log; until then all wait.
+ * SyncGroup, versions 0 to 5: the leader brings the assignment, everybody fetches its own part. The
+ * assignment counts once it is committed to the log; until then all wait.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { syncAsClassic } from './consumer/classicMembers.ts';
@@ -77,7 +77,8 @@ function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGr
   );
   const { generation } = group;
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
-    // Members may have come or gone while the record was on its way: then the next generation is under way already.
+    // Members may have come or gone while the record was on its way: then the next generation is under way
+    // already.
     if (!isCurrent(shard, group) || group.state !== 'CompletingRebalance') return;
     if (group.generation !== generation) return;
     if (error !== 0) {

@@ -1,4 +1,7 @@
-/** Offsets that were written in transactions that are open: they become committed ones when their transaction does, or never. */
+/**
+ * Offsets that were written in transactions that are open: they become committed ones when their transaction
+ * does, or never.
+ */
 import type { CommittedOffset } from './offsetStore.ts';
 
 export interface TransactionalOffset {

@@ -36,7 +36,9 @@ interface Terms {
 }
 
 const none: Refusals = new Map();
-/** The first version whose clients leave it to the leader to add a partition to their transaction (KIP-890). */
+/**
+ * The first version whose clients leave it to the leader to add a partition to their transaction (KIP-890).
+ */
 const firstThatAdds = 12;
 /** The first version that says whom to turn to instead. */
 const leaderHintVersion = 10;

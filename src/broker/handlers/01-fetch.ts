@@ -1,8 +1,9 @@
 /**
- * Fetch: consumers and followers ask with the same request. It waits for minBytes, and for a follower also ends when there
- * is a newer high watermark to tell. What is read stands in `fetch/fetchRead.ts`, what sessions leave out in
- * `fetch/fetchSession.ts` (v7, KIP-227). v4 read_committed, v9 leader epochs (KIP-320), v12 diverging epochs (KIP-595), v13
- * topic ids, v15 replica state, v18 the follower's high watermark (KIP-1166).
+ * Fetch: consumers and followers ask with the same request. It waits for minBytes, and for a follower also
+ * ends when there is a newer high watermark to tell. What is read stands in `fetch/fetchRead.ts`, what
+ * sessions leave out in `fetch/fetchSession.ts` (v7, KIP-227). v4 read_committed, v9 leader epochs (KIP-320),
+ * v12 diverging epochs (KIP-595), v13 topic ids, v15 replica state, v18 the follower's high watermark
+ * (KIP-1166).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
@@ -74,7 +75,9 @@ export const fetch = handler({
   failed: failedFetch,
 });
 
-/** What is beyond a quota is fetched when the wait is over: before, nothing is told, and no session begins. */
+/**
+ * What is beyond a quota is fetched when the wait is over: before, nothing is told, and no session begins.
+ */
 function throttled(
   { fetchSessions }: Broker,
   { sessionEpoch }: FetchRequest,
@@ -94,7 +97,10 @@ function waitMs({ quotaUse, timers }: Broker, context: RequestContext, bytes: nu
   return forWork > 0 ? forWork : quotaUse.fetches(context, bytes, timers.now);
 }
 
-/** Partition by partition where the request names them; in an incremental session (KIP-227) that has nothing new, as a whole. */
+/**
+ * Partition by partition where the request names them; in an incremental session (KIP-227) that has nothing
+ * new, as a whole.
+ */
 function failedFetch(
   { topics }: Decoded<typeof fetchApi.request>,
   errorCode: number,

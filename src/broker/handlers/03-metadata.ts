@@ -1,7 +1,7 @@
 /**
  * Metadata: the brokers, the topics and who leads what, from this node's image. Asking for a topic that does
- * not exist creates it when auto.create.topics.enable says so and the client allows it; the client asks again.
- * v0 an empty list means all topics, v1 null does; v10 topic ids, v12 lookup by id.
+ * not exist creates it when auto.create.topics.enable says so and the client allows it; the client asks
+ * again. v0 an empty list means all topics, v1 null does; v10 topic ids, v12 lookup by id.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

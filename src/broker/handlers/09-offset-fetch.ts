@@ -1,4 +1,6 @@
-/** OffsetFetch: how far groups have read. Each group's shard answers for its own; v8 several groups (KIP-709). */
+/**
+ * OffsetFetch: how far groups have read. Each group's shard answers for its own; v8 several groups (KIP-709).
+ */
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import { gather } from '../gather.ts';
 import { offsetFetchError } from '../group/errorResponses.ts';

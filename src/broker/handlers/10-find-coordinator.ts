@@ -1,7 +1,8 @@
 /**
- * FindCoordinator: the leader of the partition of __consumer_offsets that a group hashes to, or of __transaction_state for a
- * transactional id, or of __share_group_state for a share group's partition. The first who asks brings the topic into being. v1 key
- * types, v4 several keys (KIP-699), v6 share groups (KIP-932).
+ * FindCoordinator: the leader of the partition of __consumer_offsets that a group hashes to, or of
+ * __transaction_state for a transactional id, or of __share_group_state for a share group's partition. The
+ * first who asks brings the topic into being. v1 key types, v4 several keys (KIP-699), v6 share groups
+ * (KIP-932).
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';

@@ -1,4 +1,7 @@
-/** LeaveGroup: members leave their group at once, rather than when their session ends. v3 several members (KIP-345). */
+/**
+ * LeaveGroup: members leave their group at once, rather than when their session ends. v3 several members
+ * (KIP-345).
+ */
 import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
 import { leaveGroupError } from '../group/errorResponses.ts';
 import { groupHandler } from './groupHandler.ts';

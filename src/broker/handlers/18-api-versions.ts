@@ -1,6 +1,6 @@
 /**
- * ApiVersions: what this node speaks, read off the table of handlers. Versions that the table does not have are
- * answered by the connection, in version 0.
+ * ApiVersions: what this node speaks, read off the table of handlers. Versions that the table does not have
+ * are answered by the connection, in version 0.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';

@@ -1,4 +1,6 @@
-/** CreateTopics: decided by the active controller. v5 answers with the configs (KIP-525), v7 with topic ids. */
+/**
+ * CreateTopics: decided by the active controller. v5 answers with the configs (KIP-525), v7 with topic ids.
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { createTopicsApi } from '../../protocol/messages/createTopics.ts';

@@ -1,6 +1,6 @@
 /**
- * DeleteRecords: the leader moves its log start, and answers once every replica that is alive has moved its own (KIP-107).
- * An offset of -1 stands for the high watermark.
+ * DeleteRecords: the leader moves its log start, and answers once every replica that is alive has moved its
+ * own (KIP-107). An offset of -1 stands for the high watermark.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -69,7 +69,8 @@ function deleteBefore(broker: Broker, name: string, partitionIndex: number, offs
     pending: undefined,
   });
   const topic = topicOf(broker, name, zeroUuid);
-  // What brokers keep for themselves goes by their own rules (Kafka's GroupCoordinator deletes there, clients do not).
+  // What brokers keep for themselves goes by their own rules (Kafka's GroupCoordinator deletes there, clients
+  // do not).
   const isClosed = isInternalTopic(name) && topic?.partitions[partitionIndex] !== undefined;
   if (isClosed) return fail(errorCodes.INVALID_TOPIC_EXCEPTION);
   const { partition, error } = leaderPartition(broker, topic, zeroUuid, partitionIndex);

@@ -1,4 +1,7 @@
-/** OffsetForLeaderEpoch: where an epoch ended on the leader, to find where two logs part (KIP-101, KIP-279, KIP-320). */
+/**
+ * OffsetForLeaderEpoch: where an epoch ended on the leader, to find where two logs part (KIP-101, KIP-279,
+ * KIP-320).
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { offsetForLeaderEpochApi } from '../../protocol/messages/offsetForLeaderEpoch.ts';

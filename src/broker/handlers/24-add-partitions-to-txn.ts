@@ -1,6 +1,7 @@
 /**
- * AddPartitionsToTxn: partitions that a transaction is about to write to. Clients name those of one transaction (up to v3), leaders of
- * partitions those of several, or only ask whether they are part of it (KIP-890).
+ * AddPartitionsToTxn: partitions that a transaction is about to write to. Clients name those of one
+ * transaction (up to v3), leaders of partitions those of several, or only ask whether they are part of it
+ * (KIP-890).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';

@@ -1,4 +1,7 @@
-/** AddOffsetsToTxn: a transaction is about to commit offsets of a group, and so to write to the group's partition of __consumer_offsets. */
+/**
+ * AddOffsetsToTxn: a transaction is about to commit offsets of a group, and so to write to the group's
+ * partition of __consumer_offsets.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../protocol/messages/addOffsetsToTxn.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';

@@ -1,4 +1,7 @@
-/** EndTxn: a producer commits or aborts. From v5 on the answer has what the next transaction is written with (KIP-890). */
+/**
+ * EndTxn: a producer commits or aborts. From v5 on the answer has what the next transaction is written with
+ * (KIP-890).
+ */
 import { endTxnApi } from '../../protocol/messages/endTxn.ts';
 import { on } from '../security/needs.ts';
 import { errorForVersion } from '../transaction/fencedError.ts';

@@ -1,6 +1,6 @@
 /**
- * WriteTxnMarkers: the transaction's coordinator, or an administrator, ends it in partitions that this node leads. Answered once every
- * replica in sync has the markers.
+ * WriteTxnMarkers: the transaction's coordinator, or an administrator, ends it in partitions that this node
+ * leads. Answered once every replica in sync has the markers.
  */
 
 import { zeroUuid } from '../../protocol/bytes.ts';
@@ -96,7 +96,10 @@ function write(
   });
 }
 
-/** Offsets that were committed in the transaction count from now on; one that is still being loaded reads it in the log. */
+/**
+ * Offsets that were committed in the transaction count from now on; one that is still being loaded reads it
+ * in the log.
+ */
 function endOffsets(
   broker: Broker,
   { topic, index }: Partition,

@@ -1,6 +1,6 @@
 /**
- * TxnOffsetCommit: offsets of a group that count once the transaction is committed. From v5 on the producer does not tell the
- * transaction's coordinator of the group itself (KIP-890).
+ * TxnOffsetCommit: offsets of a group that count once the transaction is committed. From v5 on the producer
+ * does not tell the transaction's coordinator of the group itself (KIP-890).
  */
 import { txnOffsetCommitApi } from '../../protocol/messages/txnOffsetCommit.ts';
 import type { Decoded } from '../../protocol/schema.ts';

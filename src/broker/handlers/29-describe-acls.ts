@@ -1,4 +1,6 @@
-/** DescribeAcls: who may do what, as far as the filter asks. Without an authorizer there is nothing to tell. */
+/**
+ * DescribeAcls: who may do what, as far as the filter asks. Without an authorizer there is nothing to tell.
+ */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { Encodable } from '../../protocol/schema.ts';

@@ -1,4 +1,6 @@
-/** DescribeConfigs: what holds for a topic or a broker, and where each value comes from (KIP-133, KIP-226). */
+/**
+ * DescribeConfigs: what holds for a topic or a broker, and where each value comes from (KIP-133, KIP-226).
+ */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeConfigsApi } from '../../protocol/messages/describeConfigs.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';

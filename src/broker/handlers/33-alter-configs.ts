@@ -1,4 +1,7 @@
-/** AlterConfigs: a resource has these configs and no others. Old: IncrementalAlterConfigs changes some and leaves the rest. */
+/**
+ * AlterConfigs: a resource has these configs and no others. Old: IncrementalAlterConfigs changes some and
+ * leaves the rest.
+ */
 import { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { alterConfigs as decide } from '../controller/configChanges.ts';

@@ -1,4 +1,7 @@
-/** AlterReplicaLogDirs: a broker has one log directory here, so that a replica can only be moved to where it is (KIP-113). */
+/**
+ * AlterReplicaLogDirs: a broker has one log directory here, so that a replica can only be moved to where it
+ * is (KIP-113).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../protocol/messages/alterReplicaLogDirs.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';

@@ -1,4 +1,7 @@
-/** SaslAuthenticate: a token of a login. A refusal waits a moment, so that guessing is slow, and ends the connection. */
+/**
+ * SaslAuthenticate: a token of a login. A refusal waits a moment, so that guessing is slow, and ends the
+ * connection.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { saslAuthenticateApi } from '../../protocol/messages/saslAuthenticate.ts';
 import { handler } from './handler.ts';

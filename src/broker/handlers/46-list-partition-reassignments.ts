@@ -1,4 +1,7 @@
-/** ListPartitionReassignments: the controller's view, so that a move is listed as soon as it has begun (KIP-455). */
+/**
+ * ListPartitionReassignments: the controller's view, so that a move is listed as soon as it has begun
+ * (KIP-455).
+ */
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import { listReassignments } from '../controller/alterReassignments.ts';
 import { onCluster } from '../security/needs.ts';

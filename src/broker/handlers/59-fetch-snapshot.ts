@@ -1,4 +1,7 @@
-/** FetchSnapshot: a part of the metadata's snapshot, for a node whose log begins too late (KIP-630). Between nodes only. */
+/**
+ * FetchSnapshot: a part of the metadata's snapshot, for a node whose log begins too late (KIP-630). Between
+ * nodes only.
+ */
 import { fetchSnapshotApi } from '../../protocol/messages/fetchSnapshot.ts';
 import { internalHandler } from './handler.ts';
 

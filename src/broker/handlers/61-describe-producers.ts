@@ -1,4 +1,6 @@
-/** DescribeProducers: what a replica, leading or not, remembers of the producers that wrote to it (KIP-664). */
+/**
+ * DescribeProducers: what a replica, leading or not, remembers of the producers that wrote to it (KIP-664).
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';

@@ -1,4 +1,6 @@
-/** BrokerRegistration: a node that starts makes itself known to the controller (KIP-631). Between nodes only. */
+/**
+ * BrokerRegistration: a node that starts makes itself known to the controller (KIP-631). Between nodes only.
+ */
 import { brokerRegistrationApi } from '../../protocol/messages/brokerRegistration.ts';
 import { registerBroker } from '../controller/brokerChanges.ts';
 import { controllerHandler } from './controllerHandler.ts';

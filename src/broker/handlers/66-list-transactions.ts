@@ -1,4 +1,7 @@
-/** ListTransactions: the transactional ids that this node coordinates. v1 only long ones, v2 only those that match a pattern. */
+/**
+ * ListTransactions: the transactional ids that this node coordinates. v1 only long ones, v2 only those that
+ * match a pattern.
+ */
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../protocol/errors.ts';
 import { listTransactionsApi } from '../../protocol/messages/listTransactions.ts';

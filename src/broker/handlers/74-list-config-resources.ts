@@ -1,6 +1,6 @@
 /**
- * ListConfigResources: what has a configuration (KIP-1142). Topics, brokers and their loggers always have; of groups and of
- * subscriptions to metrics those on which something is set. v0 knows subscriptions only.
+ * ListConfigResources: what has a configuration (KIP-1142). Topics, brokers and their loggers always have; of
+ * groups and of subscriptions to metrics those on which something is set. v0 knows subscriptions only.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { listConfigResourcesApi } from '../../protocol/messages/listConfigResources.ts';

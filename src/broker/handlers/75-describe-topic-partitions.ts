@@ -1,6 +1,7 @@
 /**
- * DescribeTopicPartitions: topics page by page, by name, with the replicas that may lead without being in sync
- * (KIP-966). A page holds as many partitions as the client asks for, up to max.request.partition.size.limit.
+ * DescribeTopicPartitions: topics page by page, by name, with the replicas that may lead without being in
+ * sync (KIP-966). A page holds as many partitions as the client asks for, up to
+ * max.request.partition.size.limit.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

@@ -1,6 +1,6 @@
 /**
- * ShareFetch: a member of a share group takes records, which are its own for a time, and says what became of others (KIP-932). It waits
- * for minBytes. A session says from where: requests name only what changed.
+ * ShareFetch: a member of a share group takes records, which are its own for a time, and says what became of
+ * others (KIP-932). It waits for minBytes. A session says from where: requests name only what changed.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../protocol/errors.ts';
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
@@ -103,7 +103,9 @@ function openSession(
   return session;
 }
 
-/** Calls back with the records that the member has from now on, or with how long it has to wait for its quota. */
+/**
+ * Calls back with the records that the member has from now on, or with how long it has to wait for its quota.
+ */
 function take(
   broker: Broker,
   request: Request,

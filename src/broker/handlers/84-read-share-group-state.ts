@@ -1,4 +1,7 @@
-/** ReadShareGroupState: who leads a partition from now on asks how far a share group is; leaders before may write no more. */
+/**
+ * ReadShareGroupState: who leads a partition from now on asks how far a share group is; leaders before may
+ * write no more.
+ */
 import { readShareGroupStateApi } from '../../protocol/messages/readShareGroupState.ts';
 import { shareStateHandler } from './shareStateHandler.ts';
 

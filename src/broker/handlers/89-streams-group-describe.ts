@@ -1,4 +1,6 @@
-/** StreamsGroupDescribe: topology, state and members of groups of Kafka Streams that this node coordinates. */
+/**
+ * StreamsGroupDescribe: topology, state and members of groups of Kafka Streams that this node coordinates.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
 import { type DescribedStreamsGroup, streamsGroupError } from '../group/streams/describe.ts';

@@ -1,6 +1,6 @@
 /**
- * DescribeShareGroupOffsets: how far share groups are in partitions, or wherever they have begun (KIP-932). v1 tells how many records
- * they have before them.
+ * DescribeShareGroupOffsets: how far share groups are in partitions, or wherever they have begun (KIP-932).
+ * v1 tells how many records they have before them.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';

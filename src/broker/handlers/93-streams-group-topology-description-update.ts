@@ -1,6 +1,7 @@
 /**
- * StreamsGroupTopologyDescriptionUpdate: a member brings the whole topology when its coordinator has asked for it (KIP-1331). Kafka keeps it in
- * a plug-in; without one no coordinator asks, and whoever brings one hears that it is not wanted.
+ * StreamsGroupTopologyDescriptionUpdate: a member brings the whole topology when its coordinator has asked
+ * for it (KIP-1331). Kafka keeps it in a plug-in; without one no coordinator asks, and whoever brings one
+ * hears that it is not wanted.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupTopologyDescriptionUpdateApi } from '../../protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';

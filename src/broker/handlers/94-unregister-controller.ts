@@ -1,4 +1,7 @@
-/** UnregisterController: a controller that has gone for good is forgotten (KIP-1312). Those that vote register again at once, as in Kafka. */
+/**
+ * UnregisterController: a controller that has gone for good is forgotten (KIP-1312). Those that vote register
+ * again at once, as in Kafka.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';
 import { onCluster } from '../security/needs.ts';

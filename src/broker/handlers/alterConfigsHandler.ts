@@ -1,6 +1,6 @@
 /**
- * What the two APIs that alter configs share: the broker that is asked refuses what it may, and the controller
- * decides on the rest. The answer has a line for each resource that was named, in that order.
+ * What the two APIs that alter configs share: the broker that is asked refuses what it may, and the
+ * controller decides on the rest. The answer has a line for each resource that was named, in that order.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';

@@ -16,7 +16,10 @@ export function activeBrokers(image: MetadataImage): ListedBroker[] {
     .map(listed);
 }
 
-/** Those of the given ids that are known, each once: where the leaders named in a response can be reached (KIP-951). */
+/**
+ * Those of the given ids that are known, each once: where the leaders named in a response can be reached
+ * (KIP-951).
+ */
 export function endpointsOf(image: MetadataImage, ids: Iterable<number>): ListedBroker[] {
   const brokers = [...new Set(ids)].map((id) => image.brokers.get(id));
   return brokers.filter((broker) => broker !== undefined).map(listed);

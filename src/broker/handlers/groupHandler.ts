@@ -1,4 +1,7 @@
-/** Handlers of the requests about one consumer group: its shard answers, or the client hears that it must look elsewhere. */
+/**
+ * Handlers of the requests about one consumer group: its shard answers, or the client hears that it must look
+ * elsewhere.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { GroupCoordinatorShard } from '../group/shard.ts';
@@ -9,8 +12,8 @@ interface GroupApi<A extends Api> extends Pick<HandlerOf<A>, 'api' | 'failed'> {
   /** To read the group, when left out: what its members need. */
   readonly needs?: Needs<A>;
   /**
-   * The answer to a request that is wrong whatever the group; Kafka gives it before it looks for a coordinator. When left out, a
-   * group must have a name.
+   * The answer to a request that is wrong whatever the group; Kafka gives it before it looks for a
+   * coordinator. When left out, a group must have a name.
    */
   refusal?(request: Decoded<A['request']>, context: RequestContext): Encodable<A['response']> | undefined;
   /** @param shard the part of the coordinator that the group lives in */

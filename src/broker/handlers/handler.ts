@@ -1,6 +1,7 @@
 /**
- * What a handler is: one API, the rights that it takes, how a node answers a request of it, and how it says that the request failed. A handler
- * answers once, now or later, or with undefined when the request has no answer (a produce with acks=0).
+ * What a handler is: one API, the rights that it takes, how a node answers a request of it, and how it says
+ * that the request failed. A handler answers once, now or later, or with undefined when the request has no
+ * answer (a produce with acks=0).
  */
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
@@ -15,7 +16,10 @@ export interface RequestContext {
   readonly askedBy: 'client' | 'broker';
   /** Empty when the client gives none. */
   readonly clientId: string;
-  /** Who is logged in, or has shown a certificate; `ANONYMOUS` for anybody else. Empty when a node asks for itself. */
+  /**
+   * Who is logged in, or has shown a certificate; `ANONYMOUS` for anybody else. Empty when a node asks for
+   * itself.
+   */
   readonly user: string;
   /** As Kafka prints it: `/127.0.0.1`. */
   readonly clientHost: string;
@@ -24,8 +28,8 @@ export interface RequestContext {
   /** The login of this connection; undefined on a listener without logins, and for other nodes. */
   readonly authenticator: Authenticator | undefined;
   /**
-   * What the client may do. What the handler says that it needs has been looked at before it sees the request; it looks itself
-   * where that hangs on what it finds.
+   * What the client may do. What the handler says that it needs has been looked at before it sees the
+   * request; it looks itself where that hangs on what it finds.
    */
   readonly rights: Rights;
   /** For how many milliseconds the request has kept the processor busy so far. */

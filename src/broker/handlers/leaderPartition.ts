@@ -1,4 +1,7 @@
-/** From what a request names to the replica that may answer: the topic, the partition, its leader on this node. */
+/**
+ * From what a request names to the replica that may answer: the topic, the partition, its leader on this
+ * node.
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';

@@ -1,4 +1,7 @@
-/** Handlers of what brokers ask of the coordinators of share groups' states (KIP-932): each partition that is named has its own. */
+/**
+ * Handlers of what brokers ask of the coordinators of share groups' states (KIP-932): each partition that is
+ * named has its own.
+ */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { deleteShareGroupStateApi } from '../../protocol/messages/deleteShareGroupState.ts';
 import type { initializeShareGroupStateApi } from '../../protocol/messages/initializeShareGroupState.ts';

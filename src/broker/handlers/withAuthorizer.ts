@@ -1,4 +1,6 @@
-/** Handlers that change rights: without an authorizer there is nobody to go by them, and the client hears so. */
+/**
+ * Handlers that change rights: without an authorizer there is nobody to go by them, and the client hears so.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 

@@ -1,4 +1,6 @@
-/** Handlers of what a feature of the cluster brings: while it is at level 0, they answer that it is not there. */
+/**
+ * Handlers of what a feature of the cluster brings: while it is at level 0, they answer that it is not there.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 

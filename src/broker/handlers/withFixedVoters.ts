@@ -1,6 +1,6 @@
 /**
- * Handlers that would change who votes for the controller (KIP-853), which is fixed here: clients hear what Kafka says as long as
- * `kraft.version` is 0.
+ * Handlers that would change who votes for the controller (KIP-853), which is fixed here: clients hear what
+ * Kafka says as long as `kraft.version` is 0.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

@@ -1,6 +1,6 @@
 /**
- * The aborted transactions of one log, from which a read_committed consumer learns what to skip (Kafka's TransactionIndex).
- * Holds ended transactions only; open ones are in `producerState.ts`.
+ * The aborted transactions of one log, from which a read_committed consumer learns what to skip (Kafka's
+ * TransactionIndex). Holds ended transactions only; open ones are in `producerState.ts`.
  */
 
 export interface AbortedTransaction {
@@ -38,7 +38,10 @@ export class AbortedTransactions {
     this.#transactions.splice(0, this.#firstEndingFrom(logStartOffset));
   }
 
-  /** Of the transactions that ended in [from, to), keeps only those among `kept`: compaction has removed the others. */
+  /**
+   * Of the transactions that ended in [from, to), keeps only those among `kept`: compaction has removed the
+   * others.
+   */
   retain(from: number, to: number, kept: ReadonlySet<AbortedTransaction>): void {
     this.#transactions = this.#transactions.filter(
       (transaction) => transaction.lastOffset < from || transaction.lastOffset >= to || kept.has(transaction),

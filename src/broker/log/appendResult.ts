@@ -34,7 +34,10 @@ export function rejected({ error, message, recordErrors }: Rejection): AppendRes
   };
 }
 
-/** A repeated batch succeeds with the original's offsets, so that the producer's retry looks like its first attempt. */
+/**
+ * A repeated batch succeeds with the original's offsets, so that the producer's retry looks like its first
+ * attempt.
+ */
 export function duplicateOf(original: RememberedBatch): AppendResult {
   return {
     error: errorCodes.NONE,

@@ -1,7 +1,7 @@
 /**
- * A sparse index over the batches of one segment: one entry for every 4 KB, in one growable typed array, so that a log of
- * millions of batches costs the garbage collector nothing. Finds a place at or shortly before what is asked for; the
- * segment walks the batch headers from there. Knows nothing of bytes.
+ * A sparse index over the batches of one segment: one entry for every 4 KB, in one growable typed array, so
+ * that a log of millions of batches costs the garbage collector nothing. Finds a place at or shortly before
+ * what is asked for; the segment walks the batch headers from there. Knows nothing of bytes.
  */
 
 /** Numbers per entry: offset, place, newest timestamp before the entry. */
@@ -29,8 +29,10 @@ export class BatchIndex {
   }
 
   /**
-   * Adds the batch that starts with `offset` at `position` of extent number `extent`; all three must not decrease.
-   * @param newestBefore largest timestamp of the segment's batches before this one, -Infinity when there is none.
+   * Adds the batch that starts with `offset` at `position` of extent number `extent`; all three must not
+   * decrease.
+   * @param newestBefore largest timestamp of the segment's batches before this one, -Infinity when there is
+   * none.
    */
   add(offset: number, extent: number, position: number, newestBefore: number): void {
     const start = this.#length * stride;
@@ -71,7 +73,9 @@ export class BatchIndex {
     return this.#lastWhere((entry) => this.offset(entry) <= offset);
   }
 
-  /** Last entry that stands at or before `position` of `extent`, and whose batch starts at or before `offset`. */
+  /**
+   * Last entry that stands at or before `position` of `extent`, and whose batch starts at or before `offset`.
+   */
   floorPlace(extent: number, position: number, offset: number): number {
     const place = extent * extentUnit + position;
     return this.#lastWhere(
@@ -79,7 +83,10 @@ export class BatchIndex {
     );
   }
 
-  /** Last entry before which no batch is as new as `timestamp`: the first such batch stands at the entry or after it. */
+  /**
+   * Last entry before which no batch is as new as `timestamp`: the first such batch stands at the entry or
+   * after it.
+   */
   floorTimestamp(timestamp: number): number {
     return this.#lastWhere((entry) => this.newestBefore(entry) < timestamp);
   }

@@ -1,6 +1,7 @@
 /**
- * The memory a leader copies batches into: chunks that double from 1 KB to 1 MB and are written once, front to back, never
- * rewound. Bytes once written must never be written again: responses in socket queues and followers' logs view them.
+ * The memory a leader copies batches into: chunks that double from 1 KB to 1 MB and are written once, front
+ * to back, never rewound. Bytes once written must never be written again: responses in socket queues and
+ * followers' logs view them.
  */
 import type { LogMemory } from './logMemory.ts';
 
@@ -20,8 +21,8 @@ export class ChunkWriter {
   }
 
   /**
-   * Copies `source[start, start + size)` and returns the view of the copy. The caller may still write to the view until it
-   * publishes it.
+   * Copies `source[start, start + size)` and returns the view of the copy. The caller may still write to the
+   * view until it publishes it.
    */
   copy(source: Buffer, start: number, size: number): Buffer {
     const target = size >= ownChunkSize ? allocate(size) : this.#reserve(size);
@@ -56,8 +57,8 @@ export class ChunkWriter {
 }
 
 /**
- * Shared memory, though nobody shares it: V8 counts all other, and marks its whole heap each time that 64 MB have come. A chunk
- * is never from Node's pool either: it must not keep strangers' memory alive.
+ * Shared memory, though nobody shares it: V8 counts all other, and marks its whole heap each time that 64 MB
+ * have come. A chunk is never from Node's pool either: it must not keep strangers' memory alive.
  */
 function allocate(size: number): Buffer {
   return Buffer.from(new SharedArrayBuffer(size));

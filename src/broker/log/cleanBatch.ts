@@ -1,6 +1,7 @@
 /**
- * What compaction leaves of one batch (the rules of Kafka's Cleaner and KIP-534). A batch that loses records keeps its
- * offsets, producer, sequence and epochs: gaps appear inside it, and nothing moves. Knows nothing of segments.
+ * What compaction leaves of one batch (the rules of Kafka's Cleaner and KIP-534). A batch that loses records
+ * keeps its offsets, producer, sequence and epochs: gaps appear inside it, and nothing moves. Knows nothing
+ * of segments.
  */
 import { type Compression, compressionCodec } from '../../protocol/compression.ts';
 import { crc32c } from '../../protocol/crc32c.ts';
@@ -61,7 +62,8 @@ const latestHorizon = 2 ** 52 - 1;
 export function cleanBatch(batch: Buffer, isDiscardable: boolean, rules: CleaningRules): Buffer | undefined {
   if (readRecordCount(batch, 0) === 0) return isNeededEmpty(batch, rules) ? batch : undefined;
   const horizon = readDeleteHorizon(batch, 0);
-  // A consumer that has begun to read a transaction must find its marker, within the same time as a tombstone.
+  // A consumer that has begun to read a transaction must find its marker, within the same time as a
+  // tombstone.
   const isOver = !isControl(batch, 0) || (horizon !== undefined && horizon <= rules.now);
   const retained = isDiscardable && isOver ? [] : retainedRecords(batch, rules);
   if (retained === undefined) return batch;
@@ -86,8 +88,9 @@ export function openBatch(batch: Buffer, compression: Compression | undefined): 
 }
 
 /**
- * An empty batch tells a new leader the producer's last sequence, readers how far a cleaned log goes, and followers where the
- * leader epoch began: they say so when they lead, to replicas whose logs have parted from theirs there.
+ * An empty batch tells a new leader the producer's last sequence, readers how far a cleaned log goes, and
+ * followers where the leader epoch began: they say so when they lead, to replicas whose logs have parted from
+ * theirs there.
  */
 function isNeededEmpty(batch: Buffer, rules: CleaningRules): boolean {
   const isEnd = readLastOffset(batch, 0) + 1 === rules.upperBound;

@@ -1,6 +1,6 @@
 /**
- * Which part of a compacted log may be cleaned now, and whether that is worth the work (Kafka's LogCleanerManager and
- * LogToClean). Decides only.
+ * Which part of a compacted log may be cleaned now, and whether that is worth the work (Kafka's
+ * LogCleanerManager and LogToClean). Decides only.
  */
 import type { Log } from './log.ts';
 import type { Segment } from './segment.ts';
@@ -15,8 +15,8 @@ export interface CleanablePart {
 }
 
 /**
- * What to clean of a log, or undefined when there is nothing, or too little: `min.cleanable.dirty.ratio` is not exceeded
- * and no dirty record is older than `max.compaction.lag.ms`.
+ * What to clean of a log, or undefined when there is nothing, or too little: `min.cleanable.dirty.ratio` is
+ * not exceeded and no dirty record is older than `max.compaction.lag.ms`.
  */
 export function cleanablePart(log: Log, highWatermark: number, now: number): CleanablePart | undefined {
   const { configs, firstDirtyOffset, segments } = log;
@@ -31,7 +31,9 @@ export function cleanablePart(log: Log, highWatermark: number, now: number): Cle
   return isWorthIt ? { firstDirtyOffset, upperBound, dirtyRatio } : undefined;
 }
 
-/** The active segment, one whose records may not be decided yet, or one too new for `min.compaction.lag.ms`. */
+/**
+ * The active segment, one whose records may not be decided yet, or one too new for `min.compaction.lag.ms`.
+ */
 function firstUncleanable(
   { configs, segments, firstDirtyOffset }: Log,
   stable: number,

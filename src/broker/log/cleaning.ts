@@ -1,7 +1,8 @@
 /**
- * One round of compaction over one log (Kafka's Cleaner): learns the last offset of each dirty key, then rewrites the
- * inactive segments without the records that a later one has replaced. Works in small steps, so that a large log does not
- * hold up the node; between two steps the log is whole and may be used, appended to, or truncated, which ends the round.
+ * One round of compaction over one log (Kafka's Cleaner): learns the last offset of each dirty key, then
+ * rewrites the inactive segments without the records that a later one has replaced. Works in small steps, so
+ * that a large log does not hold up the node; between two steps the log is whole and may be used, appended
+ * to, or truncated, which ends the round.
  */
 import { isControl, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';

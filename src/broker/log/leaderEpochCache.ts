@@ -1,6 +1,6 @@
 /**
- * Which leader epoch began at which offset in one replica's log (KIP-101): how followers and consumers find where two
- * histories part. Must hold only epochs whose records, or whose start, this log has seen.
+ * Which leader epoch began at which offset in one replica's log (KIP-101): how followers and consumers find
+ * where two histories part. Must hold only epochs whose records, or whose start, this log has seen.
  */
 import { assert } from '../assert.ts';
 
@@ -19,7 +19,10 @@ interface EpochEndOffset {
 const undefinedEnd: EpochEndOffset = { epoch: -1, endOffset: -1 };
 
 export class LeaderEpochCache {
-  /** Ascending in both fields; never changed in place, so that the thousands of logs without an epoch share one. */
+  /**
+   * Ascending in both fields; never changed in place, so that the thousands of logs without an epoch share
+   * one.
+   */
   #entries: readonly EpochEntry[];
   readonly #changed: (() => void) | undefined;
 
@@ -38,7 +41,9 @@ export class LeaderEpochCache {
     return this.#entries.at(-1)?.epoch;
   }
 
-  /** Records that `epoch` starts at `startOffset`; entries that contradict it (later or equal ones) give way. */
+  /**
+   * Records that `epoch` starts at `startOffset`; entries that contradict it (later or equal ones) give way.
+   */
   assign(epoch: number, startOffset: number): void {
     assert(epoch >= 0 && startOffset >= 0, `Leader epoch ${epoch} at offset ${startOffset}`);
     const latest = this.#entries.at(-1);
@@ -53,9 +58,9 @@ export class LeaderEpochCache {
   }
 
   /**
-   * Where `epoch` ends in this log (KIP-279): the largest epoch not above it, and the offset at which the next one starts,
-   * or `logEndOffset` for the latest. An epoch older than any known ends where the first known one starts; a newer one is
-   * undefined (-1, -1).
+   * Where `epoch` ends in this log (KIP-279): the largest epoch not above it, and the offset at which the
+   * next one starts, or `logEndOffset` for the latest. An epoch older than any known ends where the first
+   * known one starts; a newer one is undefined (-1, -1).
    */
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
     if (epoch === -1) return undefinedEnd;

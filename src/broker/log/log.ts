@@ -1,6 +1,7 @@
 /**
- * One partition's log on one replica: appends, reads, truncation, retention. Batches stay as the producer sent them but for
- * baseOffset and leaderEpoch. Knows no high watermark of its own and no other replica: that is the partition's business.
+ * One partition's log on one replica: appends, reads, truncation, retention. Batches stay as the producer
+ * sent them but for baseOffset and leaderEpoch. Knows no high watermark of its own and no other replica: that
+ * is the partition's business.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -31,7 +32,9 @@ import { stampBatch } from './stampBatch.ts';
 import { type AppendOrigin, validateRecords } from './validateRecords.ts';
 
 interface LogRead {
-  /** Views of the log's memory, adjacent batches in one piece. They stay valid whatever happens to the log. */
+  /**
+   * Views of the log's memory, adjacent batches in one piece. They stay valid whatever happens to the log.
+   */
   readonly records: readonly Buffer[];
   readonly bytes: number;
   /** Where the next read goes on. */
@@ -46,7 +49,10 @@ export class Log {
   /** These two are made when they are first needed: of thousands of partitions most stay empty. */
   #producers: ProducerState | undefined;
   #chunks: ChunkWriter | undefined;
-  /** Oldest first; the last one is active. Never changed in place, so that the thousands of empty logs share one list. */
+  /**
+   * Oldest first; the last one is active. Never changed in place, so that the thousands of empty logs share
+   * one list.
+   */
   #segments: readonly Segment[];
   #logStartOffset: number;
   #logEndOffset: number;
@@ -113,8 +119,8 @@ export class Log {
   }
 
   /**
-   * As leader: validates the batches in `records`, gives them offsets and appends copies of them; all or none. The caller's
-   * bytes are neither kept nor changed.
+   * As leader: validates the batches in `records`, gives them offsets and appends copies of them; all or
+   * none. The caller's bytes are neither kept nor changed.
    * @param now milliseconds
    */
   appendAsLeader(records: Buffer, leaderEpoch: number, now: number, origin: AppendOrigin): AppendResult {
@@ -150,9 +156,9 @@ export class Log {
   }
 
   /**
-   * As follower: takes whole batches exactly as the leader has them, offsets and epochs included, and keeps the views, so
-   * that replicas in one process share the bytes. They must follow this log's end; only an empty log may begin inside the
-   * first one, where DeleteRecords has moved the leader's start there.
+   * As follower: takes whole batches exactly as the leader has them, offsets and epochs included, and keeps
+   * the views, so that replicas in one process share the bytes. They must follow this log's end; only an
+   * empty log may begin inside the first one, where DeleteRecords has moved the leader's start there.
    */
   appendAsFollower(batches: readonly Buffer[]): void {
     for (const view of batches) {
@@ -163,9 +169,10 @@ export class Log {
   }
 
   /**
-   * Whole batches from the one that contains `offset`, at most `maxBytes` of them (the first one in any case when
-   * `minOneBatch`, KIP-74) and only such as lie below `upperBound`: high watermark, last stable offset or log end.
-   * Outside [logStartOffset, logEndOffset] there is nothing to read; the caller answers OFFSET_OUT_OF_RANGE.
+   * Whole batches from the one that contains `offset`, at most `maxBytes` of them (the first one in any case
+   * when `minOneBatch`, KIP-74) and only such as lie below `upperBound`: high watermark, last stable offset
+   * or log end. Outside [logStartOffset, logEndOffset] there is nothing to read; the caller answers
+   * OFFSET_OUT_OF_RANGE.
    */
   read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogRead {
     const records: Buffer[] = [];
@@ -191,12 +198,14 @@ export class Log {
   }
 
   /**
-   * Removes the batch that contains `offset` and all after it, and what they taught about epochs and producers. Written
-   * bytes stay as they are for those who still view them; the next append is written elsewhere.
+   * Removes the batch that contains `offset` and all after it, and what they taught about epochs and
+   * producers. Written bytes stay as they are for those who still view them; the next append is written
+   * elsewhere.
    */
   truncateTo(offset: number): void {
     if (offset >= this.#logEndOffset) {
-      // A leader that wrote nothing has still noted where its epoch would begin: the next leader does not know that epoch.
+      // A leader that wrote nothing has still noted where its epoch would begin: the next leader does not
+      // know that epoch.
       this.epochs.truncateFromEnd(this.#logEndOffset);
       return;
     }
@@ -240,8 +249,8 @@ export class Log {
   }
 
   /**
-   * Moves the start of the log forward (DeleteRecords, retention, a leader that has moved its own) and drops the segments
-   * that lie wholly before it. Never moves it back.
+   * Moves the start of the log forward (DeleteRecords, retention, a leader that has moved its own) and drops
+   * the segments that lie wholly before it. Never moves it back.
    */
   advanceLogStartOffset(offset: number): void {
     if (offset <= this.#logStartOffset) return;
@@ -270,9 +279,10 @@ export class Log {
   }
 
   /**
-   * Puts one cleaned segment, of the same base offset, in the place of adjacent ones (compaction). Offsets, log start and
-   * epochs stay as they are, and so do the old bytes for those who still view them.
-   * @param aborted which aborted transactions still have records; of those that ended here the others are forgotten
+   * Puts one cleaned segment, of the same base offset, in the place of adjacent ones (compaction). Offsets,
+   * log start and epochs stay as they are, and so do the old bytes for those who still view them.
+   * @param aborted which aborted transactions still have records; of those that ended here the others are
+   * forgotten
    * @returns false, with nothing changed, when those segments are not in the log any more
    */
   replaceSegments(
@@ -300,8 +310,8 @@ export class Log {
   }
 
   /**
-   * Drops whole segments that retention.ms or retention.bytes no longer keep, none of them at or beyond the high watermark;
-   * also forgets producers silent for too long.
+   * Drops whole segments that retention.ms or retention.bytes no longer keep, none of them at or beyond the
+   * high watermark; also forgets producers silent for too long.
    * @returns bytes freed
    */
   enforceRetention(now: number, highWatermark: number): number {
@@ -316,20 +326,27 @@ export class Log {
   }
 
   /**
-   * First record at least as new as `timestamp`, as ListOffsets asks; undefined when there is none below `upperBound`.
+   * First record at least as new as `timestamp`, as ListOffsets asks; undefined when there is none below
+   * `upperBound`.
    */
   offsetForTimestamp(timestamp: number, upperBound: number): TimestampedOffset | undefined {
     const found = findTimestamp(this.#segments, timestamp, this.#logStartOffset, this.host.compression);
     return found !== undefined && found.offset < upperBound ? found : undefined;
   }
 
-  /** The record with the newest timestamp (KIP-734), the first of several; undefined when it is not below `upperBound`. */
+  /**
+   * The record with the newest timestamp (KIP-734), the first of several; undefined when it is not below
+   * `upperBound`.
+   */
   maxTimestampOffset(upperBound: number): TimestampedOffset | undefined {
     const found = findMaxTimestamp(this.#segments, this.#logStartOffset, this.host.compression);
     return found !== undefined && found.offset < upperBound ? found : undefined;
   }
 
-  /** Up to where read_committed consumers may read: the high watermark, or the first offset that is not decided yet. */
+  /**
+   * Up to where read_committed consumers may read: the high watermark, or the first offset that is not
+   * decided yet.
+   */
   lastStableOffset(highWatermark: number): number {
     const unstable = this.#producers?.firstUnstableOffset(highWatermark) ?? highWatermark;
     return Math.min(highWatermark, Math.max(unstable, this.#logStartOffset));

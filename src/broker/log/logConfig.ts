@@ -1,4 +1,7 @@
-/** The settings that one partition's log obeys: numbers of a topic's configs, already parsed. Knows no config names' syntax. */
+/**
+ * The settings that one partition's log obeys: numbers of a topic's configs, already parsed. Knows no config
+ * names' syntax.
+ */
 
 export interface LogConfig {
   /** `cleanup.policy`: delete old segments, keep the newest record per key, both, or neither. */
@@ -16,7 +19,9 @@ export interface LogConfig {
   /** `max.message.bytes`: limit on one batch as it arrives, compressed or not. */
   readonly maxMessageBytes: number;
   readonly messageTimestampType: 'CreateTime' | 'LogAppendTime';
-  /** `message.timestamp.before.max.ms` and `.after.max.ms` (KIP-937): how far from now a record's time may be. */
+  /**
+   * `message.timestamp.before.max.ms` and `.after.max.ms` (KIP-937): how far from now a record's time may be.
+   */
   readonly messageTimestampBeforeMaxMs: number;
   readonly messageTimestampAfterMaxMs: number;
   /** `min.cleanable.dirty.ratio`: a log is cleaned once more than this share of its bytes is dirty. */
@@ -54,8 +59,8 @@ export const defaultLogConfig: LogConfig = {
 };
 
 /**
- * How much newer than a segment's first record the last one may be. A compacted log closes its segments in time for
- * max.compaction.lag.ms, since the active one is never cleaned.
+ * How much newer than a segment's first record the last one may be. A compacted log closes its segments in
+ * time for max.compaction.lag.ms, since the active one is never cleaned.
  */
 export function longestSegmentMs({ cleanupPolicy, segmentMs, maxCompactionLagMs }: LogConfig): number {
   return cleanupPolicy.includes('compact') ? Math.min(maxCompactionLagMs, segmentMs) : segmentMs;

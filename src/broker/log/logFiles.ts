@@ -1,6 +1,7 @@
 /**
- * What a log tells about every change of its segments, so that files can follow it. Called in the order in which the files
- * are to change: stopped between any two calls, they still hold a log that this one has been, or will be on its way.
+ * What a log tells about every change of its segments, so that files can follow it. Called in the order in
+ * which the files are to change: stopped between any two calls, they still hold a log that this one has been,
+ * or will be on its way.
  */
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { Segment } from './segment.ts';
@@ -15,7 +16,10 @@ export interface LogFiles {
   removed(segment: Segment): void;
   /** Compaction: one segment, of the same base offset, stands in the place of adjacent ones. */
   replaced(instead: readonly Segment[], cleaned: Segment): void;
-  /** The log holds nothing from `offset` on, where the last segment does not end by itself; its next record gets it. */
+  /**
+   * The log holds nothing from `offset` on, where the last segment does not end by itself; its next record
+   * gets it.
+   */
   emptied(offset: number): void;
   /** The first offset that may be read is another one. */
   startMoved(logStartOffset: number, segments: readonly Segment[]): void;

@@ -23,7 +23,9 @@ export class LogHost {
     this.random = random;
   }
 
-  /** The latest time that any of the logs was told, in milliseconds: for segments whose records carry none. */
+  /**
+   * The latest time that any of the logs was told, in milliseconds: for segments whose records carry none.
+   */
   get now(): number {
     return this.#now;
   }

@@ -1,6 +1,7 @@
 /**
- * How much memory all logs of one process keep alive: each piece is counted once, however many replicas view it. Segments
- * and chunk writers say what they hold and what they let go; the rest is the garbage collector's. Decides nothing.
+ * How much memory all logs of one process keep alive: each piece is counted once, however many replicas view
+ * it. Segments and chunk writers say what they hold and what they let go; the rest is the garbage
+ * collector's. Decides nothing.
  */
 import { assert } from '../assert.ts';
 

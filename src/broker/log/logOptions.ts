@@ -1,4 +1,6 @@
-/** What a log is made with: its settings, what it shares with other logs, and what files hold of it already. */
+/**
+ * What a log is made with: its settings, what it shares with other logs, and what files hold of it already.
+ */
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';

@@ -1,10 +1,13 @@
 /**
- * The last offset of each key in the part of a log that compaction is about to clean. Kafka's holds hashes of keys; here
- * the keys themselves, as strings of one byte a character, so that no two can be taken for one.
+ * The last offset of each key in the part of a log that compaction is about to clean. Kafka's holds hashes of
+ * keys; here the keys themselves, as strings of one byte a character, so that no two can be taken for one.
  */
 
 export class OffsetMap {
-  /** Up to where the log was compared: a record beyond it may still be the last of its key. -1 before the first. */
+  /**
+   * Up to where the log was compared: a record beyond it may still be the last of its key. -1 before the
+   * first.
+   */
   latestOffset = -1;
   readonly #mostKeys: number;
   readonly #offsets = new Map<string, number>();

@@ -1,6 +1,6 @@
 /**
- * Finds records by time, for ListOffsets: the segment by its newest timestamp, the batch by its header, and only then the
- * record, the one place on a read path where a batch is opened.
+ * Finds records by time, for ListOffsets: the segment by its newest timestamp, the batch by its header, and
+ * only then the record, the one place on a read path where a batch is opened.
  */
 import type { Compression } from '../../protocol/compression.ts';
 import {
@@ -62,8 +62,8 @@ function findInBatch(
     return undefined;
   } catch (error) {
     if (!(error instanceof RecordError)) throw error;
-    // A batch that cannot be opened (no codec at hand, or a producer's garbage) is answered by its header: the consumer
-    // starts at most one batch early.
+    // A batch that cannot be opened (no codec at hand, or a producer's garbage) is answered by its header:
+    // the consumer starts at most one batch early.
     return {
       offset: Math.max(readBaseOffset(batch, 0), logStartOffset),
       timestamp: readMaxTimestamp(batch, 0),

@@ -1,6 +1,6 @@
 /**
- * What a partition remembers of one producer id: epoch, open transaction and the sequences of its last five batches
- * (Kafka's ProducerStateEntry). Decides nothing: the rules are in `producerState.ts`.
+ * What a partition remembers of one producer id: epoch, open transaction and the sequences of its last five
+ * batches (Kafka's ProducerStateEntry). Decides nothing: the rules are in `producerState.ts`.
  */
 
 /** How many batches a producer may have in flight and still be recognised when it repeats one. */
@@ -35,7 +35,10 @@ export class ProducerEntry {
     return this.#count === 0 ? -1 : this.#field(this.#newest, 1);
   }
 
-  /** Offset of the last record of the newest batch remembered that lies before `offset`; -1 when there is none. */
+  /**
+   * Offset of the last record of the newest batch remembered that lies before `offset`; -1 when there is
+   * none.
+   */
   lastOffsetBefore(offset: number): number {
     let last = -1;
     for (let slot = 0; slot < this.#count; slot++) {

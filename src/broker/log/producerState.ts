@@ -1,6 +1,7 @@
 /**
- * Idempotence and transactions of one log (KIP-98): which batches of which producers were written, which transactions are
- * open, and from where on offsets are not yet stable. Follows the log: it can be rebuilt from the batches alone.
+ * Idempotence and transactions of one log (KIP-98): which batches of which producers were written, which
+ * transactions are open, and from where on offsets are not yet stable. Follows the log: it can be rebuilt
+ * from the batches alone.
  */
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -36,7 +37,10 @@ interface ActiveProducer {
   readonly currentTransactionFirstOffset: number;
 }
 
-/** More than this many producers of one partition, and the one silent for longest is forgotten, as if it had expired. */
+/**
+ * More than this many producers of one partition, and the one silent for longest is forgotten, as if it had
+ * expired.
+ */
 const producerLimit = 10_000;
 const lastSequenceNumber = 0x7fffffff;
 
@@ -54,8 +58,9 @@ export class ProducerState {
   readonly #aborted = new AbortedTransactions();
 
   /**
-   * Whether the batch at `position`, whose producer epoch and sequence are the sender's, may be appended. A client's batch
-   * must follow the producer's last one, or repeat one of its last five; coordinators' batches only need a current epoch.
+   * Whether the batch at `position`, whose producer epoch and sequence are the sender's, may be appended. A
+   * client's batch must follow the producer's last one, or repeat one of its last five; coordinators' batches
+   * only need a current epoch.
    */
   check(records: Buffer, position: number, origin: AppendOrigin): ProducerVerdict | undefined {
     const producerId = readProducerId(records, position);
@@ -116,8 +121,8 @@ export class ProducerState {
   }
 
   /**
-   * First offset whose fate a read_committed consumer cannot know yet: of the earliest transaction that is open, or whose
-   * marker is not below the high watermark. Undefined when there is none.
+   * First offset whose fate a read_committed consumer cannot know yet: of the earliest transaction that is
+   * open, or whose marker is not below the high watermark. Undefined when there is none.
    */
   firstUnstableOffset(highWatermark: number): number | undefined {
     if (this.#ongoing.size === 0 && this.#unreplicated.length === 0) return undefined;
@@ -133,22 +138,25 @@ export class ProducerState {
     if (first !== 0) this.#unreplicated.splice(0, first === -1 ? this.#unreplicated.length : first);
   }
 
-  /** The aborted transactions that overlap [fetchOffset, upperBound): what a Fetch response lists for read_committed. */
+  /**
+   * The aborted transactions that overlap [fetchOffset, upperBound): what a Fetch response lists for
+   * read_committed.
+   */
   abortedTransactions(fetchOffset: number, upperBound: number): readonly AbortedTransaction[] {
     return this.#aborted.overlapping(fetchOffset, upperBound);
   }
 
   /**
-   * Aborted transactions that ended in [from, to) and are not among `kept` have lost all their records to compaction, and
-   * perhaps their markers: whoever was told of one could wait in vain for its end.
+   * Aborted transactions that ended in [from, to) and are not among `kept` have lost all their records to
+   * compaction, and perhaps their markers: whoever was told of one could wait in vain for its end.
    */
   retainAborted(from: number, to: number, kept: ReadonlySet<AbortedTransaction>): void {
     this.#aborted.retain(from, to, kept);
   }
 
   /**
-   * Whether the batch at `position` holds the last that its producer has before `offset`: its sequence, or its epoch. Kafka
-   * looks at the very last, and may find neither once a truncation has taken that one back.
+   * Whether the batch at `position` holds the last that its producer has before `offset`: its sequence, or
+   * its epoch. Kafka looks at the very last, and may find neither once a truncation has taken that one back.
    */
   isLastOfProducer(records: Buffer, position: number, offset: number): boolean {
     const entry = this.#producers.get(readProducerId(records, position));

@@ -1,13 +1,13 @@
 /**
- * Which segments a log may drop by its settings, oldest first: those before its start, those too many by size, those too
- * old. Decides only; the log removes them.
+ * Which segments a log may drop by its settings, oldest first: those before its start, those too many by
+ * size, those too old. Decides only; the log removes them.
  */
 import type { LogConfig } from './logConfig.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * How many of `segments`, counted from the oldest, may go. Never one with an offset at or beyond the high watermark: a
- * consumer could not have read it yet. The active segment may be among them.
+ * How many of `segments`, counted from the oldest, may go. Never one with an offset at or beyond the high
+ * watermark: a consumer could not have read it yet. The active segment may be among them.
  */
 export function expiredSegments(
   segments: readonly Segment[],

@@ -3,7 +3,10 @@ import { noTimestamp, readBatchSize, readMaxTimestamp } from '../../protocol/rec
 import { type LogConfig, longestSegmentMs } from './logConfig.ts';
 import type { Segment } from './segment.ts';
 
-/** Whether the batch at `position` of `view` may not be added to a segment any more. @param now milliseconds */
+/**
+ * Whether the batch at `position` of `view` may not be added to a segment any more.
+ * @param now milliseconds
+ */
 export function isFull(
   segment: Segment,
   view: Buffer,

@@ -1,6 +1,7 @@
 /**
- * A run of batches in offset order, the unit of retention: extents of shared memory and a sparse index over them. Bytes
- * belong to whoever wrote them (this partition's leader) and are only viewed here; must not validate or rewrite batches.
+ * A run of batches in offset order, the unit of retention: extents of shared memory and a sparse index over
+ * them. Bytes belong to whoever wrote them (this partition's leader) and are only viewed here; must not
+ * validate or rewrite batches.
  */
 import {
   readBaseOffset,
@@ -12,7 +13,10 @@ import { assert } from '../assert.ts';
 import { BatchIndex, indexInterval } from './batchIndex.ts';
 import type { LogMemory } from './logMemory.ts';
 
-/** Adjacent batches in one piece of memory: `bytes` is the whole piece, of which [start, end) belongs to the segment. */
+/**
+ * Adjacent batches in one piece of memory: `bytes` is the whole piece, of which [start, end) belongs to the
+ * segment.
+ */
 interface Extent {
   readonly bytes: Buffer;
   readonly start: number;
@@ -78,7 +82,9 @@ export class Segment {
     return new Set(this.#extents.map((extent) => extent.bytes.buffer));
   }
 
-  /** Takes in the batch at `position` of `view`, whose offsets are final. Keeps the memory, copies nothing. */
+  /**
+   * Takes in the batch at `position` of `view`, whose offsets are final. Keeps the memory, copies nothing.
+   */
   append(view: Buffer, position: number): void {
     const size = readBatchSize(view, position);
     const baseOffset = readBaseOffset(view, position);
@@ -106,7 +112,8 @@ export class Segment {
   }
 
   /**
-   * Place of the first batch at or after that of `offset` whose newest record is at least as new as `timestamp`.
+   * Place of the first batch at or after that of `offset` whose newest record is at least as new as
+   * `timestamp`.
    */
   findTimestamp(timestamp: number, offset: number): Place {
     if (this.maxTimestamp < timestamp) return this.#endPlace();
@@ -146,8 +153,8 @@ export class Segment {
   }
 
   /**
-   * Appends to `into` views of whole batches from the one that holds `offset`, all of whose offsets are below `upperBound`
-   * and at most `maxBytes` together; the first may be larger when `minOneBatch`.
+   * Appends to `into` views of whole batches from the one that holds `offset`, all of whose offsets are below
+   * `upperBound` and at most `maxBytes` together; the first may be larger when `minOneBatch`.
    */
   read(
     offset: number,
@@ -173,7 +180,10 @@ export class Segment {
     return { bytes, nextOffset: this.nextOffset, reachedEnd: true };
   }
 
-  /** Removes every batch that holds `offset` or a later one. The bytes stay untouched for those who still view them. */
+  /**
+   * Removes every batch that holds `offset` or a later one. The bytes stay untouched for those who still view
+   * them.
+   */
   truncateTo(offset: number): void {
     const place = this.find(offset);
     const extent = this.#extents[place.extent];
@@ -193,7 +203,10 @@ export class Segment {
     this.#memory = memory;
   }
 
-  /** The segment is no part of its log any more: its memory does not count, and is free once nobody reads here. */
+  /**
+   * The segment is no part of its log any more: its memory does not count, and is free once nobody reads
+   * here.
+   */
   release(): void {
     for (const { bytes } of this.#extents) this.#memory.letGo(bytes.buffer);
   }
@@ -217,7 +230,10 @@ export class Segment {
     return true;
   }
 
-  /** Where the batches end that start at `position` of an extent, fit into `budget` and stay below `upperBound`. */
+  /**
+   * Where the batches end that start at `position` of an extent, fit into `budget` and stay below
+   * `upperBound`.
+   */
   #endWithin(number: number, position: number, budget: number, upperBound: number): number {
     const extent = this.#extent(number);
     const limit = Math.min(extent.end, position + budget);

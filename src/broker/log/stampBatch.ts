@@ -1,4 +1,7 @@
-/** What a leader writes into the header of a batch that it takes in: place, leader epoch, and the time where that is the broker's. */
+/**
+ * What a leader writes into the header of a batch that it takes in: place, leader epoch, and the time where
+ * that is the broker's.
+ */
 import { crc32c } from '../../protocol/crc32c.ts';
 import {
   crcStart,
@@ -20,7 +23,10 @@ interface Stamp {
   readonly timestampType: LogConfig['messageTimestampType'];
 }
 
-/** Changes `batch`, already a copy of ours. The checksum covers neither offset nor epoch: it changes with the time alone. */
+/**
+ * Changes `batch`, already a copy of ours. The checksum covers neither offset nor epoch: it changes with the
+ * time alone.
+ */
 export function stampBatch(batch: Buffer, { baseOffset, leaderEpoch, now, timestampType }: Stamp): void {
   writeBaseOffset(batch, 0, baseOffset);
   writeLeaderEpoch(batch, 0, leaderEpoch);

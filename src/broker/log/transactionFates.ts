@@ -1,6 +1,7 @@
 /**
- * Which transactions the batches of a log belong to, learned by walking over them in order: what compaction needs to know
- * before it removes records of aborted ones, and a marker only after the last record (Kafka's CleanedTransactionMetadata).
+ * Which transactions the batches of a log belong to, learned by walking over them in order: what compaction
+ * needs to know before it removes records of aborted ones, and a marker only after the last record (Kafka's
+ * CleanedTransactionMetadata).
  */
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import {
@@ -32,7 +33,10 @@ export class TransactionFates {
     this.#aborts = [...aborts].sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
-  /** Takes in the next batch. @returns whether it may go: aborted records, or a marker that ends nothing any more */
+  /**
+   * Takes in the next batch.
+   * @returns whether it may go: aborted records, or a marker that ends nothing any more
+   */
   follow(batch: Buffer): boolean {
     this.#openUpTo(readLastOffset(batch, 0));
     const producerId = readProducerId(batch, 0);

@@ -1,6 +1,7 @@
 /**
- * What a leader checks before it appends: layout, CRC, counts, sizes and timestamps, all from the batch header (Kafka's
- * LogValidator). Records are opened only where a rule is about them: keys on compacted topics. Changes nothing.
+ * What a leader checks before it appends: layout, CRC, counts, sizes and timestamps, all from the batch
+ * header (Kafka's LogValidator). Records are opened only where a rule is about them: keys on compacted
+ * topics. Changes nothing.
  */
 import type { Compression } from '../../protocol/compression.ts';
 import { compressionCodec } from '../../protocol/compression.ts';
@@ -52,8 +53,8 @@ interface ValidationContext {
 }
 
 /**
- * Why `records` cannot be appended, or undefined when every whole batch in it can. A partial batch at the end is ignored,
- * as in Kafka. Clients must send exactly one batch of magic 2 (Produce 3 and later).
+ * Why `records` cannot be appended, or undefined when every whole batch in it can. A partial batch at the end
+ * is ignored, as in Kafka. Clients must send exactly one batch of magic 2 (Produce 3 and later).
  */
 export function validateRecords(records: Buffer, context: ValidationContext): Rejection | undefined {
   try {
@@ -99,7 +100,8 @@ function validateBatch(
       message: `Record batch has CRC ${expected}, its bytes ${actual}`,
     };
   }
-  // What the quorum writes is one decision, neither to be split nor to be refused: it gets a segment of its own.
+  // What the quorum writes is one decision, neither to be split nor to be refused: it gets a segment of its
+  // own.
   if (origin !== 'raft' && size > config.segmentBytes) {
     const message = `Record batch of ${size} bytes exceeds segment.bytes, ${config.segmentBytes}`;
     return { error: errorCodes.RECORD_LIST_TOO_LARGE, message };
@@ -136,8 +138,8 @@ function validateOffsets(records: Buffer, position: number): Rejection | undefin
 }
 
 /**
- * `message.timestamp.before.max.ms` and `after.max.ms`, judged by the header: the first record's time and the newest one.
- * The oldest record may stand in between; Kafka, which opens every batch, would see it.
+ * `message.timestamp.before.max.ms` and `after.max.ms`, judged by the header: the first record's time and the
+ * newest one. The oldest record may stand in between; Kafka, which opens every batch, would see it.
  */
 function validateTimestamps(
   records: Buffer,

@@ -10,8 +10,8 @@ export interface QuorumListener {
   /** Committed batches of metadata records, in the order of the log, each once in the life of a node. */
   handleCommit(batches: readonly CommittedBatch[]): void;
   /**
-   * Everything before the snapshot's end at once, instead of what was told before: at a start, and when the leader
-   * no longer had what this node needed. It goes on with what stands behind the snapshot.
+   * Everything before the snapshot's end at once, instead of what was told before: at a start, and when the
+   * leader no longer had what this node needed. It goes on with what stands behind the snapshot.
    */
   handleLoadSnapshot(snapshot: Snapshot): void;
   /**
@@ -66,7 +66,9 @@ export class Commits {
     this.advance(latest.offset);
   }
 
-  /** Calls back with true once the record at `offset` is committed and delivered, at once when it is already. */
+  /**
+   * Calls back with true once the record at `offset` is committed and delivered, at once when it is already.
+   */
   wait(offset: number, callback: (ok: boolean) => void): void {
     if (offset < this.#nextOffset) callback(true);
     else this.#waiting.push({ offset, callback });

@@ -1,4 +1,7 @@
-/** One deadline that is set, moved and cancelled again and again, such as an election timeout. It must not outlive its role. */
+/**
+ * One deadline that is set, moved and cancelled again and again, such as an election timeout. It must not
+ * outlive its role.
+ */
 import type { Timer, Timers } from '../timers.ts';
 
 export class Deadline {

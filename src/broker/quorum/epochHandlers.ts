@@ -1,4 +1,7 @@
-/** Answers to the requests that make and end leaderships: Vote, BeginQuorumEpoch, EndQuorumEpoch (KIP-595, KIP-996). */
+/**
+ * Answers to the requests that make and end leaderships: Vote, BeginQuorumEpoch, EndQuorumEpoch (KIP-595,
+ * KIP-996).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Follower } from './follower.ts';
 import {
@@ -16,8 +19,9 @@ import {
 import type { QuorumState } from './quorumState.ts';
 
 /**
- * Votes, or says whether it would (`preVote`). Errors: FENCED_LEADER_EPOCH for an old epoch, INCONSISTENT_VOTER_SET
- * for a candidate that is no voter, INVALID_VOTER_KEY when another node was meant, INVALID_REQUEST.
+ * Votes, or says whether it would (`preVote`). Errors: FENCED_LEADER_EPOCH for an old epoch,
+ * INCONSISTENT_VOTER_SET for a candidate that is no voter, INVALID_VOTER_KEY when another node was meant,
+ * INVALID_REQUEST.
  */
 export function handleVote(state: QuorumState, request: VoteRequest): VoteResponse {
   const asked = metadataPartition(request.topics);
@@ -38,7 +42,10 @@ export function handleVote(state: QuorumState, request: VoteRequest): VoteRespon
   return answer(errorCodes.NONE, granted);
 }
 
-/** A new leader announces itself. Errors: FENCED_LEADER_EPOCH, INCONSISTENT_VOTER_SET, INVALID_VOTER_KEY, INVALID_REQUEST. */
+/**
+ * A new leader announces itself. Errors: FENCED_LEADER_EPOCH, INCONSISTENT_VOTER_SET, INVALID_VOTER_KEY,
+ * INVALID_REQUEST.
+ */
 export function handleBeginQuorumEpoch(state: QuorumState, request: BeginQuorumEpochRequest): LeaderResponse {
   const asked = metadataPartition(request.topics);
   if (asked === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
@@ -52,7 +59,10 @@ export function handleBeginQuorumEpoch(state: QuorumState, request: BeginQuorumE
   );
 }
 
-/** The leader goes, and names who should follow, best first. Errors: FENCED_LEADER_EPOCH, INCONSISTENT_VOTER_SET, INVALID_REQUEST. */
+/**
+ * The leader goes, and names who should follow, best first. Errors: FENCED_LEADER_EPOCH,
+ * INCONSISTENT_VOTER_SET, INVALID_REQUEST.
+ */
 export function handleEndQuorumEpoch(state: QuorumState, request: EndQuorumEpochRequest): LeaderResponse {
   const asked = metadataPartition(request.topics);
   if (asked === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };

@@ -1,6 +1,7 @@
 /**
- * The leader's answers to Fetch of the metadata log: records, or where the follower's log parts from it, or the
- * snapshot that it must fetch instead; with nothing new to tell, the answer waits (KIP-595, KIP-630, KIP-1166).
+ * The leader's answers to Fetch of the metadata log: records, or where the follower's log parts from it, or
+ * the snapshot that it must fetch instead; with nothing new to tell, the answer waits (KIP-595, KIP-630,
+ * KIP-1166).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Purgatory } from '../purgatory.ts';
@@ -32,9 +33,9 @@ export class FetchHandler {
   }
 
   /**
-   * Answers at once with an error, a divergence, a snapshot's id or records; otherwise when there are records,
-   * when the high watermark is beyond what the follower knows, or after `maxWaitMs`. Errors, in the partition:
-   * FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, INVALID_REQUEST.
+   * Answers at once with an error, a divergence, a snapshot's id or records; otherwise when there are
+   * records, when the high watermark is beyond what the follower knows, or after `maxWaitMs`. Errors, in the
+   * partition: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, INVALID_REQUEST.
    */
   handle(request: FetchRequest, respond: Respond): void {
     const asked = fetchedPartition(request);

@@ -1,6 +1,6 @@
 /**
- * The role that copies the leader's log: one Fetch after the other, each of which acknowledges what the last one
- * brought; and when the leader no longer has what comes next, its snapshot, piece by piece (KIP-630).
+ * The role that copies the leader's log: one Fetch after the other, each of which acknowledges what the last
+ * one brought; and when the leader no longer has what comes next, its snapshot, piece by piece (KIP-630).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -123,9 +123,9 @@ export class Follower {
   }
 
   /**
-   * Fetches again after a pause. A leader that answered before and now does not even refuse is gone: the first of its
-   * followers stands for election at once, the others after it. Kafka's wait for the fetch timeout; a pre-vote (KIP-996)
-   * shows as well whether it was only this connection that broke.
+   * Fetches again after a pause. A leader that answered before and now does not even refuse is gone: the
+   * first of its followers stands for election at once, the others after it. Kafka's wait for the fetch
+   * timeout; a pre-vote (KIP-996) shows as well whether it was only this connection that broke.
    */
   #failed(response: FetchResponse | FetchSnapshotResponse | undefined): void {
     const { nodeId, requests, timeouts, voters } = this.#state.environment;

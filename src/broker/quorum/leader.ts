@@ -1,6 +1,6 @@
 /**
- * The role that appends: it announces its epoch, counts how far its followers have copied, and gives up when it
- * has not heard of a majority for too long. Answering the fetches is left to `fetchHandler.ts`.
+ * The role that appends: it announces its epoch, counts how far its followers have copied, and gives up when
+ * it has not heard of a majority for too long. Answering the fetches is left to `fetchHandler.ts`.
  */
 import { Deadline } from './deadline.ts';
 import { encodeLeaderChange } from './leaderChange.ts';

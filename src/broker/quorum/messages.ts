@@ -1,6 +1,6 @@
 /**
- * The quorum's requests for the one partition of the metadata log: built, and read back; FetchSnapshot stands in
- * `snapshotMessages.ts`. Shapes are Kafka's; nothing is decided here.
+ * The quorum's requests for the one partition of the metadata log: built, and read back; FetchSnapshot stands
+ * in `snapshotMessages.ts`. Shapes are Kafka's; nothing is decided here.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -68,7 +68,10 @@ export type VotePartition = VoteRequest['topics'][number]['partitions'][number];
 export type FetchPartition = FetchRequest['topics'][number]['partitions'][number];
 export type FetchPartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
-/** The metadata partition in a request or response of Vote, Begin- or EndQuorumEpoch; undefined when it asks for anything else. */
+/**
+ * The metadata partition in a request or response of Vote, Begin- or EndQuorumEpoch; undefined when it asks
+ * for anything else.
+ */
 export function metadataPartition<Partition extends { readonly partitionIndex: number }>(
   topics: readonly { readonly topicName: string; readonly partitions: readonly Partition[] }[],
 ): Partition | undefined {

@@ -1,6 +1,7 @@
 /**
- * The metadata log as the quorum sees it: offsets with the epoch that wrote them, where two logs part, what is
- * committed, and the snapshots that stand for its dropped beginning (KIP-630). It decides nothing about leadership.
+ * The metadata log as the quorum sees it: offsets with the epoch that wrote them, where two logs part, what
+ * is committed, and the snapshots that stand for its dropped beginning (KIP-630). It decides nothing about
+ * leadership.
  */
 import { controlRecordType, encodeControlKey } from '../../protocol/controlRecords.ts';
 import {
@@ -65,7 +66,10 @@ export class MetadataLog {
     return this.#log.logEndOffset;
   }
 
-  /** Where the log ends and the epoch of its last record, be it one that only a snapshot holds; 0 for an empty log. */
+  /**
+   * Where the log ends and the epoch of its last record, be it one that only a snapshot holds; 0 for an empty
+   * log.
+   */
   get end(): OffsetAndEpoch {
     const epoch = this.#log.epochs.latestEpoch ?? this.snapshots.latest?.epoch ?? 0;
     return { offset: this.#log.logEndOffset, epoch };
@@ -93,7 +97,9 @@ export class MetadataLog {
     return this.#log.read(offset, maxBytes, this.endOffset, true).records;
   }
 
-  /** Compares the end of a follower's log with this one (KIP-595, KIP-630; Kafka's validateOffsetAndEpoch). */
+  /**
+   * Compares the end of a follower's log with this one (KIP-595, KIP-630; Kafka's validateOffsetAndEpoch).
+   */
   validate(follower: OffsetAndEpoch): FetchPlace {
     const { startOffset } = this;
     const { offset, epoch } = follower;
@@ -111,7 +117,10 @@ export class MetadataLog {
     return ours.epoch === epoch && ours.offset >= offset ? { kind: 'valid' } : { kind: 'diverging', ...ours };
   }
 
-  /** Cuts off what the leader does not have, given what it answered as its divergence. @returns the new end offset */
+  /**
+   * Cuts off what the leader does not have, given what it answered as its divergence.
+   * @returns the new end offset
+   */
   truncateTo(leader: OffsetAndEpoch): number {
     const ours = this.#endOffsetFor(leader.epoch);
     const shared = ours.epoch === leader.epoch ? Math.min(ours.offset, leader.offset) : ours.offset;
@@ -137,8 +146,8 @@ export class MetadataLog {
   }
 
   /**
-   * Drops snapshots, and the log before the oldest one that stays, while they are too many bytes or too old. The
-   * latest snapshot always stays. Nobody waits for followers: who lags fetches the snapshot (KIP-630).
+   * Drops snapshots, and the log before the oldest one that stays, while they are too many bytes or too old.
+   * The latest snapshot always stays. Nobody waits for followers: who lags fetches the snapshot (KIP-630).
    * @param now milliseconds
    */
   clean(retention: SnapshotRetention, now: number): void {

@@ -1,6 +1,7 @@
 /**
- * One voter of the KRaft quorum: who leads the metadata log, and what of it is committed. It takes Kafka's own
- * requests as objects and knows nothing of what the records mean; time, chance, disk and network are handed in.
+ * One voter of the KRaft quorum: who leads the metadata log, and what of it is committed. It takes Kafka's
+ * own requests as objects and knows nothing of what the records mean; time, chance, disk and network are
+ * handed in.
  */
 import { assert } from '../assert.ts';
 import type { Log } from '../log/log.ts';
@@ -54,7 +55,10 @@ export interface QuorumOptions {
   readonly listener: QuorumListener;
   /** Kafka's when left out. */
   readonly timeouts?: QuorumTimeouts;
-  /** `controller.quorum.fetch.max.bytes` (KIP-1219), Kafka's 1 MiB when left out. A single batch may be larger. */
+  /**
+   * `controller.quorum.fetch.max.bytes` (KIP-1219), Kafka's 1 MiB when left out. A single batch may be
+   * larger.
+   */
   readonly fetchMaxBytes?: number;
   /** Nothing is dropped when left out. */
   readonly retention?: SnapshotRetention;
@@ -102,7 +106,10 @@ export class QuorumNode {
     this.#fetches = new FetchHandler(this.#state);
   }
 
-  /** Takes part from now on, with what the newest snapshot holds. The only voter of a quorum leads when this returns. */
+  /**
+   * Takes part from now on, with what the newest snapshot holds. The only voter of a quorum leads when this
+   * returns.
+   */
   start(): void {
     this.#running = true;
     this.#commits.loadSnapshot();
@@ -177,8 +184,8 @@ export class QuorumNode {
   }
 
   /**
-   * Keeps a snapshot of everything before `id.offset`, which must be the end of a batch that was delivered, and drops
-   * what need no longer be kept.
+   * Keeps a snapshot of everything before `id.offset`, which must be the end of a batch that was delivered,
+   * and drops what need no longer be kept.
    */
   createSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): void {
     this.#log.addSnapshot(encodeSnapshot(id, contents), this.highWatermark);

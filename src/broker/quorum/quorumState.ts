@@ -1,6 +1,7 @@
 /**
  * Who this node thinks leads, in which epoch, whom it voted for and the role it plays itself: every change of
- * role goes through here and is on disk before anyone hears of it (after Kafka's QuorumState; KIP-595, KIP-996).
+ * role goes through here and is on disk before anyone hears of it (after Kafka's QuorumState; KIP-595,
+ * KIP-996).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -121,7 +122,8 @@ export class QuorumState {
 
   /**
    * Follows what a message says about the leadership.
-   * @returns true when it changed the role, or the message is of an older epoch: its sender then meant another time
+   * @returns true when it changed the role, or the message is of an older epoch: its sender then meant
+   * another time
    */
   learn(epoch: number, leaderId: number): boolean {
     const known = this.#leaderToFollow(leaderId);
@@ -148,14 +150,18 @@ export class QuorumState {
     return !(this.#role instanceof Resigned) && [-1, leaderId].includes(this.#election.leaderId);
   }
 
-  /** A higher epoch has begun, or an election in this one came to nothing: wait for a leader, then stand for election. */
+  /**
+   * A higher epoch has begun, or an election in this one came to nothing: wait for a leader, then stand for
+   * election.
+   */
   becomeUnattached(epoch: number): void {
     assert(
       epoch > this.epoch || this.#role instanceof Prospective,
       `epoch ${epoch} is not after ${this.epoch}`,
     );
     const votedId = epoch === this.epoch ? this.votedId : -1;
-    // What is left of a running election timeout goes on: epochs that keep rising must not postpone this node for ever.
+    // What is left of a running election timeout goes on: epochs that keep rising must not postpone this node
+    // for ever.
     const left = this.#role?.electionTimeLeft ?? 0;
     const timeout = left > 0 && epoch > this.epoch ? left : this.randomElectionTimeout();
     this.#enter(new Unattached(this, timeout), { epoch, votedId, leaderId: -1 });
@@ -175,7 +181,10 @@ export class QuorumState {
     this.#enter(new Follower(this, leaderId), { epoch, votedId, leaderId });
   }
 
-  /** The leader is silent or there is none: ask whether an election could be won before disturbing anyone (KIP-996). */
+  /**
+   * The leader is silent or there is none: ask whether an election could be won before disturbing anyone
+   * (KIP-996).
+   */
   becomeProspective(): void {
     assert(this.leader === undefined, 'a leader does not stand for election');
     this.#enter(new Prospective(this), this.#election);

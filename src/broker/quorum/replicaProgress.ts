@@ -1,6 +1,6 @@
 /**
- * What a leader knows of its followers' logs, all of it from their fetches: how far a majority has come, who is
- * heard of, who would succeed. It knows no epochs: the leader only records fetches that match its own log.
+ * What a leader knows of its followers' logs, all of it from their fetches: how far a majority has come, who
+ * is heard of, who would succeed. It knows no epochs: the leader only records fetches that match its own log.
  */
 import { majorityOf } from './votes.ts';
 
@@ -67,7 +67,10 @@ export class ReplicaProgress {
     return this.#takeMajority();
   }
 
-  /** The largest offset that a majority, the leader among them, has come to; -1 when a majority was not heard yet. */
+  /**
+   * The largest offset that a majority, the leader among them, has come to; -1 when a majority was not heard
+   * yet.
+   */
   majorityEndOffset(leaderEndOffset: number): number {
     const ends = [leaderEndOffset, ...[...this.#followers.values()].map((each) => each.logEndOffset)];
     ends.sort((a, b) => b - a);

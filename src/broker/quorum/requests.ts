@@ -5,7 +5,10 @@
 import type { Timer, Timers } from '../timers.ts';
 import type { QuorumApi, QuorumRequest, QuorumResponse } from './messages.ts';
 
-/** Carries one request to another node. It may call `reply` with undefined for a request that was lost, or never. */
+/**
+ * Carries one request to another node. It may call `reply` with undefined for a request that was lost, or
+ * never.
+ */
 export type Send = <Api extends QuorumApi>(
   to: number,
   request: QuorumRequest<Api>,

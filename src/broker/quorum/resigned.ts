@@ -1,6 +1,6 @@
 /**
- * The role of a leader that gave up, or that restarted in its own epoch: it may neither lead nor vote again in
- * this epoch, and tells the others to choose (EndQuorumEpoch, KIP-595).
+ * The role of a leader that gave up, or that restarted in its own epoch: it may neither lead nor vote again
+ * in this epoch, and tells the others to choose (EndQuorumEpoch, KIP-595).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Deadline } from './deadline.ts';

@@ -20,8 +20,8 @@ import { decodeMessage, encodeMessage } from '../../protocol/schema.ts';
 import type { OffsetAndEpoch } from './messages.ts';
 
 /**
- * Its id and its bytes. `offset` is the one after the last record that it stands for, `epoch` that record's epoch:
- * so the same id means the same committed prefix on every node.
+ * Its id and its bytes. `offset` is the one after the last record that it stands for, `epoch` that record's
+ * epoch: so the same id means the same committed prefix on every node.
  */
 export interface Snapshot extends OffsetAndEpoch {
   readonly bytes: Buffer;
@@ -40,8 +40,8 @@ const writtenVersion = 0;
 const recordsPerBatch = 1024;
 
 /**
- * All timestamps are that of the last record contained, where Kafka writes the time of writing: snapshots of one id
- * are then the same bytes on every node, which a simulation can check.
+ * All timestamps are that of the last record contained, where Kafka writes the time of writing: snapshots of
+ * one id are then the same bytes on every node, which a simulation can check.
  */
 export function encodeSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): Snapshot {
   const { lastContainedLogTimestamp: timestamp, records } = contents;
@@ -96,7 +96,8 @@ export function encodeSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): 
 }
 
 /**
- * What a snapshot holds, once all of it is seen to be whole: every checksum, the header first, the footer last.
+ * What a snapshot holds, once all of it is seen to be whole: every checksum, the header first, the footer
+ * last.
  * @throws RecordError for anything else
  */
 export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
@@ -124,7 +125,10 @@ export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
   return { lastContainedLogTimestamp, records };
 }
 
-/** When the last record that a snapshot stands for was appended; reads no further than its header. @throws RecordError */
+/**
+ * When the last record that a snapshot stands for was appended; reads no further than its header.
+ * @throws RecordError
+ */
 export function snapshotTimestamp({ bytes }: Snapshot): number {
   return readHeader(bytes);
 }

@@ -1,6 +1,6 @@
 /**
- * The snapshots that one node keeps of the metadata log, and that survive it, as Kafka's `*.checkpoint` files do. It
- * only keeps them: which are made, and which may go, is decided in `metadataLog.ts`.
+ * The snapshots that one node keeps of the metadata log, and that survive it, as Kafka's `*.checkpoint` files
+ * do. It only keeps them: which are made, and which may go, is decided in `metadataLog.ts`.
  */
 import type { OffsetAndEpoch } from './messages.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -44,7 +44,10 @@ export class SnapshotStore {
     return this.#snapshots.find((each) => each.offset === offset && each.epoch === epoch);
   }
 
-  /** Takes a whole snapshot in. One that is there already stays as it is: the same id stands for the same records. */
+  /**
+   * Takes a whole snapshot in. One that is there already stays as it is: the same id stands for the same
+   * records.
+   */
   add(snapshot: Snapshot): void {
     if (this.find(snapshot) !== undefined) return;
     this.#snapshots = inOrder([...this.#snapshots, snapshot]);

@@ -1,7 +1,9 @@
 /** The waits of a KRaft quorum, in milliseconds, with Kafka's proportions between them. */
 
 export interface QuorumTimeouts {
-  /** `controller.quorum.election.timeout.ms`: a node without a leader waits one to two of these, at random. */
+  /**
+   * `controller.quorum.election.timeout.ms`: a node without a leader waits one to two of these, at random.
+   */
   readonly electionTimeout: number;
   /** `controller.quorum.fetch.timeout.ms`: how long a follower bears with a leader that does not answer. */
   readonly fetchTimeout: number;
@@ -15,7 +17,10 @@ export interface QuorumTimeouts {
   readonly electionBackoffMax: number;
 }
 
-/** A leader gives up after this many fetch timeouts without a majority's fetches (Kafka's CHECK_QUORUM_TIMEOUT_FACTOR). */
+/**
+ * A leader gives up after this many fetch timeouts without a majority's fetches (Kafka's
+ * CHECK_QUORUM_TIMEOUT_FACTOR).
+ */
 export const checkQuorumFactor = 1.5;
 
 /**

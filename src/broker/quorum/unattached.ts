@@ -1,4 +1,7 @@
-/** The role without a known leader, with or without a vote given in this epoch: it waits to hear of one, then stands itself. */
+/**
+ * The role without a known leader, with or without a vote given in this epoch: it waits to hear of one, then
+ * stands itself.
+ */
 import { Deadline } from './deadline.ts';
 import type { QuorumState } from './quorumState.ts';
 

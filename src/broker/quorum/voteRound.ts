@@ -1,4 +1,7 @@
-/** One round of asking every other voter for its vote or pre-vote, until the outcome is clear or the role that asks ends. */
+/**
+ * One round of asking every other voter for its vote or pre-vote, until the outcome is clear or the role that
+ * asks ends.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { metadataPartition, type VoteResponse, voteRequest } from './messages.ts';
 import type { QuorumState } from './quorumState.ts';

@@ -1,7 +1,7 @@
 /**
- * A follower's side of replication: one endless Fetch to one leader for all the partitions that this node follows there, in
- * a session (KIP-227). A fetch names the partitions of which there is something to say: what has been written, which is also
- * the acknowledgement. The leader knows the others from before.
+ * A follower's side of replication: one endless Fetch to one leader for all the partitions that this node
+ * follows there, in a session (KIP-227). A fetch names the partitions of which there is something to say:
+ * what has been written, which is also the acknowledgement. The leader knows the others from before.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -14,7 +14,10 @@ import type { Peers } from '../peers.ts';
 import type { Timer, Timers } from '../timers.ts';
 import type { Partition } from './partition.ts';
 
-/** The version followers speak: topic ids, diverging epochs, replica epochs, high watermarks (KIP-516, 595, 903, 1166). */
+/**
+ * The version followers speak: topic ids, diverging epochs, replica epochs, high watermarks (KIP-516, 595,
+ * 903, 1166).
+ */
 const fetchVersion = 18;
 const retryBackoffMs = 100;
 
@@ -34,7 +37,9 @@ export interface FetcherHost {
 
 interface Followed {
   readonly partition: Partition;
-  /** Number of the latest fetch that named it: what an earlier one brings is about another state of the log. */
+  /**
+   * Number of the latest fetch that named it: what an earlier one brings is about another state of the log.
+   */
   namedIn: number;
 }
 
@@ -61,7 +66,10 @@ export class ReplicaFetcher {
   readonly #resting = new Set<Followed>();
   #session: Session;
   #fetches = 0;
-  /** Grows with each new loop: a reply of an older loop may still bring its records, but is not followed by a fetch. */
+  /**
+   * Grows with each new loop: a reply of an older loop may still bring its records, but is not followed by a
+   * fetch.
+   */
   #loop = 0;
   #retry: Timer | undefined;
 
@@ -228,7 +236,8 @@ export class ReplicaFetcher {
     const batches = batchesOf(fetched.records);
     const [first] = batches;
     if (first !== undefined && !continues(partition, first)) {
-      // The logs have parted and the leader has deleted what would tell where: it keeps nothing of what ours has.
+      // The logs have parted and the leader has deleted what would tell where: it keeps nothing of what ours
+      // has.
       const leaderLogStart = fetched.logStartOffset ?? -1;
       if (leaderLogStart < partition.log.logEndOffset) return true;
       partition.restartAt(leaderLogStart);
@@ -251,8 +260,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Ours ends before the leader's log begins, or beyond its end without an epoch that would show where they part
-   * (a log that was emptied, and an unclean election since): there is nothing to keep.
+   * Ours ends before the leader's log begins, or beyond its end without an epoch that would show where they
+   * part (a log that was emptied, and an unclean election since): there is nothing to keep.
    */
   #resolveOutOfRange(partition: Partition, leaderLogStart: number): void {
     const end = partition.log.logEndOffset;
@@ -295,8 +304,8 @@ function batchesOf(records: Buffer | readonly Buffer[] | null): readonly Buffer[
 }
 
 /**
- * Compaction may have left a gap in front of the batch. An empty log also takes one that begins before its start:
- * DeleteRecords may have cut the leader's in two.
+ * Compaction may have left a gap in front of the batch. An empty log also takes one that begins before its
+ * start: DeleteRecords may have cut the leader's in two.
  */
 function continues({ log }: Partition, batch: Buffer): boolean {
   const baseOffset = readBaseOffset(batch, 0);

@@ -1,4 +1,7 @@
-/** What a leader knows of one follower: how far it has come, and when it was last level (Kafka's ReplicaState). Times are lived time. */
+/**
+ * What a leader knows of one follower: how far it has come, and when it was last level (Kafka's
+ * ReplicaState). Times are lived time.
+ */
 
 export class FollowerState {
   readonly replica: number;
@@ -7,7 +10,10 @@ export class FollowerState {
   logStartOffset = -1;
   /** Of the start that has said so. */
   brokerEpoch = -1;
-  /** -1 for never, as in the next one: with other numbers than small whole ones each would be an object of its own. */
+  /**
+   * -1 for never, as in the next one: with other numbers than small whole ones each would be an object of its
+   * own.
+   */
   #lastCaughtUp: number;
   #lastFetch: number;
   #leaderEndAtLastFetch = -1;
@@ -34,7 +40,10 @@ export class FollowerState {
     this.#lastFetch = now;
   }
 
-  /** It had everything at its latest fetch, whether or not that named the partition (sessions leave out what stays). */
+  /**
+   * It had everything at its latest fetch, whether or not that named the partition (sessions leave out what
+   * stays).
+   */
   wasLevelAt(lastFetch: number): void {
     this.#lastCaughtUp = Math.max(this.#lastCaughtUp, lastFetch);
   }

@@ -1,6 +1,7 @@
 /**
- * Compacts the logs of one node, one after the other and the dirtiest first (Kafka's LogCleaner). Every replica cleans its
- * own log, in its own time. It chooses and paces; what is kept is decided in `log/cleaning.ts`.
+ * Compacts the logs of one node, one after the other and the dirtiest first (Kafka's LogCleaner). Every
+ * replica cleans its own log, in its own time. It chooses and paces; what is kept is decided in
+ * `log/cleaning.ts`.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
 import { type CleanablePart, cleanablePart } from '../log/cleanable.ts';

@@ -22,7 +22,10 @@ export interface PartitionHost {
   isEligible(brokerId: number): boolean;
   /** Of the latest registration that is known of a broker; -1 without one. */
   epochOf(brokerId: number): number;
-  /** When a broker last fetched anything from this one, in lived time, -1 for never: that goes for all that it is level with. */
+  /**
+   * When a broker last fetched anything from this one, in lived time, -1 for never: that goes for all that it
+   * is level with.
+   */
   lastFetchOf(brokerId: number): number;
   /** Makes room in memory for records, or says why there is none. */
   admit(bytes: number, origin: 'client' | 'coordinator'): Rejection | undefined;
@@ -102,8 +105,8 @@ export class Partition {
   }
 
   /**
-   * As leader: whether some of what it found when it was elected is not known to be committed yet. Until then its
-   * high watermark may be lower than what the leader before has told (KIP-207).
+   * As leader: whether some of what it found when it was elected is not known to be committed yet. Until then
+   * its high watermark may be lower than what the leader before has told (KIP-207).
    */
   get isBehindElection(): boolean {
     return this.role === 'leader' && this.#highWatermark < this.#epochStartOffset;
@@ -122,7 +125,10 @@ export class Partition {
     return this.#pendingIsr !== undefined;
   }
 
-  /** Takes over what the metadata log says of this partition. @returns whether the leader or its epoch changed */
+  /**
+   * Takes over what the metadata log says of this partition.
+   * @returns whether the leader or its epoch changed
+   */
   applyRegistration(registration: PartitionRegistration): boolean {
     const newEpoch = registration.leaderEpoch !== this.leaderEpoch;
     const before = this.role;
@@ -178,7 +184,8 @@ export class Partition {
 
   /**
    * As leader: a follower asks for records from `fetchOffset`, which says that it holds all before it.
-   * @param brokerEpoch of the start that asks: what an earlier one had may be lost, however late its request arrives
+   * @param brokerEpoch of the start that asks: what an earlier one had may be lost, however late its request
+   * arrives
    */
   followerFetched(replica: number, brokerEpoch: number, fetchOffset: number, logStartOffset: number): void {
     const follower = this.#follower(replica);
@@ -193,14 +200,17 @@ export class Partition {
     if (logStartOffset > startedAt) this.#host.touched(this);
   }
 
-  /** As leader: whether it has yet to hear how far a follower is, which may have been one before and said so then. */
+  /**
+   * As leader: whether it has yet to hear how far a follower is, which may have been one before and said so
+   * then.
+   */
   awaits(replica: number): boolean {
     return this.#follower(replica)?.logEndOffset === -1;
   }
 
   /**
-   * As leader: followers may count otherwise although none of them has said anything new, since a broker came or went,
-   * time passed, or another ISR holds.
+   * As leader: followers may count otherwise although none of them has said anything new, since a broker came
+   * or went, time passed, or another ISR holds.
    */
   reviewFollowers(): void {
     if (this.role !== 'leader') return;
@@ -208,7 +218,9 @@ export class Partition {
     this.#advanceHighWatermark();
   }
 
-  /** As leader, now and then: drops replicas from the ISR that have not caught up for replica.lag.time.max.ms. */
+  /**
+   * As leader, now and then: drops replicas from the ISR that have not caught up for replica.lag.time.max.ms.
+   */
   maybeShrinkIsr(): void {
     if (this.role !== 'leader' || this.#pendingIsr !== undefined) return;
     const staying = this.isr.filter((replica) => replica === this.#host.nodeId || !this.#isLagging(replica));
@@ -242,8 +254,8 @@ export class Partition {
   }
 
   /**
-   * As leader: the least log start offset of this replica and of those followers whose broker is alive: all before it is
-   * gone for good. -1 while one of them has not fetched yet.
+   * As leader: the least log start offset of this replica and of those followers whose broker is alive: all
+   * before it is gone for good. -1 while one of them has not fetched yet.
    */
   get lowWatermark(): number {
     let lowest = this.log.logStartOffset;
@@ -296,7 +308,10 @@ export class Partition {
     return this.#followers.find((follower) => follower.replica === replica);
   }
 
-  /** min(log end offset) over the in-sync replicas and those that are about to be; never back, never below min ISR. */
+  /**
+   * min(log end offset) over the in-sync replicas and those that are about to be; never back, never below min
+   * ISR.
+   */
   #advanceHighWatermark(): void {
     if (this.role !== 'leader' || this.underMinIsr) return;
     const end = this.log.logEndOffset;
@@ -325,7 +340,10 @@ export class Partition {
     this.#host.highWatermarkMoved(this);
   }
 
-  /** @param fetching has just fetched; of the others it is not known whether they still do, unless they are level */
+  /**
+   * @param fetching has just fetched; of the others it is not known whether they still do, unless they are
+   * level
+   */
   #maybeExpandIsr(fetching?: number): void {
     if (this.#pendingIsr !== undefined || this.isr.length === this.replicas.length) return;
     for (const follower of this.#followers) {

@@ -142,7 +142,10 @@ export class ReplicaManager {
     this.#lastFetches.set(brokerId, this.#host.timers.lived);
   }
 
-  /** Brokers came or went: who may be in sync is another, and who deletes records waits for those that are alive only. */
+  /**
+   * Brokers came or went: who may be in sync is another, and who deletes records waits for those that are
+   * alive only.
+   */
   brokersChanged(): void {
     for (const partition of this.all()) {
       if (partition.role !== 'leader') continue;
@@ -233,7 +236,8 @@ export class ReplicaManager {
 
   #alterIsr(partition: Partition, isr: readonly number[]): void {
     const { epochOf } = this.#partitionHost;
-    // Those of this moment, however often it is asked: a broker that starts anew meanwhile has to show again what it has.
+    // Those of this moment, however often it is asked: a broker that starts anew meanwhile has to show again
+    // what it has.
     const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: epochOf(brokerId) }));
     this.#askForIsr(partition, members);
   }
@@ -308,8 +312,9 @@ type IsrMembers = Decoded<
 type AlterPartitionResponse = Encodable<typeof alterPartitionApi.response>;
 
 /**
- * What an answer says of an ISR change. One that was lost may have been made all the same, so only a refusal ends
- * it here; where the controller knows more than the leader, the metadata log will tell (Kafka's Partition).
+ * What an answer says of an ISR change. One that was lost may have been made all the same, so only a refusal
+ * ends it here; where the controller knows more than the leader, the metadata log will tell (Kafka's
+ * Partition).
  */
 function isrOutcome(response: AlterPartitionResponse | undefined): 'refused' | 'inDoubt' | 'decided' {
   if (response === undefined || response.errorCode !== errorCodes.NONE) return 'inDoubt';

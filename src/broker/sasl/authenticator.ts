@@ -1,6 +1,6 @@
 /**
- * The login of one connection (after Kafka's SaslServerAuthenticator): what may be asked before it is complete, its tokens, and
- * how long it holds (KIP-368).
+ * The login of one connection (after Kafka's SaslServerAuthenticator): what may be asked before it is
+ * complete, its tokens, and how long it holds (KIP-368).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';

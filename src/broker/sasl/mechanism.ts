@@ -1,4 +1,7 @@
-/** What a SASL mechanism is to the server: a login is an exchange of tokens that ends with a principal, or fails. */
+/**
+ * What a SASL mechanism is to the server: a login is an exchange of tokens that ends with a principal, or
+ * fails.
+ */
 import type { ScramCredential, ScramMechanismName } from './scram.ts';
 
 export type StoredCredential = (user: string, mechanism: ScramMechanismName) => ScramCredential | undefined;

@@ -1,6 +1,6 @@
 /**
- * OAUTHBEARER (RFC 7628, KIP-255): the client shows a token. A token that is refused is answered with the reason in JSON, which is no
- * error yet: the client confirms it with one byte, and only then the login fails.
+ * OAUTHBEARER (RFC 7628, KIP-255): the client shows a token. A token that is refused is answered with the
+ * reason in JSON, which is no error yet: the client confirms it with one byte, and only then the login fails.
  */
 import { invalidCredentials, type SaslExchange, SaslFailure, type SaslMechanism } from './mechanism.ts';
 

@@ -1,5 +1,6 @@
 /**
- * SCRAM (RFC 5802, 7677): both sides prove that they know the password, and neither says it. Pure: the hash functions are handed in.
+ * SCRAM (RFC 5802, 7677): both sides prove that they know the password, and neither says it. Pure: the hash
+ * functions are handed in.
  */
 import {
   invalidCredentials,

@@ -1,6 +1,7 @@
 /**
  * What the claims of a JSON Web Token must say (RFC 7519). Without keys the rules are those of Kafka's
- * OAuthBearerUnsecuredValidatorCallbackHandler, with keys those of its BrokerJwtValidator. Pure: who has signed is the host's to find out.
+ * OAuthBearerUnsecuredValidatorCallbackHandler, with keys those of its BrokerJwtValidator. Pure: who has
+ * signed is the host's to find out.
  */
 import type { TokenVerdict } from './oauthBearer.ts';
 

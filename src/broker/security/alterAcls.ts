@@ -1,4 +1,7 @@
-/** CreateAcls and DeleteAcls at the controller: what is asked for becomes records, or is refused (Kafka's AclControlManager). */
+/**
+ * CreateAcls and DeleteAcls at the controller: what is asked for becomes records, or is refused (Kafka's
+ * AclControlManager).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import type { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';

@@ -1,4 +1,7 @@
-/** AlterClientQuotas at the controller (Kafka's ClientQuotaControlManager): an entity is changed as a whole or not at all. */
+/**
+ * AlterClientQuotas at the controller (Kafka's ClientQuotaControlManager): an entity is changed as a whole or
+ * not at all.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterClientQuotasApi } from '../../protocol/messages/alterClientQuotas.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';

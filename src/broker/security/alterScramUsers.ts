@@ -1,6 +1,6 @@
 /**
- * AlterUserScramCredentials at the controller (Kafka's ScramControlManager). The client has salted the password; what is kept of it
- * is enough to check a login, and not to log in.
+ * AlterUserScramCredentials at the controller (Kafka's ScramControlManager). The client has salted the
+ * password; what is kept of it is enough to check a login, and not to log in.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';

@@ -1,6 +1,7 @@
 /**
- * Who may do what, as Kafka's StandardAuthorizer decides it: a right that is denied stays denied, whatever else allows it; what nobody
- * speaks of is denied, unless `allow.everyone.if.no.acl.found` says otherwise; super users may do everything.
+ * Who may do what, as Kafka's StandardAuthorizer decides it: a right that is denied stays denied, whatever
+ * else allows it; what nobody speaks of is denied, unless `allow.everyone.if.no.acl.found` says otherwise;
+ * super users may do everything.
  */
 import { type Acl, type Acls, patternTypes, permissions, wildcard } from './acls.ts';
 import { type Operation, operations, type ResourceType, resourceTypes } from './resources.ts';

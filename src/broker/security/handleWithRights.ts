@@ -1,6 +1,7 @@
 /**
- * A client's request on its way to its handler: what the client may not do is refused here, in the shape that the handler has for
- * errors, and the handler sees what is left. Where nobody's rights are looked at, it sees all.
+ * A client's request on its way to its handler: what the client may not do is refused here, in the shape that
+ * the handler has for errors, and the handler sees what is left. Where nobody's rights are looked at, it sees
+ * all.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -24,7 +25,10 @@ interface List {
   refused?(item: unknown, errorCode: number): Fields;
 }
 
-/** What of a request its handler may see, and the answers to the rest: undefined where an error cannot be told. */
+/**
+ * What of a request its handler may see, and the answers to the rest: undefined where an error cannot be
+ * told.
+ */
 interface Divided {
   readonly left: Request;
   readonly isAnyLeft: boolean;

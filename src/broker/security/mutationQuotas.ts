@@ -1,6 +1,7 @@
 /**
- * How many partitions a client may have the controller create and delete (KIP-599): a bucket of tokens for each that shares a quota,
- * which fills up at the quota's rate. While there are tokens a request is carried out whole, and may leave a debt.
+ * How many partitions a client may have the controller create and delete (KIP-599): a bucket of tokens for
+ * each that shares a quota, which fills up at the quota's rate. While there are tokens a request is carried
+ * out whole, and may leave a debt.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
@@ -27,7 +28,9 @@ export class MutationQuotas {
   readonly #quotas: Quotas;
   /** How long an empty bucket takes to be full. */
   readonly #fullMs: number;
-  /** By whom they share a quota with; who was heard of last stands last. One that is full is as good as none. */
+  /**
+   * By whom they share a quota with; who was heard of last stands last. One that is full is as good as none.
+   */
   readonly #buckets = new Map<string, Bucket>();
 
   constructor(quotas: Quotas, configs: BrokerConfigs) {
@@ -37,7 +40,10 @@ export class MutationQuotas {
     this.#fullMs = seconds * 1_000;
   }
 
-  /** @param isStrict whether the client knows THROTTLING_QUOTA_EXCEEDED; for others all is done, and they wait afterwards */
+  /**
+   * @param isStrict whether the client knows THROTTLING_QUOTA_EXCEEDED; for others all is done, and they wait
+   * afterwards
+   */
   of(client: QuotaClient, isStrict: boolean, now: number): MutationQuota {
     const limit = this.#quotas.limit('controller_mutation_rate', client);
     if (limit === undefined) return noMutationQuota;

@@ -1,4 +1,7 @@
-/** The rights that an API takes: each handler says its own, as Kafka's KafkaApis and ControllerApis ask for them. */
+/**
+ * The rights that an API takes: each handler says its own, as Kafka's KafkaApis and ControllerApis ask for
+ * them.
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { groupResource, topicResource } from '../controller/metadataImage.ts';
@@ -20,7 +23,10 @@ export type TopicName = (topicId: string) => string | undefined;
 
 type Element<List> = List extends readonly (infer Item)[] ? Item : never;
 
-/** A list in the request: the items that may not be touched are refused one by one, and the handler sees the others. */
+/**
+ * A list in the request: the items that may not be touched are refused one by one, and the handler sees the
+ * others.
+ */
 export type Each<A extends Api> = {
   [Asked in keyof Decoded<A['request']>]: {
     readonly asked: Asked;

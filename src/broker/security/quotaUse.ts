@@ -1,6 +1,6 @@
 /**
- * How much of their quotas clients use on this node, and how long they have to wait when that is too much (Kafka's ClientQuotaManager):
- * until the rate over the last seconds, the wait included, is what it may be.
+ * How much of their quotas clients use on this node, and how long they have to wait when that is too much
+ * (Kafka's ClientQuotaManager): until the rate over the last seconds, the wait included, is what it may be.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { Limit, QuotaClient, Quotas } from './quotas.ts';
@@ -51,7 +51,10 @@ export class QuotaUse {
     return limit === undefined ? 0 : Math.min(this.#count(limit, percent, now), this.#sampleMs);
   }
 
-  /** What a client would fetch counts only when it gets it: it has nothing of its quota, and no messages, before its wait is over. */
+  /**
+   * What a client would fetch counts only when it gets it: it has nothing of its quota, and no messages,
+   * before its wait is over.
+   */
   fetches(client: QuotaClient, bytes: number, now: number): number {
     const limit = this.#quotas.limit('consumer_byte_rate', client);
     return limit === undefined ? 0 : this.#countGranted(limit, bytes, now);
@@ -92,7 +95,8 @@ export class QuotaUse {
     if (last !== undefined && now - last.since < sampleMs) last.amount += amount;
     else recent.push({ since: now, amount });
     const used = recent.reduce((sum, sample) => sum + sample.amount, 0);
-    // The time in which so much may be used, less that in which it was: samples that are not there yet count as whole (Kafka's Rate).
+    // The time in which so much may be used, less that in which it was: samples that are not there yet count
+    // as whole (Kafka's Rate).
     const elapsedMs = now - (recent[0]?.since ?? now);
     const missing = Math.max(0, samples - 1 - Math.floor(elapsedMs / sampleMs));
     const waitMs = Math.round((used / limit.perSecond) * 1_000 - elapsedMs - missing * sampleMs);

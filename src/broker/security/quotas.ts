@@ -60,7 +60,9 @@ export class Quotas {
     this.#entities.clear();
   }
 
-  /** The most particular one that is set: of the user before the client, by name before the default (KIP-55). */
+  /**
+   * The most particular one that is set: of the user before the client, by name before the default (KIP-55).
+   */
   limit(key: ClientRate, { user, clientId }: QuotaClient): Limit | undefined {
     if (this.#entities.size === 0 || user === '') return undefined;
     for (const [userName, clientName] of [

@@ -1,4 +1,7 @@
-/** What rights are about, with Kafka's numbers: resources and operations (ResourceType, AclOperation, AclEntry). */
+/**
+ * What rights are about, with Kafka's numbers: resources and operations (ResourceType, AclOperation,
+ * AclEntry).
+ */
 
 export const resourceTypes = {
   topic: 2,

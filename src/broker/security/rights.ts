@@ -12,7 +12,10 @@ export const everyRight: Rights = { may: () => true, mayOnAny: () => true };
 /** What answers say where nobody has asked for it. */
 export const operationsNotTold = -0x8000_0000;
 
-/** Of the cluster itself: who may not describe it is told of none. @param isAsked whether the client wants to know */
+/**
+ * Of the cluster itself: who may not describe it is told of none.
+ * @param isAsked whether the client wants to know
+ */
 export function clusterOperations(rights: Rights, isAsked: boolean): number {
   if (!isAsked) return operationsNotTold;
   return rights.may('describe', 'cluster', clusterName)

@@ -1,4 +1,7 @@
-/** What members say of records, in ShareAcknowledge or on the way of a ShareFetch: who may say it, and what makes sense. */
+/**
+ * What members say of records, in ShareAcknowledge or on the way of a ShareFetch: who may say it, and what
+ * makes sense.
+ */
 import { errorCodes, errorMessageOf } from '../../protocol/errors.ts';
 import type { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts';
 import type { Decoded } from '../../protocol/schema.ts';

@@ -1,4 +1,7 @@
-/** What can become of a record that a share group reads, in Kafka's numbers (`DeliveryState` of the share messages). */
+/**
+ * What can become of a record that a share group reads, in Kafka's numbers (`DeliveryState` of the share
+ * messages).
+ */
 
 export const delivery = {
   /** Nobody has it: it is for whoever comes next. */

@@ -1,6 +1,6 @@
 /**
- * A share group's deliveries from a partition that this node leads: read from their coordinator when somebody asks for records, and
- * written there with every change. What a change is stands in `sharePartition.ts`.
+ * A share group's deliveries from a partition that this node leads: read from their coordinator when somebody
+ * asks for records, and written there with every change. What a change is stands in `sharePartition.ts`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';

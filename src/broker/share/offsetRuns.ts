@@ -1,4 +1,7 @@
-/** Offsets in order, in runs of which the same holds. Share groups keep so what became of each record without a word for each. */
+/**
+ * Offsets in order, in runs of which the same holds. Share groups keep so what became of each record without
+ * a word for each.
+ */
 
 export interface OffsetRun {
   readonly firstOffset: number;

@@ -1,4 +1,7 @@
-/** What holds for a share group at the leaders of its partitions: its own configs, or else those of the broker. */
+/**
+ * What holds for a share group at the leaders of its partitions: its own configs, or else those of the
+ * broker.
+ */
 import { configOfGroup } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';

@@ -1,4 +1,7 @@
-/** How far a share group is in partitions, and how many records it has before it: their coordinators know the one, their leaders the other. */
+/**
+ * How far a share group is in partitions, and how many records it has before it: their coordinators know the
+ * one, their leaders the other.
+ */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';

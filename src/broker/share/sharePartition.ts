@@ -1,7 +1,8 @@
 /**
- * How far a share group is in one partition, at the partition's leader (KIP-932): which records are free, which a member has and until
- * when, and which the group is done with. Changes are to be written down: until they are, nobody is given what they are about. After
- * Kafka's SharePartition; it reads no log, sends nothing, and is told the time.
+ * How far a share group is in one partition, at the partition's leader (KIP-932): which records are free,
+ * which a member has and until when, and which the group is done with. Changes are to be written down: until
+ * they are, nobody is given what they are about. After Kafka's SharePartition; it reads no log, sends
+ * nothing, and is told the time.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
@@ -138,7 +139,8 @@ export class SharePartition {
     const lastOffset = room > 0 ? last.lastOffset : Math.min(last.lastOffset, known - 1);
     const maxRecords = room > 0 ? Math.min(asked.maxRecords, room) : asked.maxRecords;
     const fresh = lastOffset < known ? [] : [newRun({ firstOffset: known, lastOffset })];
-    // Compaction has removed what lay before the first batch. Offsets between batches are given out, too: members say that there is nothing.
+    // Compaction has removed what lay before the first batch. Offsets between batches are given out, too:
+    // members say that there is nothing.
     const gone = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
     const aborted = batches.filter(({ isAborted }) => isAborted);
     const runs = [...gone, ...aborted].reduce<readonly Run[]>(
@@ -199,7 +201,8 @@ export class SharePartition {
   }
 
   /**
-   * Members lose what they have had for too long. Others may have it at once: written down or not, nobody has said that it is done.
+   * Members lose what they have had for too long. Others may have it at once: written down or not, nobody has
+   * said that it is done.
    * @returns undefined when nobody has lost anything
    */
   expireLocks(limits: DeliveryLimits, now: number): StateWrite | undefined {
@@ -212,7 +215,10 @@ export class SharePartition {
     return change;
   }
 
-  /** A change is written down, or could not be: then members have what they had, unless their time is over by now. */
+  /**
+   * A change is written down, or could not be: then members have what they had, unless their time is over by
+   * now.
+   */
   settle(write: number, isWritten: boolean, limits: DeliveryLimits, now: number): void {
     this.#runs = this.#runs.map((run) => {
       if (run.write !== write) return run;
@@ -288,8 +294,8 @@ function isAlike(one: Run, next: Run): boolean {
 }
 
 /**
- * Up to where a member takes what is free. Records that have come back several times go out in ever smaller groups, in the end one by
- * one, so that a bad one does not take the others with it.
+ * Up to where a member takes what is free. Records that have come back several times go out in ever smaller
+ * groups, in the end one by one, so that a bad one does not take the others with it.
  */
 function lastToTake(
   runs: readonly Run[],

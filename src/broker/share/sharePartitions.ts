@@ -1,4 +1,7 @@
-/** What share groups read from this node: their deliveries from the partitions that it leads, and the sessions of their members. */
+/**
+ * What share groups read from this node: their deliveries from the partitions that it leads, and the sessions
+ * of their members.
+ */
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { partitionKey } from '../partitionKey.ts';

@@ -1,6 +1,6 @@
 /**
- * Which partitions each member of a share group fetches from this node, from request to request (KIP-932). With its session, or its
- * connection, a member gives back what it has.
+ * Which partitions each member of a share group fetches from this node, from request to request (KIP-932).
+ * With its session, or its connection, a member gives back what it has.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';

@@ -1,6 +1,6 @@
 /**
- * How a broker asks the coordinators of share groups' states (Kafka's persister): it finds who keeps one, and waits out a change of leader.
- * An answer that is an error is the coordinator's.
+ * How a broker asks the coordinators of share groups' states (Kafka's persister): it finds who keeps one, and
+ * waits out a change of leader. An answer that is an error is the coordinator's.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { deleteShareGroupStateApi } from '../../protocol/messages/deleteShareGroupState.ts';

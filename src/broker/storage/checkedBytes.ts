@@ -1,6 +1,6 @@
 /**
- * Up to where the bytes of a file were found whole from their beginning. Replicas of one process share what they have in common:
- * the checksums of a gigabyte are worth computing once.
+ * Up to where the bytes of a file were found whole from their beginning. Replicas of one process share what
+ * they have in common: the checksums of a gigabyte are worth computing once.
  */
 
 const checked = new WeakMap<ArrayBufferLike, Map<number, number>>();

@@ -1,6 +1,7 @@
 /**
- * Kafka's checkpoint files: a version, a count, and as many lines. They say where logs start, up to where they are committed
- * and where epochs begin; a file that is missing or damaged reads as none, and what it said is found otherwise.
+ * Kafka's checkpoint files: a version, a count, and as many lines. They say where logs start, up to where
+ * they are committed and where epochs begin; a file that is missing or damaged reads as none, and what it
+ * said is found otherwise.
  */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 

@@ -1,7 +1,7 @@
 /**
- * The disks of nodes that start together, out of the files that their last process left. What was half done is finished or undone, and
- * what one of them has lost it takes from the others. A damaged file decides nothing: what cannot be read is found otherwise or put
- * aside, and no log goes because of it.
+ * The disks of nodes that start together, out of the files that their last process left. What was half done
+ * is finished or undone, and what one of them has lost it takes from the others. A damaged file decides
+ * nothing: what cannot be read is found otherwise or put aside, and no log goes because of it.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
@@ -46,7 +46,9 @@ export function recoverDisks(recoveries: readonly NodeRecovery[]): ReadonlyMap<n
   return disks;
 }
 
-/** Topics that the metadata has lost, or that somebody asks for. It takes all nodes to tell which there are. */
+/**
+ * Topics that the metadata has lost, or that somebody asks for. It takes all nodes to tell which there are.
+ */
 function takeInLostTopics(
   recoveries: readonly NodeRecovery[],
   disks: ReadonlyMap<number, Disk>,
@@ -80,8 +82,8 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
 }
 
 /**
- * After a clean stop it is known how much there was. A node that has less now must not say that it has everything: it would be
- * believed, and might lead while somebody else has more.
+ * After a clean stop it is known how much there was. A node that has less now must not say that it has
+ * everything: it would be believed, and might lead while somebody else has more.
  */
 function distrust(node: StoredNode, disk: Disk | undefined, image: MetadataImage): void {
   if (node.cleanShutdownEpoch === undefined || disk === undefined) return;

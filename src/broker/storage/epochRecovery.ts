@@ -1,12 +1,15 @@
 /**
- * Where leader epochs begin in a log that was read from files. Its batches say it; the checkpoint adds what no batch shows: an epoch
- * in which nothing was written, or whose first records are gone. What contradicts the batches is not believed.
+ * Where leader epochs begin in a log that was read from files. Its batches say it; the checkpoint adds what
+ * no batch shows: an epoch in which nothing was written, or whose first records are gone. What contradicts
+ * the batches is not believed.
  */
 import { readBaseOffset, readLastOffset, readLeaderEpoch } from '../../protocol/recordBatch.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
 import type { Segment } from '../log/segment.ts';
 
-/** An epoch begins behind the last record of the one before it, and no later than with its own first batch. */
+/**
+ * An epoch begins behind the last record of the one before it, and no later than with its own first batch.
+ */
 interface Beginning {
   readonly epoch: number;
   readonly least: number;

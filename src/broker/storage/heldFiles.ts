@@ -1,6 +1,6 @@
 /**
- * What a disk in memory holds, as the files in which Kafka would keep it: a node that is given them goes on as after a clean stop.
- * Nothing is copied. Indexes are left out: they are made again from the batches.
+ * What a disk in memory holds, as the files in which Kafka would keep it: a node that is given them goes on
+ * as after a clean stop. Nothing is copied. Indexes are left out: they are made again from the batches.
  */
 import type { Disk } from '../disk.ts';
 import { isInternalTopic } from '../internalTopics.ts';

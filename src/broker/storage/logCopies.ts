@@ -1,6 +1,6 @@
 /**
- * What the directories of other nodes have of one log: where this node's is damaged, theirs may be whole. A batch is known by its
- * offset and its leader epoch, since a leader writes each offset once in its epoch.
+ * What the directories of other nodes have of one log: where this node's is damaged, theirs may be whole. A
+ * batch is known by its offset and its leader epoch, since a leader writes each offset once in its epoch.
  */
 import {
   batchView,

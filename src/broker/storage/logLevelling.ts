@@ -1,6 +1,7 @@
 /**
- * Before nodes start together, each replica takes from the others what it lacks, as if every follower had fetched once more before
- * the end. After a crash any of them may lead: none of them then has less than another.
+ * Before nodes start together, each replica takes from the others what it lacks, as if every follower had
+ * fetched once more before the end. After a crash any of them may lead: none of them then has less than
+ * another.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
@@ -53,7 +54,10 @@ function catchUp(log: Log, furthest: Log): void {
   log.appendAsFollower(records);
 }
 
-/** Two logs that have a record of one epoch at the same offset have the same before it. Else followers find out where they part. */
+/**
+ * Two logs that have a record of one epoch at the same offset have the same before it. Else followers find
+ * out where they part.
+ */
 function isBeginningOf({ epochs, logStartOffset, logEndOffset }: Log, furthest: Log): boolean {
   const last = logEndOffset - 1;
   return last < logStartOffset || epochs.epochForOffset(last) === furthest.epochs.epochForOffset(last);

@@ -60,9 +60,9 @@ export class LogMender {
   }
 
   /**
-   * A batch whose contents are whole, as it was written. Where it belongs its checksum does not cover: its neighbours say it, and
-   * behind the last one of a log others that have it too, or else the checkpoint of epochs, which is written first. A flipped bit
-   * takes it too far, or back before what is there.
+   * A batch whose contents are whole, as it was written. Where it belongs its checksum does not cover: its
+   * neighbours say it, and behind the last one of a log others that have it too, or else the checkpoint of
+   * epochs, which is written first. A flipped bit takes it too far, or back before what is there.
    * @returns undefined when there is no room for it
    */
   inPlace(batch: Buffer, before: LogPlace, behind: LogPlace): Buffer | undefined {
@@ -88,7 +88,10 @@ export class LogMender {
     return placed;
   }
 
-  /** What others have between two offsets, where a file may be missing, or nothing; `isBeginning` as in `LogCopies`. */
+  /**
+   * What others have between two offsets, where a file may be missing, or nothing; `isBeginning` as in
+   * `LogCopies`.
+   */
   missing(from: number, to: number, isBeginning = false): readonly Buffer[] {
     if (from >= to) return [];
     const isOurs = (offset: number, epoch: number): boolean => this.#isOurs(offset, epoch);
@@ -97,7 +100,10 @@ export class LogMender {
     return batches;
   }
 
-  /** Another node may have written there in an epoch that this log never saw, before it followed the same leader. */
+  /**
+   * Another node may have written there in an epoch that this log never saw, before it followed the same
+   * leader.
+   */
   #isOurs(offset: number, epoch: number): boolean {
     return (this.#epochs.epochForOffset(offset) ?? epoch) === epoch;
   }

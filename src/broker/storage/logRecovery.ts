@@ -1,7 +1,8 @@
 /**
- * A log out of its files, after whatever end the process had: every batch is checked. What is torn at its end is cut off; what
- * is damaged before that is taken from the copies of other nodes, and is a gap where none has it: what stands behind it stays.
- * (Kafka's LogLoader cuts there, and fetches again from whoever leads.) The files are repaired.
+ * A log out of its files, after whatever end the process had: every batch is checked. What is torn at its end
+ * is cut off; what is damaged before that is taken from the copies of other nodes, and is a gap where none
+ * has it: what stands behind it stays. (Kafka's LogLoader cuts there, and fetches again from whoever leads.)
+ * The files are repaired.
  */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
@@ -84,8 +85,8 @@ export function recoverLog(
 }
 
 /**
- * The checkpoint must not go on naming an epoch that was cut off: with records of an older one in its place, the log would
- * part from the leader's at the next start, and lose what is committed.
+ * The checkpoint must not go on naming an epoch that was cut off: with records of an older one in its place,
+ * the log would part from the leader's at the next start, and lose what is committed.
  */
 function keepEpochs(
   path: string,

@@ -1,6 +1,7 @@
 /**
- * Logs that end before they once did, on every node: damage or a power cut has taken their last messages. The next ones must not get
- * the offsets of those, or a group that has read them would pass over messages that it has never seen.
+ * Logs that end before they once did, on every node: damage or a power cut has taken their last messages. The
+ * next ones must not get the offsets of those, or a group that has read them would pass over messages that it
+ * has never seen.
  */
 import { controlRecordType, encodeControlKey } from '../../protocol/controlRecords.ts';
 import { encodeBatch } from '../../protocol/records.ts';
@@ -52,8 +53,9 @@ function believable(ends: readonly number[]): number {
 }
 
 /**
- * A marker holds the offsets, which all clients pass over: one that ends a transaction of nobody. So every replica hears of it, and
- * the next start. (A batch without records would do for Kafka, but KafkaJS asks for it again and again.)
+ * A marker holds the offsets, which all clients pass over: one that ends a transaction of nobody. So every
+ * replica hears of it, and the next start. (A batch without records would do for Kafka, but KafkaJS asks for
+ * it again and again.)
  */
 function passOver(log: Log, end: number): void {
   const baseOffset = log.logEndOffset;

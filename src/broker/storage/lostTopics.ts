@@ -1,7 +1,7 @@
 /**
- * Topics whose metadata is gone, made again from what their directories say: name, id and partitions. What nobody can tell any more is
- * set so that nothing goes: messages are kept for ever until somebody says otherwise. The metadata log of every node then begins with
- * a snapshot that has them.
+ * Topics whose metadata is gone, made again from what their directories say: name, id and partitions. What
+ * nobody can tell any more is set so that nothing goes: messages are kept for ever until somebody says
+ * otherwise. The metadata log of every node then begins with a snapshot that has them.
  */
 import { bootstrapFeatures } from '../controller/features.ts';
 import { imageRecords } from '../controller/imageRecords.ts';

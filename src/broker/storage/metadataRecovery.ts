@@ -1,7 +1,7 @@
 /**
- * The metadata of nodes that start together. It is one log on all of them, and can have no gap: each copy ends where its damage
- * begins, and takes the rest from the one that goes furthest, as it would from a leader. Then no majority of damaged copies can elect
- * one that lacks what a whole copy has.
+ * The metadata of nodes that start together. It is one log on all of them, and can have no gap: each copy
+ * ends where its damage begins, and takes the rest from the one that goes furthest, as it would from a
+ * leader. Then no majority of damaged copies can elect one that lacks what a whole copy has.
  */
 import { RecordError, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { MetadataImage } from '../controller/metadataImage.ts';
@@ -23,7 +23,10 @@ export interface RecoveredMetadata {
   readonly isGone: boolean;
 }
 
-/** The snapshots of a node; one that is damaged is taken from another node, where the same id stands for the same bytes. */
+/**
+ * The snapshots of a node; one that is damaged is taken from another node, where the same id stands for the
+ * same bytes.
+ */
 export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]): readonly Snapshot[] {
   const { storage, report } = node.recovery;
   const snapshots: Snapshot[] = [];
@@ -43,7 +46,8 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
 }
 
 /**
- * Gives every node what the furthest has, and each that has lost its vote an epoch in which it cannot have voted.
+ * Gives every node what the furthest has, and each that has lost its vote an epoch in which it cannot have
+ * voted.
  * @param lostEnd up to where there were records before the last ones were damaged on some node
  */
 export function levelMetadata(disks: readonly Disk[], lostEnd: number): RecoveredMetadata {

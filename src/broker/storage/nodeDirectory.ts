@@ -1,6 +1,6 @@
 /**
- * A node's own files and the directories of its partitions, as Kafka lays them out: what the disk is told becomes
- * operations on them. It keeps only what the checkpoints say, because those are always written whole.
+ * A node's own files and the directories of its partitions, as Kafka lays them out: what the disk is told
+ * becomes operations on them. It keeps only what the checkpoints say, because those are always written whole.
  */
 import type { LogFiles } from '../log/logFiles.ts';
 import type { OffsetAndEpoch } from '../quorum/messages.ts';
@@ -101,7 +101,8 @@ export class NodeDirectory implements SnapshotFiles {
   }
 
   /**
-   * The file vouches for all logs: it comes when they are on the disk, and is gone from there before anything is added to them.
+   * The file vouches for all logs: it comes when they are on the disk, and is gone from there before anything
+   * is added to them.
    * @param brokerEpoch undefined while the node runs: from there on a crash is a crash
    */
   saveCleanShutdown(brokerEpoch: number | undefined): void {

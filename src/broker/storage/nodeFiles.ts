@@ -1,6 +1,7 @@
 /**
- * The small files that say who and what a directory belongs to, in Kafka's formats: `meta.properties` of a node,
- * `partition.metadata` of a partition, `quorum-state`, the node's vote, and `.kafka_cleanshutdown`, how it ended.
+ * The small files that say who and what a directory belongs to, in Kafka's formats: `meta.properties` of a
+ * node, `partition.metadata` of a partition, `quorum-state`, the node's vote, and `.kafka_cleanshutdown`, how
+ * it ended.
  */
 import type { OffsetAndEpoch } from '../quorum/messages.ts';
 import type { ElectionState } from '../quorum/quorumState.ts';
@@ -64,7 +65,9 @@ export function writeQuorumState(state: ElectionState, voters: readonly number[]
   return Buffer.from(JSON.stringify(data));
 }
 
-/** Where a snapshot of the metadata log ends, and the epoch of the record before that, are its name (KIP-630). */
+/**
+ * Where a snapshot of the metadata log ends, and the epoch of the record before that, are its name (KIP-630).
+ */
 export function snapshotName({ offset, epoch }: OffsetAndEpoch): string {
   return `${String(offset).padStart(20, '0')}-${String(epoch).padStart(10, '0')}.checkpoint`;
 }

@@ -1,5 +1,6 @@
 /**
- * A topic may have been deleted, and made again, while a node was away: the old one's directory has the name that the new one's needs.
+ * A topic may have been deleted, and made again, while a node was away: the old one's directory has the name
+ * that the new one's needs.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';

@@ -1,4 +1,7 @@
-/** The directory of one partition: what its log tells becomes operations on Kafka's files. Keeps nothing that is in them. */
+/**
+ * The directory of one partition: what its log tells becomes operations on Kafka's files. Keeps nothing that
+ * is in them.
+ */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import type { LogFiles } from '../log/logFiles.ts';
 import type { Segment } from '../log/segment.ts';

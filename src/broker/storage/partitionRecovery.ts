@@ -1,5 +1,6 @@
 /**
- * What the directories of one node hold: which topic each belongs to, and its log. One that belongs to none that can be told is put aside.
+ * What the directories of one node hold: which topic each belongs to, and its log. One that belongs to none
+ * that can be told is put aside.
  */
 import { type MetadataImage, topicResource } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
@@ -40,7 +41,10 @@ export function restoreLogs(
   }
 }
 
-/** Which topic a directory belongs to: the one that it names, or that the metadata has there where the name is damaged. */
+/**
+ * Which topic a directory belongs to: the one that it names, or that the metadata has there where the name is
+ * damaged.
+ */
 function topicIdOf(
   node: StoredNode,
   { directory, topic, partition }: StoredPartition,

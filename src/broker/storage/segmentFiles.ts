@@ -1,6 +1,7 @@
 /**
- * One segment's files as Kafka names and fills them: `.log` with the batches as they are, `.index` from offsets to positions,
- * `.timeindex` from times to offsets. The two indexes are for Kafka's tools: ours are made again from the batches.
+ * One segment's files as Kafka names and fills them: `.log` with the batches as they are, `.index` from
+ * offsets to positions, `.timeindex` from times to offsets. The two indexes are for Kafka's tools: ours are
+ * made again from the batches.
  */
 import { readBatchSize, readLastOffset, readMaxTimestamp } from '../../protocol/recordBatch.ts';
 import { indexInterval } from '../log/batchIndex.ts';
@@ -27,7 +28,10 @@ function baseOffsetOf(name: string): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** Where a segment begins, and the last offset in it, as the file of its index says; undefined for any other file, and when that is empty. */
+/**
+ * Where a segment begins, and the last offset in it, as the file of its index says; undefined for any other
+ * file, and when that is empty.
+ */
 export function indexedRange(name: string, bytes: Buffer): readonly [base: number, last: number] | undefined {
   const [, digits] = /^(\d{20})\.index$/.exec(name) ?? [];
   const end = bytes.length - (bytes.length % offsetEntrySize);
@@ -43,8 +47,8 @@ export function segmentBytes(segment: Segment): Buffer {
 }
 
 /**
- * Both indexes with an entry for every 4 KB of batches (`index.interval.bytes`); at the end the last batch, by which one knows later
- * whether anything is missing, and the newest time.
+ * Both indexes with an entry for every 4 KB of batches (`index.interval.bytes`); at the end the last batch,
+ * by which one knows later whether anything is missing, and the newest time.
  */
 export function segmentIndexes(segment: Segment): {
   readonly index: Buffer;

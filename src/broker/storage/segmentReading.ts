@@ -1,6 +1,6 @@
 /**
- * The batches of one segment's file: each is checked, and one whose header alone is damaged is put right. What is damaged between two
- * whole ones is mended from the copies of other nodes.
+ * The batches of one segment's file: each is checked, and one whose header alone is damaged is put right.
+ * What is damaged between two whole ones is mended from the copies of other nodes.
  */
 import {
   batchHeaderSize,

@@ -1,6 +1,6 @@
 /**
- * The segments of a log out of their files: each batch is checked, what is damaged is mended, what is torn at the end is cut off.
- * Nothing that is whole goes, whatever stands before it.
+ * The segments of a log out of their files: each batch is checked, what is damaged is mended, what is torn at
+ * the end is cut off. Nothing that is whole goes, whatever stands before it.
  */
 import { readBaseOffset } from '../../protocol/recordBatch.ts';
 import type { LogMemory } from '../log/logMemory.ts';
@@ -132,7 +132,10 @@ export class SegmentRecovery {
       if (last >= end && last < to) this.#mender.lose(Math.max(base, end), last + 1);
   }
 
-  /** Where the next segment begins. Of a compacted log several may have been merged into this one and be there still, but never the newest. */
+  /**
+   * Where the next segment begins. Of a compacted log several may have been merged into this one and be there
+   * still, but never the newest.
+   */
   #placeAfter(base: number): LogPlace {
     const later = this.#bases.filter((other) => other > base && this.#sizeOf(other) > 0);
     const next = this.#isCompacted ? later.at(-1) : later[0];

@@ -1,6 +1,7 @@
 /**
- * Where a node's files go: operations on them, in one order. The core only says what is to be done; a host does it later,
- * and whatever moment it dies at, a prefix of the order has been done. Nothing is read here: files are read when a node starts.
+ * Where a node's files go: operations on them, in one order. The core only says what is to be done; a host
+ * does it later, and whatever moment it dies at, a prefix of the order has been done. Nothing is read here:
+ * files are read when a node starts.
  */
 
 export interface Storage {
@@ -14,7 +15,10 @@ export interface Storage {
   remove(path: string): void;
   /** Gives a file or a directory another name, in one step. */
   rename(from: string, to: string): void;
-  /** What was done before, by any node, is forced to the disk before what comes after is done: a power cut keeps their order. */
+  /**
+   * What was done before, by any node, is forced to the disk before what comes after is done: a power cut
+   * keeps their order.
+   */
   sync(): void;
 }
 

@@ -1,7 +1,8 @@
 /**
- * What is still to be done to the files of all nodes, in one order of steps. Between two other operations, those inside the
- * directories of users' topics are gathered by directory: nobody outside has heard of any of them yet, and none of these logs
- * depends on another. Everything else is a step of its own: the metadata log and the logs of coordinators say what the others mean.
+ * What is still to be done to the files of all nodes, in one order of steps. Between two other operations,
+ * those inside the directories of users' topics are gathered by directory: nobody outside has heard of any of
+ * them yet, and none of these logs depends on another. Everything else is a step of its own: the metadata log
+ * and the logs of coordinators say what the others mean.
  */
 import type { Storage } from './storage.ts';
 

@@ -1,4 +1,6 @@
-/** Whose files these are: a node must not start from those of another one, nor with other voters than it had. */
+/**
+ * Whose files these are: a node must not start from those of another one, nor with other voters than it had.
+ */
 import { metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
 import { RecoveryError, type StoredFiles } from './storage.ts';

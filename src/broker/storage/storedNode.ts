@@ -1,4 +1,6 @@
-/** One node's files as they were found when it starts, by directory. What makes no sense is decided elsewhere. */
+/**
+ * One node's files as they were found when it starts, by directory. What makes no sense is decided elsewhere.
+ */
 import type { DiskOptions } from '../disk.ts';
 import { type OffsetEntry, readOffsets } from './checkpointFile.ts';
 import {
@@ -35,7 +37,8 @@ export interface NodeRecovery {
   readonly restoresStrays?: boolean;
   /**
    * Something was repaired: one line.
-   * @param loss what a person has to hear even without asking: messages are gone, or a directory was put aside
+   * @param loss what a person has to hear even without asking: messages are gone, or a directory was put
+   * aside
    */
   report(message: string, loss?: 'gone' | 'aside'): void;
 }
@@ -58,7 +61,10 @@ export interface KnownEnd {
 export class StoredNode {
   readonly recovery: NodeRecovery;
   readonly directories: ReadonlyMap<string, StoredFiles>;
-  /** By directory, up to where each partition was committed when that was last written down: at the end, after a clean stop. */
+  /**
+   * By directory, up to where each partition was committed when that was last written down: at the end, after
+   * a clean stop.
+   */
   readonly highWatermarks: ReadonlyMap<string, OffsetEntry>;
   /** The log start checkpoint, by directory. */
   readonly logStarts: ReadonlyMap<string, OffsetEntry>;
@@ -88,7 +94,9 @@ export class StoredNode {
     return readPartitionMetadata(this.directory(directory).get(partitionMetadataName)?.bytes);
   }
 
-  /** Up to where a partition was committed when that was last written down; 0 where nothing is known of it. */
+  /**
+   * Up to where a partition was committed when that was last written down; 0 where nothing is known of it.
+   */
   committed(directory: string): number {
     const { files } = this.recovery;
     const written = files.get(highWatermarkCheckpointName)?.modified ?? 0;
@@ -118,7 +126,10 @@ function offsetsByDirectory(file: StoredFile | undefined): ReadonlyMap<string, O
   return new Map(readOffsets(file?.bytes)?.map((entry) => [directoryName(entry), entry]));
 }
 
-/** Each under the name that it had, unless something else is there now. Of several, the one that was put aside last. */
+/**
+ * Each under the name that it had, unless something else is there now. Of several, the one that was put aside
+ * last.
+ */
 function withStrays(
   found: ReadonlyMap<string, StoredFiles>,
   { storage, report }: NodeRecovery,

@@ -1,6 +1,7 @@
 /**
- * Finds the batches of a segment's bytes that are whole, past whatever is damaged between them. The checksum covers a batch's
- * records, not its offset and its leader epoch: these are believed when the neighbours do not say otherwise.
+ * Finds the batches of a segment's bytes that are whole, past whatever is damaged between them. The checksum
+ * covers a batch's records, not its offset and its leader epoch: these are believed when the neighbours do
+ * not say otherwise.
  */
 import { crc32c } from '../../protocol/crc32c.ts';
 import {
@@ -24,7 +25,10 @@ const magic = 2;
 /** Of the magic byte, from a batch's first. */
 const magicPosition = 16;
 
-/** A moment of a log: what is written from there on has this offset or a later one, and this leader epoch or a later one. */
+/**
+ * A moment of a log: what is written from there on has this offset or a later one, and this leader epoch or a
+ * later one.
+ */
 export interface LogPlace {
   readonly nextOffset: number;
   readonly epoch: number;
@@ -57,7 +61,8 @@ export function endOfContent(bytes: Buffer, position: number): number | undefine
 }
 
 /**
- * These bytes as a batch, when its contents are whole: how long it is, and its version, the checksum does not cover.
+ * These bytes as a batch, when its contents are whole: how long it is, and its version, the checksum does not
+ * cover.
  * @returns a copy where that was damaged, undefined when the contents are, too
  */
 export function withWholeContent(batch: Buffer): Buffer | undefined {
@@ -70,8 +75,8 @@ export function withWholeContent(batch: Buffer): Buffer | undefined {
 }
 
 /**
- * Whether a whole batch stands where the log goes on. Where it leaves a gap, or begins an epoch, the batch behind it is asked: of
- * two that contradict each other, the one that also fits without the other is right.
+ * Whether a whole batch stands where the log goes on. Where it leaves a gap, or begins an epoch, the batch
+ * behind it is asked: of two that contradict each other, the one that also fits without the other is right.
  * @param later a place in the log that certainly comes after this batch
  */
 export function isInPlace(bytes: Buffer, position: number, before: LogPlace, later: LogPlace): boolean {
@@ -93,8 +98,8 @@ export function placeAt(bytes: Buffer, position: number): LogPlace | undefined {
 }
 
 /**
- * Where, behind damage, the next whole batch begins; undefined when none does. Messages may hold batches of their own: what
- * counts is followed by another batch or by the end.
+ * Where, behind damage, the next whole batch begins; undefined when none does. Messages may hold batches of
+ * their own: what counts is followed by another batch or by the end.
  */
 export function findWhole(bytes: Buffer, from: number, leastOffset: number): number | undefined {
   let found = bytes.indexOf(magic, from + magicPosition);
@@ -108,8 +113,8 @@ export function findWhole(bytes: Buffer, from: number, leastOffset: number): num
 }
 
 /**
- * How many messages were in the batches from `position` on that are damaged, but all there. What was being written when a process
- * died ends too soon, and nobody was promised it.
+ * How many messages were in the batches from `position` on that are damaged, but all there. What was being
+ * written when a process died ends too soon, and nobody was promised it.
  */
 export function countDamaged(bytes: Buffer, position: number): number {
   let count = 0;

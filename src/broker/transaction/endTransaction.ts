@@ -1,4 +1,7 @@
-/** Whether a client may end a transaction, and whether it has done so already and only not heard the answer. Pure. */
+/**
+ * Whether a client may end a transaction, and whether it has done so already and only not heard the answer.
+ * Pure.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { isExhausted, type Producer, type Transaction } from './transaction.ts';
 
@@ -38,7 +41,9 @@ export function judgeEnd(known: Transaction, end: End): EndVerdict {
   }
 }
 
-/** A producer whose first write has failed aborts what the coordinator has never heard of, to get a new epoch. */
+/**
+ * A producer whose first write has failed aborts what the coordinator has never heard of, to get a new epoch.
+ */
 function judgeEmptyEnd({ isCommit, version }: End): EndVerdict {
   return version >= 2 && !isCommit ? 'end' : { answer: errorCodes.INVALID_TXN_STATE };
 }

@@ -1,4 +1,7 @@
-/** PRODUCER_FENCED is younger than the transactions' APIs (KIP-588): who does not know it is told what it was called before. */
+/**
+ * PRODUCER_FENCED is younger than the transactions' APIs (KIP-588): who does not know it is told what it was
+ * called before.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 
 /** @param firstVersion of the API whose clients know PRODUCER_FENCED */

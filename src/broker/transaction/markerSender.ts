@@ -1,6 +1,6 @@
 /**
- * Ends a transaction in every partition that it wrote to: asks their leaders to write markers, again and again, until each has. A
- * partition that is gone needs none.
+ * Ends a transaction in every partition that it wrote to: asks their leaders to write markers, again and
+ * again, until each has. A partition that is gone needs none.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { writeTxnMarkersApi } from '../../protocol/messages/writeTxnMarkers.ts';

@@ -1,6 +1,6 @@
 /**
- * What a coordinator knows of one transactional id, and how that may change: Kafka's TransactionMetadata, as plain data. Pure.
- * Each function gives the next state, or the error of the wire.
+ * What a coordinator knows of one transactional id, and how that may change: Kafka's TransactionMetadata, as
+ * plain data. Pure. Each function gives the next state, or the error of the wire.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 
@@ -27,7 +27,9 @@ export interface Transaction extends Producer {
   readonly previousProducerId: number;
   /** Of the next transaction, once this one is over and its epochs are exhausted; else -1. */
   readonly nextProducerId: number;
-  /** Before the last bump that its producer has asked for: one that asks again has not heard of it. Else -1. */
+  /**
+   * Before the last bump that its producer has asked for: one that asks again has not heard of it. Else -1.
+   */
   readonly previousEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
@@ -35,7 +37,10 @@ export interface Transaction extends Producer {
   /** Milliseconds since the epoch; -1 while there is no transaction. */
   readonly startedAt: number;
   readonly updatedAt: number;
-  /** Kafka's `transaction.version` as the producer has it: from 2 on each transaction has an epoch of its own (KIP-890). */
+  /**
+   * Kafka's `transaction.version` as the producer has it: from 2 on each transaction has an epoch of its own
+   * (KIP-890).
+   */
   readonly version: number;
 }
 
@@ -154,7 +159,10 @@ export function prepared(
   return { ...known, ...bump, state, startedAt, partitions, updatedAt: now, version, nextProducerId };
 }
 
-/** Another producer takes over, or this one has been silent for too long: its epoch is over, and so is its transaction. */
+/**
+ * Another producer takes over, or this one has been silent for too long: its epoch is over, and so is its
+ * transaction.
+ */
 export function fenced(known: Transaction, now: number): Transaction {
   const producerEpoch = Math.min(known.producerEpoch + 1, lastEpoch);
   return { ...known, producerEpoch, previousEpoch: -1, state: 'PrepareAbort', updatedAt: now, version: 0 };

@@ -1,6 +1,7 @@
 /**
- * The transaction coordinator of one partition of `__transaction_state`. What it knows of a transactional id is what the log has
- * committed: a change is written first, and until it is committed every other one is told to come back.
+ * The transaction coordinator of one partition of `__transaction_state`. What it knows of a transactional id
+ * is what the log has committed: a change is written first, and until it is committed every other one is told
+ * to come back.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { CoordinatorShard } from '../coordinatedTopic.ts';
@@ -90,7 +91,10 @@ export class TransactionShard implements CoordinatorShard {
     return this.#entries.get(transactionalId)?.transaction;
   }
 
-  /** A producer begins: whoever had its transactional id before may write no more, and an open transaction is aborted first. */
+  /**
+   * A producer begins: whoever had its transactional id before may write no more, and an open transaction is
+   * aborted first.
+   */
   initialise(request: Initialisation, respond: (answer: ProducerAnswer) => void): void {
     const refuse = (errorCode: number): void => respond(refused(errorCode));
     const { transactionalId, timeoutMs } = request;

@@ -1,6 +1,7 @@
 /**
- * Before a producer's first write of a transaction to a partition, the partition's leader asks the coordinator (KIP-890): without that, a
- * message that was long on its way could open a transaction that nobody ends.
+ * Before a producer's first write of a transaction to a partition, the partition's leader asks the
+ * coordinator (KIP-890): without that, a message that was long on its way could open a transaction that
+ * nobody ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';

@@ -1,6 +1,6 @@
 /**
- * Copies a topic with its messages to another topic, of the same cluster or of another. What is copied is what
- * the topic holds, committed, when the copying begins: it ends even while others go on producing.
+ * Copies a topic with its messages to another topic, of the same cluster or of another. What is copied is
+ * what the topic holds, committed, when the copying begins: it ends even while others go on producing.
  */
 import type { RecordToSend, StoredRecord } from '../../messages/message.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';

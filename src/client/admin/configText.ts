@@ -1,6 +1,8 @@
 /** Configs as a person types them: `cleanup.policy=compact,delete, retention.ms=1000`. Pure. */
 
-/** A comma begins another config only where a name and a `=` come after it: values have commas of their own. */
+/**
+ * A comma begins another config only where a name and a `=` come after it: values have commas of their own.
+ */
 const separator = /[,;]\s*(?=[a-z][a-z0-9.]*\s*=)/i;
 const config = /^\s*([a-z][a-z0-9.]*)\s*=\s*(.*?)\s*[,;]?\s*$/i;
 

@@ -22,7 +22,9 @@ const settleTimeout = 1_000;
 const resourceTypes = { topic: 2, broker: 4, group: 32 } as const;
 const operations = { set: 0, delete: 1 } as const;
 const documentedFrom = 3;
-/** Topics a request asks for: a broker describes all 35 configs of each in one go, whatever it was asked for. */
+/**
+ * Topics a request asks for: a broker describes all 35 configs of each in one go, whatever it was asked for.
+ */
 const topicsPerRequest = 100;
 
 /** Kafka's numbers (ConfigEntry.ConfigSource, ConfigEntry.ConfigType). */
@@ -214,7 +216,10 @@ async function alter(
   }
 }
 
-/** A change is the controller's, and reaches the brokers a moment later. Kafka may write a value otherwise: then time ends it. */
+/**
+ * A change is the controller's, and reaches the brokers a moment later. Kafka may write a value otherwise:
+ * then time ends it.
+ */
 async function seen(
   wire: Wire,
   from: BrokerAddress | 'any',

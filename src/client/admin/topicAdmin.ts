@@ -43,7 +43,9 @@ export async function createTopic(
   }
 }
 
-/** Resolves when none of them can be seen; one that a client has created again since is another, by its id. */
+/**
+ * Resolves when none of them can be seen; one that a client has created again since is another, by its id.
+ */
 export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
   const ids = new Map((await open.recent()).topics.map(({ name, id }) => [name, id]));
   await open.atController(async (controller, mayBeDone) => {

@@ -1,6 +1,6 @@
 /**
- * A topic as what would create it elsewhere: a `kafka-topics.sh` command, a Strimzi resource, a Terraform resource. Pure; only
- * configs that were set are written.
+ * A topic as what would create it elsewhere: a `kafka-topics.sh` command, a Strimzi resource, a Terraform
+ * resource. Pure; only configs that were set are written.
  */
 import type { ClusterProfile, ClusterSecurity } from '../model.ts';
 
@@ -30,7 +30,10 @@ export function kafkaTopicsCommand(
   return `${['kafka-topics.sh', ...options].join(' \\\n  ')}\n`;
 }
 
-/** What Kafka's tools need to know to get into a cluster: settings with their values, those that hold secrets or files without. */
+/**
+ * What Kafka's tools need to know to get into a cluster: settings with their values, those that hold secrets
+ * or files without.
+ */
 export function clientProperties({ tls, sasl }: ClusterSecurity): readonly string[] {
   if (tls === undefined && sasl === undefined) return [];
   const encryption = tls === undefined ? 'PLAINTEXT' : 'SSL';

@@ -1,4 +1,7 @@
-/** Transactions that have not ended: which there are, told by their coordinators, and how one is ended from outside. */
+/**
+ * Transactions that have not ended: which there are, told by their coordinators, and how one is ended from
+ * outside.
+ */
 import { retry } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
@@ -21,7 +24,10 @@ const states: ReadonlyMap<string, OpenTransaction['state']> = new Map([
 const durationFilterSince = 1;
 /** Kafka's number of what FindCoordinator is asked for. */
 const transactionKey = 1;
-/** Of the producer that takes the place of the old one, and never writes. So long Kafka's coordinator also waits for its own log. */
+/**
+ * Of the producer that takes the place of the old one, and never writes. So long Kafka's coordinator also
+ * waits for its own log.
+ */
 const transactionTimeoutMs = 30_000;
 
 const retryLimits = { maxAttempts: 40, delayMs: 250 };
@@ -62,7 +68,10 @@ async function openAt(
   });
 }
 
-/** As Kafka's `forceTerminateTransaction`: a new producer begins with the transactional id, which ends what the old one has left. */
+/**
+ * As Kafka's `forceTerminateTransaction`: a new producer begins with the transactional id, which ends what
+ * the old one has left.
+ */
 export async function abortTransaction({ wire }: OpenCluster, transactionalId: string): Promise<void> {
   // The coordinator returns CONCURRENT_TRANSACTIONS until every partition has the transaction marker.
   const isRetriable = (error: unknown) => toKafkaError(error).retriable;

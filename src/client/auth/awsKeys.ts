@@ -1,6 +1,7 @@
 /**
- * Keys for Amazon's services, from where Amazon's own tools take them: the environment, or a profile in their files. They end, and so
- * they are looked up for each login. No service of Amazon is asked: a profile that needs that names a program that does it.
+ * Keys for Amazon's services, from where Amazon's own tools take them: the environment, or a profile in their
+ * files. They end, and so they are looked up for each login. No service of Amazon is asked: a profile that
+ * needs that names a program that does it.
  */
 
 import { localError } from '../errors.ts';

@@ -1,4 +1,7 @@
-/** The profiles in the files that Amazon's tools share, `~/.aws/config` and `~/.aws/credentials`. They are only read. */
+/**
+ * The profiles in the files that Amazon's tools share, `~/.aws/config` and `~/.aws/credentials`. They are
+ * only read.
+ */
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { localError } from '../errors.ts';
@@ -6,7 +9,10 @@ import { localError } from '../errors.ts';
 /** By name, such as `aws_access_key_id`. */
 export type AwsProfile = ReadonlyMap<string, string>;
 
-/** By name. A file that is not there has none. @throws {KafkaError} `AUTHENTICATION` when one cannot be read */
+/**
+ * By name. A file that is not there has none.
+ * @throws {KafkaError} `AUTHENTICATION` when one cannot be read
+ */
 export async function readProfiles(
   environment: NodeJS.ProcessEnv = process.env,
 ): Promise<ReadonlyMap<string, AwsProfile>> {

@@ -1,4 +1,7 @@
-/** Amazon's signature of a request (Signature Version 4): it proves that one knows a secret key, which is never sent. */
+/**
+ * Amazon's signature of a request (Signature Version 4): it proves that one knows a secret key, which is
+ * never sent.
+ */
 import { createHash, createHmac } from 'node:crypto';
 
 export const signatureAlgorithm = 'AWS4-HMAC-SHA256';

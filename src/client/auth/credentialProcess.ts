@@ -1,4 +1,7 @@
-/** AWS keys from a program that the user's own profile names (`credential_process`), run as Amazon's tools run it: by the shell. */
+/**
+ * AWS keys from a program that the user's own profile names (`credential_process`), run as Amazon's tools run
+ * it: by the shell.
+ */
 import { exec } from 'node:child_process';
 import { promisify } from 'node:util';
 import { localError } from '../errors.ts';

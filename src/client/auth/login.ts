@@ -1,4 +1,7 @@
-/** The client's side of each SASL mechanism: what it says, and what it makes of the answers. Knows no connection. */
+/**
+ * The client's side of each SASL mechanism: what it says, and what it makes of the answers. Knows no
+ * connection.
+ */
 import { randomBytes } from 'node:crypto';
 import { localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
@@ -6,7 +9,11 @@ import { showSignature } from './mskLogin.ts';
 import { ScramClient } from './scramClient.ts';
 import { tokenOf } from './tokens.ts';
 
-/** Sends the client's bytes. @returns the broker's @throws {KafkaError} `AUTHENTICATION` when it refuses them */
+/**
+ * Sends the client's bytes.
+ * @returns the broker's
+ * @throws {KafkaError} `AUTHENTICATION` when it refuses them
+ */
 export type Exchange = (bytes: Buffer) => Promise<Buffer>;
 
 /** @param host the broker's name @throws {KafkaError} `AUTHENTICATION` */
@@ -25,7 +32,10 @@ export async function logIn(sasl: SaslOptions, host: string, exchange: Exchange)
   }
 }
 
-/** RFC 7628: a broker that refuses says why in an answer without an error code, and ends the login when that is confirmed. */
+/**
+ * RFC 7628: a broker that refuses says why in an answer without an error code, and ends the login when that
+ * is confirmed.
+ */
 async function showToken(
   token: string,
   extensions: Readonly<Record<string, string>>,

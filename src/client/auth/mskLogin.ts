@@ -1,6 +1,6 @@
 /**
- * Amazon MSK's own mechanism, AWS_MSK_IAM: the client signs the question whether it may connect, and the broker has that checked. What
- * is sent is what Amazon's login module for Java sends.
+ * Amazon MSK's own mechanism, AWS_MSK_IAM: the client signs the question whether it may connect, and the
+ * broker has that checked. What is sent is what Amazon's login module for Java sends.
  */
 
 import { localError } from '../errors.ts';
@@ -35,7 +35,10 @@ export async function showSignature(sasl: IamOptions, host: string, exchange: Ex
   }
 }
 
-/** The region in the name of a broker, such as `b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com`; others do not have one. */
+/**
+ * The region in the name of a broker, such as `b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com`; others do not
+ * have one.
+ */
 export function regionOf(host: string): string | undefined {
   return /\.kafka(?:-serverless)?\.([a-z]+(?:-[a-z]+)+-\d+)\./i.exec(host)?.[1]?.toLowerCase();
 }

@@ -6,7 +6,9 @@ interface Passing<Value> {
   readonly ends: number | undefined;
 }
 
-/** It is not used any more in its last fifth, nor when it says nothing of its end, after so many milliseconds. */
+/**
+ * It is not used any more in its last fifth, nor when it says nothing of its end, after so many milliseconds.
+ */
 const share = 0.8;
 const unknownLifetime = 5 * 60_000;
 

@@ -1,4 +1,7 @@
-/** The client's side of SCRAM (RFC 5802, 7677): it proves that it knows the password, and checks that the broker does. */
+/**
+ * The client's side of SCRAM (RFC 5802, 7677): it proves that it knows the password, and checks that the
+ * broker does.
+ */
 import { createHash, createHmac, pbkdf2, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
 import { localError } from '../errors.ts';

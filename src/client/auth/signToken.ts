@@ -1,4 +1,7 @@
-/** JSON Web Tokens for tests: with a secret, with a private key, or without a signature, as Kafka's own unsecured ones. */
+/**
+ * JSON Web Tokens for tests: with a secret, with a private key, or without a signature, as Kafka's own
+ * unsecured ones.
+ */
 import { constants, createHmac, type KeyObject, sign } from 'node:crypto';
 
 export interface TokenClaims {

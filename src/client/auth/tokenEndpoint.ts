@@ -8,8 +8,8 @@ const tooManyRequests = 429;
 type TokenEndpoint = Extract<SaslOptions, { readonly tokenEndpoint: string }>;
 
 /**
- * What keeps an address from being asked: RFC 6749 (3.2) demands TLS, since the client's secret goes there and the token
- * comes back in plain text. On this machine nobody is in between.
+ * What keeps an address from being asked: RFC 6749 (3.2) demands TLS, since the client's secret goes there
+ * and the token comes back in plain text. On this machine nobody is in between.
  */
 export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | undefined {
   const url = URL.canParse(address) ? new URL(address) : undefined;
@@ -18,7 +18,10 @@ export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | 
   return isThisMachine(url.hostname) ? undefined : 'unencrypted';
 }
 
-/** @throws {KafkaError} `AUTHENTICATION`, with what the endpoint says, or why it is not asked; retriable while it is out of order */
+/**
+ * @throws {KafkaError} `AUTHENTICATION`, with what the endpoint says, or why it is not asked; retriable while
+ * it is out of order
+ */
 export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   const { tokenEndpoint, clientId, clientSecret, scope, headerUrlencode = true } = endpoint;
   refuseUnsafe(tokenEndpoint);

@@ -1,4 +1,7 @@
-/** The keys in a file, by which tokens are checked: a JWKS as identity providers publish it, or a public key or certificate as PEM. */
+/**
+ * The keys in a file, by which tokens are checked: a JWKS as identity providers publish it, or a public key
+ * or certificate as PEM.
+ */
 import { createPublicKey, type JsonWebKey } from 'node:crypto';
 
 /** @throws {Error} when the text has no key that signatures can be checked with */

@@ -7,7 +7,10 @@ type Bearer = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>;
 
 const fetched = new WeakMap<Bearer, Renewed<string>>();
 
-/** Milliseconds between two questions to an endpoint that is out of order: every reading tries again and again. */
+/**
+ * Milliseconds between two questions to an endpoint that is out of order: every reading tries again and
+ * again.
+ */
 const failureAge = 1_000;
 
 /** @throws {KafkaError} `AUTHENTICATION` when the endpoint gives none; a second later it is asked again */
@@ -23,7 +26,10 @@ export async function tokenOf(sasl: Bearer): Promise<string> {
   return await token.get();
 }
 
-/** What a JSON Web Token says of its end (RFC 7519, `exp`), in milliseconds since 1970; other tokens say nothing. */
+/**
+ * What a JSON Web Token says of its end (RFC 7519, `exp`), in milliseconds since 1970; other tokens say
+ * nothing.
+ */
 function endOf(token: string): number | undefined {
   try {
     const claims: unknown = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());

@@ -1,6 +1,7 @@
 /**
- * One connection to one broker: socket, TLS, which versions it speaks, the login, and requests with their answers. When it
- * ends, whoever waits for an answer is told why. It does not come back: `wire.ts` opens another.
+ * One connection to one broker: socket, TLS, which versions it speaks, the login, and requests with their
+ * answers. When it ends, whoever waits for an answer is told why. It does not come back: `wire.ts` opens
+ * another.
  */
 import { connect as connectPlain, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -51,7 +52,10 @@ interface Waiting {
 }
 
 export class BrokerConnection {
-  /** Resolves when requests may be sent. @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` when the login is refused */
+  /**
+   * Resolves when requests may be sent.
+   * @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` when the login is refused
+   */
   readonly opened: Promise<void>;
   readonly #socket: Socket;
   readonly #options: ConnectionOptions;
@@ -62,7 +66,10 @@ export class BrokerConnection {
   /** Milliseconds that an answer may take now. */
   #patience: number;
   #ended: Error | undefined;
-  /** By the broker's quota nothing is sent before (KIP-219). On a clock that nobody sets back, else it would last as long. */
+  /**
+   * By the broker's quota nothing is sent before (KIP-219). On a clock that nobody sets back, else it would
+   * last as long.
+   */
   #quietUntil = 0;
   /** When the broker will want another login (KIP-368). */
   #loginEnds = Number.POSITIVE_INFINITY;
@@ -96,7 +103,8 @@ export class BrokerConnection {
   }
 
   /**
-   * @param isAnswered false for a request that brokers do not answer: then it resolves once it is written, with undefined
+   * @param isAnswered false for a request that brokers do not answer: then it resolves once it is written,
+   * with undefined
    * @throws {KafkaError} `NETWORK` when no answer comes
    */
   async request<A extends Api>(
@@ -137,7 +145,10 @@ export class BrokerConnection {
     this.close();
   }
 
-  /** A broker answers in order, so that one answer that does not come holds up all that follow: the connection ends. */
+  /**
+   * A broker answers in order, so that one answer that does not come holds up all that follow: the connection
+   * ends.
+   */
   #wait(what: number, milliseconds: number, silence: string): Promise<Buffer> {
     return new Promise((resolve, reject) => {
       const deadline = setTimeout(() => {

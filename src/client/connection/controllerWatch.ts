@@ -25,7 +25,10 @@ interface Answer {
 export class ControllerWatch {
   readonly #wire: Wire;
   readonly #servers: readonly string[];
-  /** What each server said last. One that is cut off from the others may go on to believe in a controller long gone. */
+  /**
+   * What each server said last. One that is cut off from the others may go on to believe in a controller long
+   * gone.
+   */
   readonly #answers = new Map<string, Answer | 'unsupported'>();
   readonly #asking = new Map<string, Promise<void>>();
   readonly #unreachable = new Set<string>();
@@ -41,8 +44,8 @@ export class ControllerWatch {
   }
 
   /**
-   * The leader's node id as far as it is known now; -1 while no server has answered. Undefined where clusters do not tell
-   * (before Kafka 3.3): there Metadata does.
+   * The leader's node id as far as it is known now; -1 while no server has answered. Undefined where clusters
+   * do not tell (before Kafka 3.3): there Metadata does.
    * @param brokers those of the cluster: it goes on when every server is gone
    */
   async leader(brokers: readonly BrokerAddress[]): Promise<number | 'refused' | undefined> {
@@ -59,7 +62,9 @@ export class ControllerWatch {
     return newest?.leader ?? (this.#isRefused ? 'refused' : -1);
   }
 
-  /** Nobody has told for longer than an election takes: most likely there is no majority to elect a leader. */
+  /**
+   * Nobody has told for longer than an election takes: most likely there is no majority to elect a leader.
+   */
   get isSilent(): boolean {
     return this.#inVainSince !== undefined && Date.now() - this.#inVainSince > longestElection;
   }

@@ -1,6 +1,7 @@
 /**
- * The whole cluster, with every topic, page by page (DescribeTopicPartitions, KIP-966): one answer about ten thousand topics would
- * hold up whoever reads it. Clusters that do not have that API answer with one Metadata.
+ * The whole cluster, with every topic, page by page (DescribeTopicPartitions, KIP-966): one answer about ten
+ * thousand topics would hold up whoever reads it. Clusters that do not have that API answer with one
+ * Metadata.
  */
 import { describeTopicPartitionsApi } from '../../protocol/messages/describeTopicPartitions.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
@@ -9,7 +10,10 @@ import type { ClusterInfo, TopicInfo } from '../model.ts';
 import { clusterInfo, describeCluster, topicInfo } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
-/** What a broker puts into one answer at most unless it is configured otherwise (`max.request.partition.size.limit`). */
+/**
+ * What a broker puts into one answer at most unless it is configured otherwise
+ * (`max.request.partition.size.limit`).
+ */
 const partitionsOfPage = 2_000;
 
 type Page = Decoded<typeof describeTopicPartitionsApi.response>;

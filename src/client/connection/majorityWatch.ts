@@ -1,8 +1,9 @@
 /**
- * Whether a cluster of Eddy can elect leaders, as far as it tells by its protocol: without a majority its brokers answer what each of
- * them knows, and keep silent when they are asked who leads the quorum. Silence counts only while they answer what was asked later, so
- * that a busy cluster or a slow network is not taken for one without a majority. How long an election takes elsewhere nobody knows:
- * of other clusters nothing is concluded.
+ * Whether a cluster of Eddy can elect leaders, as far as it tells by its protocol: without a majority its
+ * brokers answer what each of them knows, and keep silent when they are asked who leads the quorum. Silence
+ * counts only while they answer what was asked later, so that a busy cluster or a slow network is not taken
+ * for one without a majority. How long an election takes elsewhere nobody knows: of other clusters nothing is
+ * concluded.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';

@@ -66,7 +66,10 @@ export function clusterInfo(response: MetadataResponse, topics: readonly TopicIn
   };
 }
 
-/** A cluster of Eddy, in another window or on the command line: its id begins as `clusterId.ts` of the server makes it. */
+/**
+ * A cluster of Eddy, in another window or on the command line: its id begins as `clusterId.ts` of the server
+ * makes it.
+ */
 export function isEddyCluster({ clusterId }: Pick<ClusterInfo, 'clusterId'>): boolean {
   return clusterId.startsWith('Eddy');
 }

@@ -1,6 +1,7 @@
 /**
- * Requests to brokers over one connection to each, at the highest version that both sides know. An answer that carries error
- * codes is still an answer: it is returned, and who asked reads the codes. It does not retry.
+ * Requests to brokers over one connection to each, at the highest version that both sides know. An answer
+ * that carries error codes is still an answer: it is returned, and who asked reads the codes. It does not
+ * retry.
  */
 import { setMaxListeners } from 'node:events';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -14,7 +15,10 @@ interface WireOptions {
   readonly requestTimeout?: number;
 }
 
-/** Where later versions want what this client has no use for: topic ids instead of names, or lists instead of one. */
+/**
+ * Where later versions want what this client has no use for: topic ids instead of names, or lists instead of
+ * one.
+ */
 const newestVersions: Readonly<Record<string, number>> = {
   Produce: 12,
   OffsetCommit: 9,
@@ -48,7 +52,8 @@ export class Wire {
 
   /**
    * Sends to `to`, or to the preferred broker, or to the first that can be reached.
-   * @throws {KafkaError} when there is no answer at all; `NETWORK` is retriable, `UNSUPPORTED` the broker does not know it
+   * @throws {KafkaError} when there is no answer at all; `NETWORK` is retriable, `UNSUPPORTED` the broker
+   * does not know it
    */
   async request<A extends Api>(
     api: A,
@@ -63,13 +68,18 @@ export class Wire {
     }
   }
 
-  /** A request that brokers do not answer. Resolves once it is written, which is all that can be known of it. */
+  /**
+   * A request that brokers do not answer. Resolves once it is written, which is all that can be known of it.
+   */
   async tell<A extends Api>(api: A, to: BrokerAddress, body: Encodable<A['request']>): Promise<void> {
     const connection = await this.#connection(to);
     await connection.request(api, versionOf(connection, api), body, false);
   }
 
-  /** In which version `request` would ask: some questions are put otherwise to older brokers. @throws as `request` */
+  /**
+   * In which version `request` would ask: some questions are put otherwise to older brokers.
+   * @throws as `request`
+   */
   async version(api: Api, to: BrokerAddress | 'any'): Promise<number> {
     return versionOf(await this.#connection(to), api);
   }

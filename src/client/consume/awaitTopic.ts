@@ -5,7 +5,9 @@ import type { TopicInfo } from '../model.ts';
 
 const lookEvery = 1_000;
 
-/** Resolves as soon as each partition of the topic has a leader; with undefined when nobody wants it any more. */
+/**
+ * Resolves as soon as each partition of the topic has a leader; with undefined when nobody wants it any more.
+ */
 export async function awaitTopic(
   service: Pick<ClusterService, 'metadata'>,
   name: string,

@@ -27,9 +27,15 @@ export interface FetchHandlers {
   /** Awaited before each record, and the record is dropped if its partition was taken away meanwhile. */
   readonly turn?: () => Promise<void> | undefined;
   onRecord(record: StoredRecord): void;
-  /** Asked before each request: false while no more of a partition can be taken. Asked again once something was delivered. */
+  /**
+   * Asked before each request: false while no more of a partition can be taken. Asked again once something
+   * was delivered.
+   */
   wants?(partition: TopicPartition): boolean;
-  /** Behind what was delivered came only what no consumer gets, such as the end of a transaction: reading goes on at `offset`. */
+  /**
+   * Behind what was delivered came only what no consumer gets, such as the end of a transaction: reading goes
+   * on at `offset`.
+   */
   onPassedOver?(position: PartitionOffset): void;
   /** All of an answer has been delivered; awaited before the broker is asked again. */
   onFetched?(): Promise<void> | undefined;
@@ -196,8 +202,8 @@ export class FetchLoop {
         (position) =>
           cluster !== undefined && leaderOf(cluster, position.topic, position.partition)?.id === broker.id,
       );
-      // An answer may be full before it comes to the last ones (KIP-74): who was served last is asked for last, as
-      // Kafka's consumer does it.
+      // An answer may be full before it comes to the last ones (KIP-74): who was served last is asked for
+      // last, as Kafka's consumer does it.
       const led = positions.sort((one, other) => one.served - other.served);
       if (cluster === undefined || led.length === 0) {
         return;
@@ -333,7 +339,10 @@ export class FetchLoop {
     return true;
   }
 
-  /** What a batch holds may be unreadable, and the next one not; what the broker refuses, it will refuse again. */
+  /**
+   * What a batch holds may be unreadable, and the next one not; what the broker refuses, it will refuse
+   * again.
+   */
   #fail(error: unknown, positions: readonly Position[]): void {
     this.#report(error);
     for (const position of positions) {

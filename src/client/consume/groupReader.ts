@@ -24,7 +24,10 @@ interface GroupReaderOptions extends IsolationOption {
   readonly instanceId?: string | undefined;
   /** Where to start in a partition that the group has committed nothing for. */
   readonly from: ConsumeFrom;
-  /** Milliseconds; 10 s unless told, so that a killed member is noticed while one watches. The new protocol has it from the group. */
+  /**
+   * Milliseconds; 10 s unless told, so that a killed member is noticed while one watches. The new protocol
+   * has it from the group.
+   */
   readonly sessionTimeout?: number | undefined;
 }
 

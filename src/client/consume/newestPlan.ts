@@ -1,6 +1,7 @@
 /**
- * Where to read for the newest records of some partitions. Offsets have gaps, and a partition may have nothing new for years:
- * so the plan learns from what was found, and goes back only where newer records may be than those it knows. Pure.
+ * Where to read for the newest records of some partitions. Offsets have gaps, and a partition may have
+ * nothing new for years: so the plan learns from what was found, and goes back only where newer records may
+ * be than those it knows. Pure.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 
@@ -64,7 +65,10 @@ export class NewestPlan {
     });
   }
 
-  /** What to read next, each stretch right before what was read of its partition; nothing when there is enough. */
+  /**
+   * What to read next, each stretch right before what was read of its partition; nothing when there is
+   * enough.
+   */
   next(): readonly Stretch[] {
     const further = this.#rounds++ === 0 ? this.#partitions : this.#further();
     this.#stretches = further.map(({ partition, low, start, width }) => ({
@@ -103,7 +107,10 @@ export class NewestPlan {
     }
   }
 
-  /** Partitions that may hold newer records than some of those wanted, each with the length of its next stretch. */
+  /**
+   * Partitions that may hold newer records than some of those wanted, each with the length of its next
+   * stretch.
+   */
   #further(): readonly Progress[] {
     const open = this.#partitions.filter(({ low, start }) => start > low);
     const frontier = open.reduce((latest, { firstTime }) => Math.max(latest, firstTime), -1);

@@ -23,7 +23,8 @@ export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as con
 const partitionsOfRequest = 1_000;
 
 /**
- * @param isolation for a reader of committed records a partition ends where its oldest open transaction begins
+ * @param isolation for a reader of committed records a partition ends where its oldest open transaction
+ * begins
  * @throws {KafkaError} only when every broker that was asked failed to answer
  */
 export async function listOffsets(

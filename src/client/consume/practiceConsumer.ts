@@ -32,7 +32,10 @@ export interface PracticeConsumerOptions {
   readonly protocol?: GroupProtocol | undefined;
   /** Of a static member. */
   readonly instanceId?: string | undefined;
-  /** Milliseconds after which a killed one is noticed; 10 s unless told. In the new protocol the group's config says it. */
+  /**
+   * Milliseconds after which a killed one is noticed; 10 s unless told. In the new protocol the group's
+   * config says it.
+   */
   readonly sessionTimeout?: number | undefined;
 }
 
@@ -45,7 +48,10 @@ export interface PracticeState {
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
   /** Records processed since it was started. */
   readonly processed: number;
-  /** Of each partition that it has processed anything of: from the first of these offsets to before the second. */
+  /**
+   * Of each partition that it has processed anything of: from the first of these offsets to before the
+   * second.
+   */
   readonly ranges: readonly ReadRange[];
   readonly messagesPerSecond: number;
   /** The last failure; it goes on unless `phase` is `failed`. */
@@ -63,7 +69,9 @@ export interface PracticeConsumer {
   /** Called after every change of `state` (many times a second while consuming). Returns how to stop that. */
   readonly onChange: Event<PracticeState>;
   setMessagesPerSecond(rate: number): void;
-  /** Stops like a crash: no LeaveGroup, nothing more committed; the coordinator notices by session timeout. */
+  /**
+   * Stops like a crash: no LeaveGroup, nothing more committed; the coordinator notices by session timeout.
+   */
   kill(): Promise<void>;
   /** Commits and leaves the group. */
   close(): Promise<void>;

@@ -1,6 +1,6 @@
 /**
- * Record batches of a Fetch answer, turned into our records. Control batches (the marks of transactions) and what lies before
- * the asked offset are skipped, as every consumer must.
+ * Record batches of a Fetch answer, turned into our records. Control batches (the marks of transactions) and
+ * what lies before the asked offset are skipped, as every consumer must.
  */
 import { codecs } from '../../compression/codecs.ts';
 import type { StoredBatch, StoredRecord, Transaction } from '../../messages/message.ts';
@@ -24,10 +24,11 @@ import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import { type TransactionOptions, transactionReader } from './transactionReader.ts';
 
 /**
- * Yields the records at and after `position.offset`, and before `position.until`, in order. At the end of each
- * batch the position moves behind it, also past offsets that compaction or control batches left empty.
+ * Yields the records at and after `position.offset`, and before `position.until`, in order. At the end of
+ * each batch the position moves behind it, also past offsets that compaction or control batches left empty.
  * @param batches whole batches, and perhaps the beginning of one more
- * @param transactions aborted records are left out, unless `open` ones are asked for: then each record tells its transaction
+ * @param transactions aborted records are left out, unless `open` ones are asked for: then each record tells
+ * its transaction
  * @throws {RecordError} for a batch that cannot be read; the position stands behind it then
  */
 export function* readableRecords(

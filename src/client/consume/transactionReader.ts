@@ -1,4 +1,7 @@
-/** Which transaction a batch belongs to, as far as a reader must know: one that was aborted, or one that has not ended yet. */
+/**
+ * Which transaction a batch belongs to, as far as a reader must know: one that was aborted, or one that has
+ * not ended yet.
+ */
 import type { Transaction } from '../../messages/message.ts';
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import { isControl, isTransactional, readLastOffset, readProducerId } from '../../protocol/recordBatch.ts';

@@ -1,6 +1,6 @@
 /**
- * A member of a classic group: JoinGroup, SyncGroup and Heartbeat. The members assign the partitions among themselves, and
- * all of them stop for that.
+ * A member of a classic group: JoinGroup, SyncGroup and Heartbeat. The members assign the partitions among
+ * themselves, and all of them stop for that.
  */
 import { pause } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -57,7 +57,10 @@ export class ClassicMember implements MemberProtocol {
     }
   }
 
-  /** Brokers before 2.4 let members leave one by one. A static member goes without a word, and its place is kept. */
+  /**
+   * Brokers before 2.4 let members leave one by one. A static member goes without a word, and its place is
+   * kept.
+   */
   async leave(): Promise<void> {
     const { coordinator, options } = this.#link;
     const memberId = this.#memberId;

@@ -1,4 +1,7 @@
-/** What groups have committed, in one question for all of them, or in one for each where brokers are older (before 3.0). */
+/**
+ * What groups have committed, in one question for all of them, or in one for each where brokers are older
+ * (before 3.0).
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';

@@ -1,6 +1,7 @@
 /**
- * A member of a group of the new protocol (KIP-848): one request, ConsumerGroupHeartbeat, says what it has and hears what it
- * shall have. The coordinator assigns, and gives a partition to its next owner when the one before has said that it is free.
+ * A member of a group of the new protocol (KIP-848): one request, ConsumerGroupHeartbeat, says what it has
+ * and hears what it shall have. The coordinator assigns, and gives a partition to its next owner when the one
+ * before has said that it is free.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -84,7 +85,10 @@ export class ConsumerMember implements MemberProtocol {
     return answer;
   }
 
-  /** The coordinator speaks of topic ids. One that no broker knows yet is asked for again with the next heartbeat. */
+  /**
+   * The coordinator speaks of topic ids. One that no broker knows yet is asked for again with the next
+   * heartbeat.
+   */
   async #named(
     assigned: Assigned,
   ): Promise<{ readonly known: Assigned; readonly partitions: readonly TopicPartition[] }> {

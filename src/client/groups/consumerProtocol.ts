@@ -1,6 +1,6 @@
 /**
- * What consumers tell each other through the coordinator: who wants which topics, and who gets which partitions. In front
- * stands the version, and what newer ones add comes last.
+ * What consumers tell each other through the coordinator: who wants which topics, and who gets which
+ * partitions. In front stands the version, and what newer ones add comes last.
  */
 import { Reader } from '../../protocol/bytes.ts';
 import {

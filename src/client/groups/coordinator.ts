@@ -43,7 +43,9 @@ export class Coordinator {
     return this.#address;
   }
 
-  /** @param wire for a request that waits at the coordinator: whatever follows on its connection waits, too */
+  /**
+   * @param wire for a request that waits at the coordinator: whatever follows on its connection waits, too
+   */
   async request<A extends Api>(
     api: A,
     body: Encodable<A['request']>,

@@ -1,5 +1,6 @@
 /**
- * What changes groups from outside: their offsets, their members, their existence. It acts as nobody's member.
+ * What changes groups from outside: their offsets, their members, their existence. It acts as nobody's
+ * member.
  */
 import { retry } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';

@@ -23,7 +23,10 @@ const classicMemberType = 0;
 
 type Described = Omit<GroupDetail, 'partitions'>;
 
-/** Whether a broker answers for a group. A group that is gone is described as `Dead` by some versions and by an error in others. */
+/**
+ * Whether a broker answers for a group. A group that is gone is described as `Dead` by some versions and by
+ * an error in others.
+ */
 export type Serves = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
 
 interface Question {

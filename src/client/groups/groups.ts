@@ -47,7 +47,10 @@ export async function listGroups(
   return lists.flat().toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
-/** A group that cannot be described is there as it is listed, with its `failure`; one that is gone is left out. */
+/**
+ * A group that cannot be described is there as it is listed, with its `failure`; one that is gone is left
+ * out.
+ */
 export async function describeListed(
   wire: Wire,
   listed: readonly ListedGroup[],
@@ -81,8 +84,8 @@ function asListed(
 }
 
 /**
- * Describes groups at their coordinator. Those that the broker may not speak for are left out and their errors told; a group
- * that is gone is left out, too, and is no error.
+ * Describes groups at their coordinator. Those that the broker may not speak for are left out and their
+ * errors told; a group that is gone is left out, too, and is no error.
  */
 export async function describeAt(
   wire: Wire,
@@ -101,7 +104,8 @@ export async function describeAt(
   const described = groupKinds.map(async (kind) => {
     const groupIds = named(kind);
     if (groupIds.length === 0) return [];
-    // A broker that lists groups of a kind may still be unable to describe them: the others are no worse for it.
+    // A broker that lists groups of a kind may still be unable to describe them: the others are no worse for
+    // it.
     return await describers[kind]({ wire, broker, coordinator, groupIds, serves }).catch((error: unknown) => {
       for (const groupId of groupIds) onError(toKafkaError(error), groupId);
       return [];
@@ -136,7 +140,10 @@ export function partitionsOf(group: GroupState): readonly TopicPartition[] {
   );
 }
 
-/** Joins what the coordinator knows with the offsets that the leaders know. @param ranges asked for after the commits */
+/**
+ * Joins what the coordinator knows with the offsets that the leaders know.
+ * @param ranges asked for after the commits
+ */
 export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]): GroupDetail {
   const { committed, shared = [], ...rest } = group;
   const rangeOf = new Map(ranges.map((range) => [partitionKey(range.topic, range.partition), range]));

@@ -1,6 +1,7 @@
 /**
- * How far a group is behind, out of the offsets that Kafka tells. Pure: everybody who shows lag counts it here. What retention
- * or DeleteRecords took away before the group had read it does not wait for anybody any more: it is a number of its own.
+ * How far a group is behind, out of the offsets that Kafka tells. Pure: everybody who shows lag counts it
+ * here. What retention or DeleteRecords took away before the group had read it does not wait for anybody any
+ * more: it is a number of its own.
  */
 import type { GroupPartition } from '../model.ts';
 
@@ -12,14 +13,18 @@ export interface Progress {
   readonly committed: number | undefined;
 }
 
-/** Where the group goes on: what lies between its commit and the log's start is gone. undefined without a commit. */
+/**
+ * Where the group goes on: what lies between its commit and the log's start is gone. undefined without a
+ * commit.
+ */
 export function nextOffset({ start = 0, committed }: Progress): number | undefined {
   return committed === undefined ? undefined : Math.max(committed, start);
 }
 
 /**
- * The log was truncated, or its topic made again, after the group had committed. Kafka's consumers then do as after a commit
- * that was removed: `auto.offset.reset` decides, and only a commit with a leader epoch that the log knows takes them to its end.
+ * The log was truncated, or its topic made again, after the group had committed. Kafka's consumers then do as
+ * after a commit that was removed: `auto.offset.reset` decides, and only a commit with a leader epoch that
+ * the log knows takes them to its end.
  */
 export function isBeyondEnd({ end, committed }: Progress): boolean {
   return end !== undefined && committed !== undefined && committed > end;

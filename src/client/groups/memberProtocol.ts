@@ -1,6 +1,6 @@
 /**
- * The seam between the two protocols of consumer groups: what a member says to its coordinator is in `classicMember.ts` and
- * `consumerMember.ts`, and what it does in both, `membership.ts` does.
+ * The seam between the two protocols of consumer groups: what a member says to its coordinator is in
+ * `classicMember.ts` and `consumerMember.ts`, and what it does in both, `membership.ts` does.
  */
 import type { Wire } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
@@ -12,7 +12,9 @@ export interface MembershipOptions {
   readonly topics: readonly string[];
   /** `group.instance.id`: the group keeps its partitions for it while it is away (KIP-345). */
   readonly instanceId?: string | undefined;
-  /** Milliseconds, as Kafka's settings of these names. The new protocol has both timings from the coordinator. */
+  /**
+   * Milliseconds, as Kafka's settings of these names. The new protocol has both timings from the coordinator.
+   */
   readonly sessionTimeout: number;
   readonly rebalanceTimeout: number;
   readonly heartbeatInterval: number;
@@ -28,8 +30,9 @@ export interface MemberLink {
   /** Aborted when the member leaves or falls silent. */
   readonly end: AbortSignal;
   /**
-   * From now on the member has these partitions and no others, and commits in this generation or member epoch. Resolves when
-   * it has given up what it lost and taken what it gained. @returns whether that was anything
+   * From now on the member has these partitions and no others, and commits in this generation or member
+   * epoch. Resolves when it has given up what it lost and taken what it gained.
+   * @returns whether that was anything
    */
   own(epoch: number, partitions: readonly TopicPartition[]): Promise<boolean>;
 }

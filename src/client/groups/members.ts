@@ -1,15 +1,17 @@
 /** Facts about a single group member that several views show. */
 import type { GroupDetail, GroupMember } from '../model.ts';
 
-/** Whether Kafka can remove the member: any member of the classic protocol, and static members of the new one. */
+/**
+ * Whether Kafka can remove the member: any member of the classic protocol, and static members of the new one.
+ */
 export function isRemovable({ type }: Pick<GroupDetail, 'type'>, member: GroupMember): boolean {
   if (type === 'consumer') return member.isClassic === true || member.groupInstanceId !== undefined;
   return type === undefined || type === 'classic';
 }
 
 /**
- * Shortens the client ID of a Kafka Streams thread (application-UUID-StreamThread-1-consumer). Within a group,
- * the start of the UUID identifies the instance.
+ * Shortens the client ID of a Kafka Streams thread (application-UUID-StreamThread-1-consumer). Within a
+ * group, the start of the UUID identifies the instance.
  */
 export function shortClientId(clientId: string): string {
   const [, instance = '', thread] = /^(.+)-Stream(Thread-\d+)-consumer$/.exec(clientId) ?? [];

@@ -1,6 +1,6 @@
 /**
- * One member of a consumer group, in either of Kafka's protocols: it joins, stays, and joins again when it has to. It reads no
- * records; it tells its owner which partitions it gains, and which it is about to lose.
+ * One member of a consumer group, in either of Kafka's protocols: it joins, stays, and joins again when it
+ * has to. It reads no records; it tells its owner which partitions it gains, and which it is about to lose.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';

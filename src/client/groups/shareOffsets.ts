@@ -1,6 +1,7 @@
 /**
- * How far share groups are (KIP-932). They commit no offsets: of each partition there is a start offset, before which every record is
- * done with, and behind it some may be done with, too. Only the cluster can say how many are left.
+ * How far share groups are (KIP-932). They commit no offsets: of each partition there is a start offset,
+ * before which every record is done with, and behind it some may be done with, too. Only the cluster can say
+ * how many are left.
  */
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
@@ -19,7 +20,10 @@ export interface ShareProgress extends PartitionOffset {
   readonly lag: number | undefined;
 }
 
-/** @param broker the groups' coordinator @returns by group id; a partition that nobody has read yet is left out */
+/**
+ * @param broker the groups' coordinator
+ * @returns by group id; a partition that nobody has read yet is left out
+ */
 export async function describeShareOffsets(
   wire: Wire,
   broker: BrokerAddress,

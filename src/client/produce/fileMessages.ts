@@ -1,4 +1,7 @@
-/** Messages of a file on their way to a topic: read whole before the first is sent, then sent in pieces. Knows no dialogs. */
+/**
+ * Messages of a file on their way to a topic: read whole before the first is sent, then sent in pieces. Knows
+ * no dialogs.
+ */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { Words } from '../../base/words.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';

@@ -6,7 +6,10 @@
 /** Kafka's `batch.size`: after so many bytes records without a key move on to another partition. */
 const stickyBytes = 16_384;
 
-/** The partition of a key among `partitions`; the same in Java, KafkaJS and franz-go; librdkafka hashes otherwise. */
+/**
+ * The partition of a key among `partitions`; the same in Java, KafkaJS and franz-go; librdkafka hashes
+ * otherwise.
+ */
 export function partitionForKey(key: Uint8Array, partitions: number): number {
   return (murmur2(key) & 0x7fffffff) % partitions;
 }

@@ -1,4 +1,6 @@
-/** Repeats a send at an interval. Sends never overlap: a tick is skipped while the previous send is in flight. */
+/**
+ * Repeats a send at an interval. Sends never overlap: a tick is skipped while the previous send is in flight.
+ */
 
 /** The part of a send's result that determines whether the schedule continues. */
 export interface ScheduledSend {

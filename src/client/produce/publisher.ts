@@ -1,4 +1,7 @@
-/** Publishes records in batches, one batch at a time, and counts exactly the records that the cluster acknowledged. */
+/**
+ * Publishes records in batches, one batch at a time, and counts exactly the records that the cluster
+ * acknowledged.
+ */
 import type { RecordToSend } from '../../messages/message.ts';
 import type { ClusterService, ProduceOptions } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
@@ -19,7 +22,9 @@ export interface PublisherOptions<Item> extends ProduceOptions {
 
 export interface BatchFailure<Item> {
   readonly error: KafkaError;
-  /** Empty if the publisher was cancelled between two batches. Unacknowledged records may have been written. */
+  /**
+   * Empty if the publisher was cancelled between two batches. Unacknowledged records may have been written.
+   */
   readonly batch: readonly Item[];
   /** The number of acknowledged records in `batch`. */
   readonly acknowledged: number;

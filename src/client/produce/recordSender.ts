@@ -1,6 +1,7 @@
 /**
- * Produces, one batch per partition and round; only the partitions that failed are sent again. With acks=all it is an
- * idempotent producer (KIP-98), where the cluster lets it: old sequence numbers see to it that a retry never doubles a record.
+ * Produces, one batch per partition and round; only the partitions that failed are sent again. With acks=all
+ * it is an idempotent producer (KIP-98), where the cluster lets it: old sequence numbers see to it that a
+ * retry never doubles a record.
  */
 import type { RecordToSend } from '../../messages/message.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
@@ -67,7 +68,10 @@ interface Writer extends ProducerId {
 export class RecordSender {
   readonly #wire: Wire;
   readonly #sticky = new Map<string, StickyPartition>();
-  /** Each keeps its identity until its own partition does not take it any more: another one would hide what was written before. */
+  /**
+   * Each keeps its identity until its own partition does not take it any more: another one would hide what
+   * was written before.
+   */
   readonly #writers = new Map<string, Writer>();
   /** For partitions that have no writer. */
   #producer: ProducerId | undefined;
@@ -362,7 +366,10 @@ export class RecordSender {
   }
 }
 
-/** A producer without an identity, as brokers know it: idempotence is for acks=all only, and for who may have it. */
+/**
+ * A producer without an identity, as brokers know it: idempotence is for acks=all only, and for who may have
+ * it.
+ */
 const nobody: ProducerId = { id: -1, epoch: -1 };
 
 /** The broker no longer knows the producer: a new identity may try again. */

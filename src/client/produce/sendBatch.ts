@@ -1,4 +1,7 @@
-/** Records on their way to one partition: made from what the caller sends, and halved where a broker takes no more. Pure. */
+/**
+ * Records on their way to one partition: made from what the caller sends, and halved where a broker takes no
+ * more. Pure.
+ */
 import type { RecordToSend } from '../../messages/message.ts';
 import type { NewRecord } from '../../protocol/records.ts';
 

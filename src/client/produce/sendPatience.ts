@@ -1,6 +1,6 @@
 /**
- * How long one send waits: until whoever asked for it cancels it, or until a cluster without a majority has had its chance. It
- * knows nothing of records.
+ * How long one send waits: until whoever asked for it cancels it, or until a cluster without a majority has
+ * had its chance. It knows nothing of records.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type KafkaError, localError } from '../errors.ts';
@@ -11,7 +11,10 @@ const lookEveryMs = 250;
 
 interface PatienceOptions {
   readonly signal: AbortSignal | undefined;
-  /** True as long as nobody knows better: then the deadlines of the client hold. Asked only of sends that wait. */
+  /**
+   * True as long as nobody knows better: then the deadlines of the client hold. Asked only of sends that
+   * wait.
+   */
   readonly hasMajority: () => boolean;
   /** Called once, when it is over. */
   readonly giveUp: (reason: KafkaError) => void;

@@ -1,6 +1,6 @@
 /**
- * Finds the schema that a key or value is to be written with, in a file or a registry, and frames what it encodes. It only reads:
- * a schema that is not registered is a failure, which says what could be registered.
+ * Finds the schema that a key or value is to be written with, in a file or a registry, and frames what it
+ * encodes. It only reads: a schema that is not registered is a failure, which says what could be registered.
  */
 
 import { basename } from 'node:path';
@@ -115,7 +115,9 @@ function choose(
   };
 }
 
-/** A team's file without a word on frames gets one when the topic has a subject: its consumers expect it then. */
+/**
+ * A team's file without a word on frames gets one when the topic has a subject: its consumers expect it then.
+ */
 async function isBare(
   choice: SchemaChoice,
   subject: string,

@@ -1,4 +1,7 @@
-/** The bytes that a schema decodes, behind all of their frame; for Protobuf also which message of the file they are. */
+/**
+ * The bytes that a schema decodes, behind all of their frame; for Protobuf also which message of the file
+ * they are.
+ */
 import { inflateSync } from 'node:zlib';
 import { textOf } from '../../messages/bytes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';

@@ -1,4 +1,7 @@
-/** What was loaded a moment ago, so that typing asks no registry at each pause. Publishing never takes from here. */
+/**
+ * What was loaded a moment ago, so that typing asks no registry at each pause. Publishing never takes from
+ * here.
+ */
 import type { LoadedEncoder } from './encoder.ts';
 
 const freshMilliseconds = 10_000;

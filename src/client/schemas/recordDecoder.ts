@@ -1,6 +1,6 @@
 /**
- * Decodes the keys and values of one topic: by the schema that a person has chosen, else by the one that each message names.
- * It never rejects: what cannot be decoded keeps its bytes and gets a reason.
+ * Decodes the keys and values of one topic: by the schema that a person has chosen, else by the one that each
+ * message names. It never rejects: what cannot be decoded keeps its bytes and gets a reason.
  */
 
 import { setImmediate as turn } from 'node:timers/promises';
@@ -157,7 +157,10 @@ export class RecordDecoder {
     return chosen ?? (isLong ? undefined : (asPlainJson(frame) ?? named));
   }
 
-  /** Avro's bytes have no names: another version of the type may fit them, and show values in the wrong fields. */
+  /**
+   * Avro's bytes have no names: another version of the type may fit them, and show values in the wrong
+   * fields.
+   */
   async #asWritten(chosen: Attempt, subject: string): Promise<Attempt> {
     const { frame, decoded } = chosen;
     if (frame === undefined || decoded.schema?.kind !== 'AVRO') return chosen;

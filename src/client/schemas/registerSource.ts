@@ -1,6 +1,6 @@
 /**
- * A local schema in a registry, where each of its references is a subject: the one that the latest version uses for it, else
- * one with the reference's name, as Confluent's serializers choose it.
+ * A local schema in a registry, where each of its references is a subject: the one that the latest version
+ * uses for it, else one with the reference's name, as Confluent's serializers choose it.
  */
 import { SchemaError, type SchemaReference, type SchemaSource } from '../../schema/schema.ts';
 import type { NewSchema, RegistryService, SubjectReference, SubjectVersion } from './registryService.ts';

@@ -1,4 +1,7 @@
-/** Reads the JSON that a registry answers with. Each reader gives undefined for JSON of another shape: any server may be behind a URL. */
+/**
+ * Reads the JSON that a registry answers with. Each reader gives undefined for JSON of another shape: any
+ * server may be behind a URL.
+ */
 import type { RegisteredSchema, SubjectReference, SubjectVersion } from './registryService.ts';
 
 export type Reader<Value> = (json: unknown) => Value | undefined;

@@ -1,4 +1,7 @@
-/** A schema registry over Confluent's REST API, which Karapace, Redpanda and Apicurio have too. It keeps nothing: callers cache. */
+/**
+ * A schema registry over Confluent's REST API, which Karapace, Redpanda and Apicurio have too. It keeps
+ * nothing: callers cache.
+ */
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
 import type { RegistryProfile } from '../model.ts';
@@ -152,7 +155,10 @@ export class RegistryClient implements RegistryAdmin {
     await this.#change('DELETE', how === 'permanently' ? `${path}?permanent=true` : path);
   }
 
-  /** With its subject and version. A schema decodes without them, so a registry that does not tell is no failure. */
+  /**
+   * With its subject and version. A schema decodes without them, so a registry that does not tell is no
+   * failure.
+   */
   async #placed(schema: RegisteredSchema, wanted: string | undefined): Promise<RegisteredSchema> {
     const isPlaced = schema.subject !== undefined && schema.subject === (wanted ?? schema.subject);
     if (isPlaced || schema.id === undefined) return schema;
@@ -161,7 +167,10 @@ export class RegistryClient implements RegistryAdmin {
     return { ...schema, ...(places.find(({ subject }) => subject === wanted) ?? places[0]) };
   }
 
-  /** The ids of Apicurio's compatible API are content ids: only its own API, beside that one, has the global ones. */
+  /**
+   * The ids of Apicurio's compatible API are content ids: only its own API, beside that one, has the global
+   * ones.
+   */
   async #ofApicurio(globalId: number): Promise<RegisteredSchema | undefined> {
     const url = this.url.replace(apicurioPath, '/apis/registry/v2');
     if (url === this.url) return undefined;

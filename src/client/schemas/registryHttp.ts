@@ -1,4 +1,7 @@
-/** One request to a schema registry, with its login and TLS. No redirect is followed: credentials go to the given address only. */
+/**
+ * One request to a schema registry, with its login and TLS. No redirect is followed: credentials go to the
+ * given address only.
+ */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
 import { tokenOf } from '../auth/tokens.ts';

@@ -1,4 +1,7 @@
-/** What Eddy asks of a schema registry, embedded or remote, in the terms of Confluent's REST API. Failures are a `RegistryError`. */
+/**
+ * What Eddy asks of a schema registry, embedded or remote, in the terms of Confluent's REST API. Failures are
+ * a `RegistryError`.
+ */
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
 

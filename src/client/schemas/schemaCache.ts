@@ -1,6 +1,6 @@
 /**
- * The schemas of one reading, from a registry or from files. Each is asked for once, and a registry that fails is left alone for
- * a while: no message waits for what the one before it did not get.
+ * The schemas of one reading, from a registry or from files. Each is asked for once, and a registry that
+ * fails is left alone for a while: no message waits for what the one before it did not get.
  */
 
 import { basename } from 'node:path';
@@ -31,7 +31,9 @@ interface Entry {
 }
 
 const keptSchemas = 200;
-/** Milliseconds for which a failure, a file and a latest version hold. What an id names holds until `clear`. */
+/**
+ * Milliseconds for which a failure, a file and a latest version hold. What an id names holds until `clear`.
+ */
 const holdsFor = 30_000;
 const patienceSeconds = 5;
 /** In that time. Bytes that only look like frames, such as Kafka's longs, name another id in each message. */

@@ -1,6 +1,6 @@
 /**
- * A schema in a local file, with the files that it refers to. Nothing is downloaded. A reference that is not found is left
- * out, so that the schema's own problems show where it is used.
+ * A schema in a local file, with the files that it refers to. Nothing is downloaded. A reference that is not
+ * found is left out, so that the schema's own problems show where it is used.
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';

@@ -16,7 +16,10 @@ export function fileNameOf({ kind, subject, id }: RegisteredSchema, suffix = '')
   return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${extensions[kind]}`;
 }
 
-/** Of `orders-value`, `orders-key` and `orders-shop.Order`. A record's name is known by its capital: `orders-eu` is none. */
+/**
+ * Of `orders-value`, `orders-key` and `orders-shop.Order`. A record's name is known by its capital:
+ * `orders-eu` is none.
+ */
 export function topicOfSubject(subject: string): string | undefined {
   return /^([\w.-]+)-(?:key|value|(?:\w+\.)*[A-Z]\w*)$/.exec(subject)?.[1];
 }

@@ -1,4 +1,7 @@
-/** How a local schema stands to a subject: registered, compatible, or refused and where. It changes nothing and knows no VS Code. */
+/**
+ * How a local schema stands to a subject: registered, compatible, or refused and where. It changes nothing
+ * and knows no VS Code.
+ */
 
 import { type Incompatibility, SchemaError, type SchemaSource, type TextPlace } from '../../schema/schema.ts';
 import { linkSource } from './registerSource.ts';

@@ -1,4 +1,7 @@
-/** Finds the subjects of a schema file: by `.eddy/schemas.json`, or by the name of its type in a registry. It knows no VS Code. */
+/**
+ * Finds the subjects of a schema file: by `.eddy/schemas.json`, or by the name of its type in a registry. It
+ * knows no VS Code.
+ */
 import { basename, relative } from 'node:path';
 import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { RegistryError, type RegistryService } from './registryService.ts';
@@ -26,7 +29,9 @@ export class SubjectSearch {
     this.#registry = registry;
   }
 
-  /** Those whose latest version has the same type. Of many, only those named like the type or file are read. */
+  /**
+   * Those whose latest version has the same type. Of many, only those named like the type or file are read.
+   */
   async find(source: SchemaSource, path: string): Promise<readonly string[]> {
     const name = await typeNameOf(source);
     if (name === undefined) return [];

@@ -1,6 +1,6 @@
 /**
- * `.eddy/schemas.json`: which schema a team has chosen for the keys and values of its topics. The file may come with a
- * stranger's repository, so it is only data, and what it names is read inside its folder.
+ * `.eddy/schemas.json`: which schema a team has chosen for the keys and values of its topics. The file may
+ * come with a stranger's repository, so it is only data, and what it names is read inside its folder.
  */
 
 import { readFile, stat } from 'node:fs/promises';

@@ -1,6 +1,7 @@
 /**
- * A cluster of somebody else that this window works with, and whether it is still there: nobody tells when its owner closes, so
- * its doors are knocked at. It goes on knocking when it is gone, for a restart is over in a moment. It knows no VS Code.
+ * A cluster of somebody else that this window works with, and whether it is still there: nobody tells when
+ * its owner closes, so its doors are knocked at. It goes on knocking when it is gone, for a restart is over
+ * in a moment. It knows no VS Code.
  */
 import { connect } from 'node:net';
 

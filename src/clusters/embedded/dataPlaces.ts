@@ -1,6 +1,7 @@
 /**
- * Where the cluster of a workspace is kept. VS Code gives a window the folder `<workspace>-1`, up to `-9`, while the extension host of
- * before a lost connection still has `<workspace>`; the cluster stays in one place. It knows no VS Code.
+ * Where the cluster of a workspace is kept. VS Code gives a window the folder `<workspace>-1`, up to `-9`,
+ * while the extension host of before a lost connection still has `<workspace>`; the cluster stays in one
+ * place. It knows no VS Code.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';

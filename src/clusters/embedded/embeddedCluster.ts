@@ -104,7 +104,10 @@ export class EmbeddedCluster {
     }
   }
 
-  /** Everything the cluster held in memory only is gone afterwards, unless it is to be saved for the next start. */
+  /**
+   * Everything the cluster held in memory only is gone afterwards, unless it is to be saved for the next
+   * start.
+   */
   async stop(save = false): Promise<void> {
     const channel = this.#channel;
     this.#channel = undefined;
@@ -130,7 +133,8 @@ export class EmbeddedCluster {
 
   /**
    * Asks how the nodes are: a fault that hits so many requests ends by itself.
-   * @returns how many requests of clients each node has taken, in order of the nodes; undefined when it does not run
+   * @returns how many requests of clients each node has taken, in order of the nodes; undefined when it does
+   * not run
    */
   async refreshNodes(): Promise<readonly number[] | undefined> {
     const status = await this.#channel?.request({ type: 'status' }, 'status');

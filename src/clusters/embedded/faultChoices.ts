@@ -1,4 +1,7 @@
-/** Which faults are worth trying on which API, and what each does to an application, in words. Pure; the cluster checks a fault again. */
+/**
+ * Which faults are worth trying on which API, and what each does to an application, in words. Pure; the
+ * cluster checks a fault again.
+ */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ErrorName, Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
 

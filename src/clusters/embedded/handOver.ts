@@ -1,7 +1,7 @@
 /**
  * Decides which window runs a workspace's cluster. After a lost connection, VS Code opens a new remote window
- * while the old extension host keeps running for hours. The new host requests the cluster, and the old host hands
- * it over unless its own window still responds.
+ * while the old extension host keeps running for hours. The new host requests the cluster, and the old host
+ * hands it over unless its own window still responds.
  */
 
 import { readFile, rm, writeFile } from 'node:fs/promises';
@@ -10,7 +10,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterStatus } from './clusterStatus.ts';
 
-/** The requester creates this file empty. An owner that keeps the cluster writes its bootstrap servers into it. */
+/**
+ * The requester creates this file empty. An owner that keeps the cluster writes its bootstrap servers into
+ * it.
+ */
 const requestFile = '.wanted';
 
 const pollIntervalMs = 500;
@@ -50,8 +53,8 @@ export async function requestCluster(directory: string): Promise<readonly string
 }
 
 /**
- * Responds to requests for this window's cluster. It polls only while a cluster runs here. A file watcher would
- * not do, because network file systems do not report writes of other machines.
+ * Responds to requests for this window's cluster. It polls only while a cluster runs here. A file watcher
+ * would not do, because network file systems do not report writes of other machines.
  * @param pingWindow resolves when the window responds
  */
 export function serveClusterRequests(owner: Owner, pingWindow: () => PromiseLike<unknown>): Disposable {
@@ -79,7 +82,10 @@ export function serveClusterRequests(owner: Owner, pingWindow: () => PromiseLike
   };
 }
 
-/** Whether another live process has locked the directory. `directoryLock.ts` starts `.lock` with the process ID. */
+/**
+ * Whether another live process has locked the directory. `directoryLock.ts` starts `.lock` with the process
+ * ID.
+ */
 export async function isHeld(directory: string): Promise<boolean> {
   const holder = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);
   try {

@@ -1,6 +1,6 @@
 /**
- * What a cluster says of itself while brokers are down is what its controller knew last: without a majority nobody elects, and
- * nobody corrects it. Here it is put right, as far as somebody knows better. Pure.
+ * What a cluster says of itself while brokers are down is what its controller knew last: without a majority
+ * nobody elects, and nobody corrects it. Here it is put right, as far as somebody knows better. Pure.
  */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';

@@ -1,7 +1,7 @@
 /**
- * A cluster in memory outlives its window. When the window closes, the cluster is written to a file; VS Code does not say whether it
- * will be open again in a moment. A window that comes back soon goes on by itself, a later one when the cluster is started, and after
- * a week nobody is expected any more. It knows no VS Code.
+ * A cluster in memory outlives its window. When the window closes, the cluster is written to a file; VS Code
+ * does not say whether it will be open again in a moment. A window that comes back soon goes on by itself, a
+ * later one when the cluster is started, and after a week nobody is expected any more. It knows no VS Code.
  */
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
@@ -35,7 +35,10 @@ export class MemoryCluster {
     this.#memory = memory;
   }
 
-  /** It runs: from now on it would be missed. The naming and the security are those of the next start; passwords are not kept here. */
+  /**
+   * It runs: from now on it would be missed. The naming and the security are those of the next start;
+   * passwords are not kept here.
+   */
   async runs({ naming: _, security: __, ...options }: ServerOptions): Promise<void> {
     await this.#memory.update(key, options);
   }
@@ -53,14 +56,16 @@ export class MemoryCluster {
     const age = await ageOf(this.#file);
     if (age !== undefined && age < soonMs) return { kind: 'fresh', options };
     await this.ended();
-    // A browser may forget that the cluster was stopped a moment ago; the lock of a process that has died does not lie.
+    // A browser may forget that the cluster was stopped a moment ago; the lock of a process that has died
+    // does not lie.
     const lock = join(dirname(this.#file), '.lock');
     return { kind: age === undefined && (await ageOf(lock)) !== undefined ? 'lost' : 'none' };
   }
 }
 
 /**
- * Removes what nobody has come back for, of all workspaces: some are never opened again, and must not fill the disk.
+ * Removes what nobody has come back for, of all workspaces: some are never opened again, and must not fill
+ * the disk.
  * @param file of one of them
  */
 export async function removeForgotten(file: string): Promise<void> {

@@ -9,6 +9,9 @@ export interface OwnCluster {
   readonly clients: readonly string[];
   changeNode(request: NodeRequest): Promise<void>;
   traceRequests(on: boolean): Promise<void>;
-  /** Reads the status of the nodes again. @returns the number of client requests that each node has received */
+  /**
+   * Reads the status of the nodes again.
+   * @returns the number of client requests that each node has received
+   */
   refreshNodes(): Promise<readonly number[] | undefined>;
 }

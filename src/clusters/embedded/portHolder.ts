@@ -27,7 +27,9 @@ export async function findPortHolder(port: number, proc = '/proc'): Promise<Port
   return undefined;
 }
 
-/** Socket inodes in state LISTEN on the port; the columns are local address, state (0A = LISTEN) and inode. */
+/**
+ * Socket inodes in state LISTEN on the port; the columns are local address, state (0A = LISTEN) and inode.
+ */
 async function listeningInodes(port: number, proc: string): Promise<ReadonlySet<string>> {
   const suffix = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
   const inodes = new Set<string>();
@@ -53,8 +55,8 @@ async function holdsOneOf(inodes: ReadonlySet<string>, folder: string): Promise<
 async function describe(pid: number, proc: string): Promise<PortHolder> {
   const line = await readFile(`${proc}/${pid}/cmdline`, 'utf8').catch(() => '');
   const [program, own] = await Promise.all([pid, 'self'].map((each) => programOf(`${proc}/${each}`)));
-  // On a desktop all that VS Code starts by Electron's utility processes looks alike: only the program tells whose it is.
-  // Their words are one text with spaces, since Chromium writes its own over them.
+  // On a desktop all that VS Code starts by Electron's utility processes looks alike: only the program tells
+  // whose it is. Their words are one text with spaces, since Chromium writes its own over them.
   const isUtility = line.includes('--utility-sub-type=node.mojom.NodeService');
   const isExtensionHost = /--type=extensionHost\b|extensionHostProcess/.test(line);
   const kind = isExtensionHost || (isUtility && program === own) ? 'extensionHost' : 'process';

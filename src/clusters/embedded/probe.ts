@@ -1,6 +1,6 @@
 /**
- * Asks a port whether Kafka answers there (ApiVersions, then Metadata), before anybody attaches to it, and on which machine: the
- * editor forwards ports of others. It knows no VS Code.
+ * Asks a port whether Kafka answers there (ApiVersions, then Metadata), before anybody attaches to it, and on
+ * which machine: the editor forwards ports of others. It knows no VS Code.
  */
 import { hostname, platform } from 'node:os';
 import { ClusterClient } from '../../client/clusterClient.ts';

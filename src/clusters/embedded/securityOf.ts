@@ -1,6 +1,7 @@
 /**
- * Security of the embedded cluster: what its settings and keys make of it, for the cluster and for those who connect. Eddy has a user of
- * its own, who may do everything, so that its views go on working. Pure but for the token that this user may need.
+ * Security of the embedded cluster: what its settings and keys make of it, for the cluster and for those who
+ * connect. Eddy has a user of its own, who may do everything, so that its views go on working. Pure but for
+ * the token that this user may need.
  */
 
 import { signToken } from '../../client/auth/signToken.ts';

@@ -1,6 +1,6 @@
 /**
- * What goes on until somebody stops it, whether its view is open or not: the one list that the tree and the status bar show.
- * Whoever begins something enters it here. It knows no VS Code.
+ * What goes on until somebody stops it, whether its view is open or not: the one list that the tree and the
+ * status bar show. Whoever begins something enters it here. It knows no VS Code.
  */
 import { Emitter } from '../../base/emitter.ts';
 import type { GroupProtocol } from '../../client/groups/membership.ts';

@@ -60,8 +60,8 @@ export async function readParts(
 }
 
 /**
- * Only a replica that is not in sync may be on its way: nobody is asked otherwise. One whose broker is down may be, too: such a move
- * waits, and somebody will want to cancel it.
+ * Only a replica that is not in sync may be on its way: nobody is asked otherwise. One whose broker is down
+ * may be, too: such a move waits, and somebody will want to cancel it.
  */
 function mayMove({ topics }: ClusterInfo): boolean {
   return topics.some(({ partitions }) =>
@@ -70,8 +70,8 @@ function mayMove({ topics }: ClusterInfo): boolean {
 }
 
 /**
- * A group is listed by its coordinator, and by nobody while that moves to another broker: one that is missing is gone only
- * when its coordinator says so. One that cannot be described now may be known from earlier.
+ * A group is listed by its coordinator, and by nobody while that moves to another broker: one that is missing
+ * is gone only when its coordinator says so. One that cannot be described now may be known from earlier.
  */
 async function readGroups(
   service: ReadableCluster,

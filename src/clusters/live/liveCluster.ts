@@ -1,6 +1,6 @@
 /**
- * The selected cluster, read once for everybody who watches it: each view says what it shows, and all show the same reading.
- * While nobody watches, nothing is asked. It knows no VS Code.
+ * The selected cluster, read once for everybody who watches it: each view says what it shows, and all show
+ * the same reading. While nobody watches, nothing is asked. It knows no VS Code.
  */
 
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
@@ -74,7 +74,10 @@ export class LiveCluster {
     return this.#failure;
   }
 
-  /** Calls back when something was read or could not be, when the cluster is another one, or none, and when its status changes. */
+  /**
+   * Calls back when something was read or could not be, when the cluster is another one, or none, and when
+   * its status changes.
+   */
   readonly onDidChange = this.#changed.event;
 
   /** Reads at once, and then again and again until the answer is disposed of. */
@@ -178,7 +181,10 @@ export class LiveCluster {
     return true;
   }
 
-  /** Another connection: nothing that was read still holds. Its topics are read in any case: open files are checked against them. */
+  /**
+   * Another connection: nothing that was read still holds. Its topics are read in any case: open files are
+   * checked against them.
+   */
   #forget(): void {
     this.#told = undefined;
     this.#parts = undefined;

@@ -1,4 +1,7 @@
-/** What is shown is taken to be current: an answer that takes too long is a failure to tell, long before its request is given up. */
+/**
+ * What is shown is taken to be current: an answer that takes too long is a failure to tell, long before its
+ * request is given up.
+ */
 import { type KafkaError, localError } from '../../client/errors.ts';
 
 const patience = 5_000;

@@ -1,6 +1,6 @@
 /**
- * What the tree knows of the selected cluster's schema registry. The registry is not polled: it is read once for each connection,
- * when its topic `_schemas` has grown, and on request. It knows no VS Code.
+ * What the tree knows of the selected cluster's schema registry. The registry is not polled: it is read once
+ * for each connection, when its topic `_schemas` has grown, and on request. It knows no VS Code.
  */
 import {
   type RegistryAdmin,

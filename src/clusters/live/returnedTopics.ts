@@ -1,6 +1,6 @@
 /**
- * Topics that were deleted here and come back: a client that still uses one has it created again. Each is told once, with the
- * client where the cluster names it. It knows no VS Code.
+ * Topics that were deleted here and come back: a client that still uses one has it created again. Each is
+ * told once, with the client where the cluster names it. It knows no VS Code.
  */
 import type { TopicInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';

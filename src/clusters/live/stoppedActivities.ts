@@ -1,4 +1,7 @@
-/** What went on when the window closed or was reloaded, which ends it: the next window can say so. It knows no VS Code. */
+/**
+ * What went on when the window closed or was reloaded, which ends it: the next window can say so. It knows no
+ * VS Code.
+ */
 
 import type { Disposable } from '../../base/disposable.ts';
 import type { Activities, Activity } from './activities.ts';

@@ -1,4 +1,7 @@
-/** Transactions that stay open, and who waits for them, as they are read with everything else that views show of a cluster. No VS Code. */
+/**
+ * Transactions that stay open, and who waits for them, as they are read with everything else that views show
+ * of a cluster. No VS Code.
+ */
 import type { AdminService, OpenTransaction } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
@@ -49,7 +52,10 @@ export async function readTransactions(
   }
 }
 
-/** The partition that a group has read as far as it can, while a transaction holds up the rest; undefined for most groups. */
+/**
+ * The partition that a group has read as far as it can, while a transaction holds up the rest; undefined for
+ * most groups.
+ */
 export function waitOf(
   partitions: readonly (TopicPartition & { readonly committed?: number | null | undefined })[],
   held: readonly HeldPartition[],

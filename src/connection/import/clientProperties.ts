@@ -1,6 +1,6 @@
 /**
- * What the settings of a Kafka client say about its connection, as a cluster to add. Java's names, and those of librdkafka where
- * they differ. What cannot be taken over is told. Pure.
+ * What the settings of a Kafka client say about its connection, as a cluster to add. Java's names, and those
+ * of librdkafka where they differ. What cannot be taken over is told. Pure.
  */
 import {
   parseServers,

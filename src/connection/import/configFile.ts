@@ -1,4 +1,7 @@
-/** A configuration file that names a Kafka cluster, or several: one for each profile and client that connects in its own way. Pure. */
+/**
+ * A configuration file that names a Kafka cluster, or several: one for each profile and client that connects
+ * in its own way. Pure.
+ */
 import { readProperties } from './propertiesFile.ts';
 import type { ConfigFile, Document, Written } from './settings.ts';
 import { heldBy, importsOf, isSpring, platformOf, type Role, springClients } from './springConfig.ts';
@@ -16,7 +19,10 @@ export interface Candidate {
 /** Opens what `spring.config.import` names; undefined when it cannot be read here. */
 export type OpenImport = (location: string, where: string) => Promise<ConfigFile | undefined>;
 
-/** Spring reads `application.yml` before `application-prod.yml`: the files that a file builds on, in the order to look for them. */
+/**
+ * Spring reads `application.yml` before `application-prod.yml`: the files that a file builds on, in the order
+ * to look for them.
+ */
 export function baseFiles(name: string): readonly string[] {
   return profileOf(name) === undefined
     ? []

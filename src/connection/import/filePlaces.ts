@@ -1,4 +1,7 @@
-/** Where a file is that a configuration names: Java looks in the folder it runs in and on its class path, which nobody knows here. */
+/**
+ * Where a file is that a configuration names: Java looks in the folder it runs in and on its class path,
+ * which nobody knows here.
+ */
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ImportedCluster, Note } from './clientProperties.ts';

@@ -1,4 +1,6 @@
-/** How a Kafka client logs in, from its settings: `sasl.*` and the login module in `sasl.jaas.config`. Pure. */
+/**
+ * How a Kafka client logs in, from its settings: `sasl.*` and the login module in `sasl.jaas.config`. Pure.
+ */
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type SaslMechanism, saslMechanisms } from '../savedCluster.ts';
 import type { ImportedPart, Note } from './clientProperties.ts';

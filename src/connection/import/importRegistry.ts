@@ -1,4 +1,6 @@
-/** What the settings of Confluent's serializers say about the schema registry: its URL, login and TLS. Pure. */
+/**
+ * What the settings of Confluent's serializers say about the schema registry: its URL, login and TLS. Pure.
+ */
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import {
   asRegistrySecrets,

@@ -1,4 +1,7 @@
-/** Whom a Kafka client trusts and who it is, from its `ssl.*` settings: PEM can be taken over, Java's key stores cannot. Pure. */
+/**
+ * Whom a Kafka client trusts and who it is, from its `ssl.*` settings: PEM can be taken over, Java's key
+ * stores cannot. Pure.
+ */
 import type { ImportedPart, Note } from './clientProperties.ts';
 import { keyword } from './oddValues.ts';
 import type { Settings } from './settings.ts';
@@ -81,7 +84,10 @@ function namePart(settings: Settings): ImportedPart {
   return { connection: isOff ? { anyName: true } : {}, secrets: {}, notes: [], used };
 }
 
-/** What nobody has named, or not by a name that exists, is Java's usual store, unless the file itself says otherwise. */
+/**
+ * What nobody has named, or not by a name that exists, is Java's usual store, unless the file itself says
+ * otherwise.
+ */
 function typeOf(file: string, type: string | undefined): 'PEM' | 'JKS' | 'PKCS12' {
   const named = keyword(type ?? '');
   if (named === 'PEM' || named === 'PKCS12' || named === 'JKS') return named;

@@ -7,7 +7,8 @@ export interface LoginModule {
 }
 
 /**
- * Takes what Java refuses, too, where it can mean but one thing: quotes around everything, and those of a word processor.
+ * Takes what Java refuses, too, where it can mean but one thing: quotes around everything, and those of a
+ * word processor.
  * @returns undefined when the text is no login module
  */
 export function readJaas(text: string): LoginModule | undefined {

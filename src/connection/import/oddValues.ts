@@ -1,7 +1,10 @@
 /** Values that seldom are what somebody meant to write. Nobody sees it in them, and a login fails. Pure. */
 import type { ConfigFile } from './settings.ts';
 
-/** A word out of a list, as it was meant: in quotes, in the full-width letters of an input method, with a period behind it. */
+/**
+ * A word out of a list, as it was meant: in quotes, in the full-width letters of an input method, with a
+ * period behind it.
+ */
 export function keyword(text: string): string {
   const plain = text.normalize('NFKC').toUpperCase();
   return plain.replaceAll(/^["'“”‘’\s]+|["'“”‘’\s.]+$/g, '');
@@ -17,8 +20,8 @@ export function oddityOf(value: string): Oddity | undefined {
 }
 
 /**
- * Whether the letters of a value depend on the file's encoding, and that is in doubt: Java takes .properties files for
- * ISO-8859-1, whatever they are. `\u00e9` is the same letter everywhere.
+ * Whether the letters of a value depend on the file's encoding, and that is in doubt: Java takes .properties
+ * files for ISO-8859-1, whatever they are. `\u00e9` is the same letter everywhere.
  */
 export function letterOddityOf(file: ConfigFile, value: string): 'encoding' | 'letters' | undefined {
   const letters = value.match(/[^\0-\x7f]/gu) ?? [];

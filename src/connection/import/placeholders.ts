@@ -34,9 +34,9 @@ export function resolvePlaceholders(
 }
 
 /**
- * As Spring looks a name up: what was typed, then the environment, then the file itself. `my.item-price` is also MY_ITEMPRICE and
- * MY_ITEM_PRICE there, and `my.itemPrice` in the file. Kafka's own configuration providers are known by `env:NAME`; others, such as
- * `file:…`, are not asked.
+ * As Spring looks a name up: what was typed, then the environment, then the file itself. `my.item-price` is
+ * also MY_ITEMPRICE and MY_ITEM_PRICE there, and `my.itemPrice` in the file. Kafka's own configuration
+ * providers are known by `env:NAME`; others, such as `file:…`, are not asked.
  */
 export function lookUp(
   name: string,
@@ -65,7 +65,10 @@ function relaxedIn(file: Document, name: string): Written | undefined {
   return [...file].findLast(([key]) => uniform(key) === uniform(name))?.[1];
 }
 
-/** Maven fills in `@name@` when it builds. A password may have such signs in it, the address of a server may not. */
+/**
+ * Maven fills in `@name@` when it builds. A password may have such signs in it, the address of a server may
+ * not.
+ */
 function withoutMaven(key: string, text: string): string {
   const filtered = key === 'bootstrap.servers' ? /@([\w.-]+)@/g : /^@([\w.-]+)@$/g;
   return text.replaceAll(filtered, (_, name: string) => `\${${name}}`);

@@ -18,7 +18,10 @@ export function accepts(condition: string, active: ReadonlySet<string>): boolean
   return holds(parse(condition), active);
 }
 
-/** The profiles that have to be active together, for each way in which a condition holds: `a & (b | c)` is `a,b` or `a,c`. */
+/**
+ * The profiles that have to be active together, for each way in which a condition holds: `a & (b | c)` is
+ * `a,b` or `a,c`.
+ */
 export function waysIn(condition: string): readonly (readonly string[])[] {
   const parsed = parse(condition);
   return waysOf(parsed).filter((way) => holds(parsed, new Set(way)));

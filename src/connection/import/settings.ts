@@ -10,7 +10,9 @@ export interface Written {
   readonly where: string;
 }
 
-/** One document of a file: Spring puts several into one. Of two settings with one key the later one counts. */
+/**
+ * One document of a file: Spring puts several into one. Of two settings with one key the later one counts.
+ */
 export type Document = ReadonlyMap<string, Written>;
 
 export interface ConfigFile {

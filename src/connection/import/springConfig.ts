@@ -18,7 +18,10 @@ export interface SpringClient {
   readonly profile: string | undefined;
   /** undefined = the common settings. */
   readonly role: Role | undefined;
-  /** By Kafka's names, placeholders as they are. Settings of Spring that are none of the connection's keep Spring's names. */
+  /**
+   * By Kafka's names, placeholders as they are. Settings of Spring that are none of the connection's keep
+   * Spring's names.
+   */
   readonly settings: Document;
   /** Everything that the file says in this profile: placeholders may refer to it. */
   readonly file: Document;
@@ -29,8 +32,8 @@ export function isSpring(documents: readonly Document[]): boolean {
 }
 
 /**
- * Every client that has servers, those that connect in the same way once. The first are those that Spring starts with: of the
- * profiles that the file itself makes active, or without one.
+ * Every client that has servers, those that connect in the same way once. The first are those that Spring
+ * starts with: of the profiles that the file itself makes active, or without one.
  */
 export function springClients(documents: readonly Document[]): readonly SpringClient[] {
   const normal = documents.map(normalNames);
@@ -61,8 +64,8 @@ function isKafka(key: string): boolean {
 }
 
 /**
- * `bootstrapServers`, `bootstrap_servers` and `bootstrapservers` are `bootstrap-servers` (Spring calls it relaxed binding);
- * `a[x.y]` is `a.x.y`.
+ * `bootstrapServers`, `bootstrap_servers` and `bootstrapservers` are `bootstrap-servers` (Spring calls it
+ * relaxed binding); `a[x.y]` is `a.x.y`.
  */
 function normalNames(document: Document): Document {
   const lists = new Map<string, Written[]>();
@@ -170,7 +173,10 @@ function clientSettings(file: Document, role: Role | undefined): Document {
   return new Map([...jaasOf(file), ...common, ...own]);
 }
 
-/** The registry is often set for consumers or producers only, yet it is that of every client of the same servers. */
+/**
+ * The registry is often set for consumers or producers only, yet it is that of every client of the same
+ * servers.
+ */
 function withSharedRegistry(settings: Document, file: Document): Document {
   if (settings.has(registryUrlKey)) return settings;
   const servers = (one: Document) => one.get('bootstrap.servers')?.text;
@@ -206,7 +212,10 @@ function jaasOf(file: Document): Document {
   return new Map([['sasl.jaas.config', { text, where: module.where }]]);
 }
 
-/** What two clients must have in common to be one cluster seen in the same way: also what a profile gives to a placeholder. */
+/**
+ * What two clients must have in common to be one cluster seen in the same way: also what a profile gives to a
+ * placeholder.
+ */
 function connectionOf(settings: Document, file: Document): readonly string[] {
   const known = (name: string) => lookUp(name, { typed: new Map(), environment: {}, file });
   const values = resolvePlaceholders(settings, known, 'spring').settings;

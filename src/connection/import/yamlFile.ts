@@ -58,7 +58,10 @@ function plainBlanks(text: string): string {
   return text.replaceAll(/^[ \u00a0]+/gm, (blanks) => ' '.repeat(blanks.length));
 }
 
-/** `name: @project.name@` is no YAML before Maven has put a value there, and stands in most projects that have Maven. */
+/**
+ * `name: @project.name@` is no YAML before Maven has put a value there, and stands in most projects that have
+ * Maven.
+ */
 function isFilteredByMaven(
   text: string,
   { code, pos: [start] }: { readonly code: string; readonly pos: readonly [number, number] },

@@ -73,7 +73,9 @@ export interface BrokerCard {
 
 export interface TopicChips {
   readonly name: string;
-  /** One for each partition that has a replica here; empty where there are too many, or for internal topics. */
+  /**
+   * One for each partition that has a replica here; empty where there are too many, or for internal topics.
+   */
   readonly partitions: readonly { readonly partition: number; readonly role: ReplicaRole }[];
   readonly counts: { readonly leads: number; readonly follows: number; readonly out: number };
 }

@@ -1,4 +1,7 @@
-/** The host's side of the Cluster view: brokers as they stand, drills, and what the embedded cluster tells of itself. */
+/**
+ * The host's side of the Cluster view: brokers as they stand, drills, and what the embedded cluster tells of
+ * itself.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';

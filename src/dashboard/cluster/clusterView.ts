@@ -1,4 +1,7 @@
-/** The cluster's brokers as cards that compare as columns: the same rows for each, whether it runs or not. Pure. */
+/**
+ * The cluster's brokers as cards that compare as columns: the same rows for each, whether it runs or not.
+ * Pure.
+ */
 import type { PartitionMove, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
 import { brokerIds } from '../../clusters/live/brokerIds.ts';
@@ -73,7 +76,10 @@ function isInTouch({ state, drill }: BrokerCard): boolean {
   return state === 'running' && drill?.kind !== 'isolated';
 }
 
-/** Controllers may be nodes of their own: of those only the leader knows, who hears from each voter every half second. */
+/**
+ * Controllers may be nodes of their own: of those only the leader knows, who hears from each voter every half
+ * second.
+ */
 function silentVoters({ leader, voters }: QuorumInfo, brokers: readonly BrokerCard[]): readonly number[] {
   const now = voters.find(({ id }) => id === leader)?.lastFetchTimestamp;
   const isSilent = ({ id, lastFetchTimestamp }: QuorumReplica): boolean => {

@@ -1,4 +1,7 @@
-/** What the live cluster did after a fault, beside what Kafka with ZooKeeper would do after the same: all that is shown of it. Pure. */
+/**
+ * What the live cluster did after a fault, beside what Kafka with ZooKeeper would do after the same: all that
+ * is shown of it. Pure.
+ */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';
 import type { Comparison, ComparisonWish, PlayedFault } from './comparisonProtocol.ts';

@@ -4,7 +4,10 @@ import { type Infer, integer, request } from '../requestSchema.ts';
 
 export type ComparisonWish = Infer<typeof wish>;
 const wish = z.object({
-  /** The injection time of a fault in milliseconds since the epoch, the latest fault, or an outage of ZooKeeper itself. */
+  /**
+   * The injection time of a fault in milliseconds since the epoch, the latest fault, or an outage of
+   * ZooKeeper itself.
+   */
   fault: z.union([integer(0), z.enum(['latest', 'zookeeper'])]),
   /** The size of the large cluster whose metadata a new controller reads. */
   partitions: integer(1, 1_000_000),

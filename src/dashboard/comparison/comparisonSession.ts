@@ -1,4 +1,7 @@
-/** The host's side of the comparison with ZooKeeper: plays the fault that the user chooses, while that is in view. */
+/**
+ * The host's side of the comparison with ZooKeeper: plays the fault that the user chooses, while that is in
+ * view.
+ */
 import type { ClusterDependencies } from '../cluster/clusterSession.ts';
 import type { PanelView } from '../panelProtocol.ts';
 import type { ShownInPanel } from '../shownInPanel.ts';

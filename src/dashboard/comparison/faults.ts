@@ -1,4 +1,7 @@
-/** The brokers that were killed or isolated, and what each had a part in at that moment: what has followed is undone. Pure. */
+/**
+ * The brokers that were killed or isolated, and what each had a part in at that moment: what has followed is
+ * undone. Pure.
+ */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { ClusterEvent, NodeRequest } from '../../server/control.ts';
 import type { ComparedFault } from './comparisonProtocol.ts';
@@ -36,7 +39,9 @@ export function brokerFaults(
 
 type BrokerFault = Pick<ComparedFault, 'kind' | 'broker'>;
 
-/** Whether a broker is back by this: one that is down has to be started, one that is isolated to be healed. */
+/**
+ * Whether a broker is back by this: one that is down has to be started, one that is isolated to be healed.
+ */
 export function endsFault(request: NodeRequest, { kind, broker }: BrokerFault): boolean {
   if (kind === 'killNode') return request.type === 'startNode' && request.nodeId === broker;
   return request.type === 'healAll' || (request.type === 'healNode' && request.nodeId === broker);

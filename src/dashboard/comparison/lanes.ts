@@ -1,4 +1,7 @@
-/** A fault on one time axis: what the cluster has told of it, and what the model of Kafka with ZooKeeper makes of it. Pure. */
+/**
+ * A fault on one time axis: what the cluster has told of it, and what the model of Kafka with ZooKeeper makes
+ * of it. Pure.
+ */
 import type { ClusterEvent } from '../../server/control.ts';
 import type { ComparedFault, Lane, PlayedFault, PlayedOutage, Stretch } from './comparisonProtocol.ts';
 import { endsFault } from './faults.ts';

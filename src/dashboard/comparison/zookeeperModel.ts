@@ -1,6 +1,7 @@
 /**
- * What Kafka 3.9 with ZooKeeper does when it loses a broker: how many requests, in which order, as its source has it, and when, under
- * the assumptions in `settingsFor`. Nothing here was measured. docs/zookeeper.md says which classes it follows. Pure.
+ * What Kafka 3.9 with ZooKeeper does when it loses a broker: how many requests, in which order, as its source
+ * has it, and when, under the assumptions in `settingsFor`. Nothing here was measured. docs/zookeeper.md says
+ * which classes it follows. Pure.
  */
 
 /** Who had a part in what when the broker was lost. */
@@ -47,12 +48,18 @@ export interface ModelStep {
   readonly brokerRequests: number;
 }
 
-/** ZooKeeper's tick is a sixth of Kafka's session timeout by default, and stays so. How long a request takes is assumed. */
+/**
+ * ZooKeeper's tick is a sixth of Kafka's session timeout by default, and stays so. How long a request takes
+ * is assumed.
+ */
 export function settingsFor(sessionMs: number): ZooKeeperSettings {
   return { sessionMs, tickMs: sessionMs / 6, requestMs: 2, requestsAtOnce: 10 };
 }
 
-/** When the session of a silent broker ends: it has sent a ping each third of the timeout, and ZooKeeper rounds up to its next tick. */
+/**
+ * When the session of a silent broker ends: it has sent a ping each third of the timeout, and ZooKeeper
+ * rounds up to its next tick.
+ */
 export function sessionEnd({
   sessionMs,
   tickMs,
@@ -95,7 +102,10 @@ export function playLoss(loss: BrokerLoss, settings: ZooKeeperSettings): readonl
   return play.steps;
 }
 
-/** ZooKeeper has no majority for so long. Sessions do not end meanwhile: no broker is lost, and nothing can be changed. */
+/**
+ * ZooKeeper has no majority for so long. Sessions do not end meanwhile: no broker is lost, and nothing can be
+ * changed.
+ */
 export function playOutage(lastsMs: number): readonly ModelStep[] {
   const play = new Play(settingsFor(0));
   play.tell('zookeeperGone');
@@ -136,7 +146,10 @@ class Play {
     this.#wait(count);
   }
 
-  /** Every broker asks for /controller three times and for /controller_epoch, at the same time; one creates /controller. */
+  /**
+   * Every broker asks for /controller three times and for /controller_epoch, at the same time; one creates
+   * /controller.
+   */
   electController(brokers: number): void {
     for (let request = 0; request < 4; request += 1) this.read(1);
     this.reads += 4 * (brokers - 1);
@@ -149,7 +162,8 @@ class Play {
     topics,
     partitions,
   }: Pick<BrokerLoss, 'otherBrokers' | 'topics' | 'partitions'>): void {
-    // /feature, two flags and two lists of notifications; brokers; topics; watches on brokers; partitions; deletions.
+    // /feature, two flags and two lists of notifications; brokers; topics; watches on brokers; partitions;
+    // deletions.
     for (const count of [1, 1, 1, 1, 1, 1, otherBrokers, 1, topics, otherBrokers, partitions, 1])
       this.read(count);
   }

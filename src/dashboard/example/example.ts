@@ -1,6 +1,6 @@
 /**
- * A first look at Kafka: orders arrive in a topic of their own, and a practice consumer is too slow for them. It runs on the embedded
- * cluster only, and removes nothing but what it has made. It knows no VS Code.
+ * A first look at Kafka: orders arrive in a topic of their own, and a practice consumer is too slow for them.
+ * It runs on the embedded cluster only, and removes nothing but what it has made. It knows no VS Code.
  */
 import { Emitter } from '../../base/emitter.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -74,7 +74,11 @@ export class Example {
     return own === undefined ? undefined : current;
   }
 
-  /** Lets orders arrive and one consumer read them; the topic is made unless it is there. null without the embedded cluster. @throws {KafkaError} */
+  /**
+   * Lets orders arrive and one consumer read them; the topic is made unless it is there. null without the
+   * embedded cluster.
+   * @throws {KafkaError}
+   */
   start(): Promise<ExampleView | null> {
     this.#starting ??= this.#start().finally(() => {
       this.#starting = undefined;

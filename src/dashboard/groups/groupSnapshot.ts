@@ -26,7 +26,10 @@ export interface SnapshotInput {
   readonly practice: ReadonlyMap<string, PracticeFacts>;
   /** `offsets.retention.minutes` of its coordinator, where that may be read. */
   readonly retentionMinutes?: number | undefined;
-  /** Milliseconds after which a practice consumer is missed that was killed; of groups of the new protocol the cluster says it. */
+  /**
+   * Milliseconds after which a practice consumer is missed that was killed; of groups of the new protocol the
+   * cluster says it.
+   */
   readonly sessionTimeout?: number | undefined;
   /** Points after this moment are sent; −Infinity for all. */
   readonly since: number;
@@ -118,7 +121,10 @@ export function snapshotOf(input: SnapshotInput): GroupSnapshot {
   };
 }
 
-/** Topics the group has an assignment or a commit on, in order of name; behind what an application of Kafka Streams begins with. */
+/**
+ * Topics the group has an assignment or a commit on, in order of name; behind what an application of Kafka
+ * Streams begins with.
+ */
 export function topicsOf(detail: GroupDetail): readonly string[] {
   const assigned = detail.members.flatMap((member) => member.assignment.map((one) => one.topic));
   const sources = detail.topology?.flatMap((part) => part.sourceTopics) ?? [];

@@ -1,6 +1,6 @@
 /**
- * What the embedded cluster has told, as one group's story: its rebalances, each with the generations before and after
- * and who came and went, and what was done to brokers meanwhile. Pure.
+ * What the embedded cluster has told, as one group's story: its rebalances, each with the generations before
+ * and after and who came and went, and what was done to brokers meanwhile. Pure.
  */
 
 import { shortClientId } from '../../client/groups/members.ts';

@@ -50,7 +50,9 @@ export class GroupWatcher {
 
   /**
    * Asks the cluster once and answers what is new; null when there is no such topic, or none was named and
-   * the group reads none. @throws {KafkaError} `MISSING_SOURCE_TOPICS` when an application of Kafka Streams waits for all it reads @param own what the embedded cluster tells of itself; undefined for any other
+   * the group reads none.
+   * @throws {KafkaError} `MISSING_SOURCE_TOPICS` when an application of Kafka Streams waits for all it reads
+   * @param own what the embedded cluster tells of itself; undefined for any other
    */
   async poll(
     service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin'>,

@@ -12,7 +12,10 @@ export type GroupsNews =
   /** `group` null: it reads no topic that can be shown; left out: nothing is known of it yet. */
   | { readonly type: 'group'; readonly group?: GroupSnapshot | null; readonly failure?: GroupFailure };
 
-/** Of the cluster, for groups of the new protocol; `off` can be switched on, `absent` are brokers that do not know it. */
+/**
+ * Of the cluster, for groups of the new protocol; `off` can be switched on, `absent` are brokers that do not
+ * know it.
+ */
 export type ProtocolSupport = 'served' | 'off' | 'absent';
 
 /** Why a group cannot be described. */
@@ -152,7 +155,10 @@ export type GroupEvent =
       /** null while members are still waited for. */
       readonly to: number | null;
       readonly reason: RebalanceReason;
-      /** Client ids of members that the new generation has and the one before had not, and the other way round. */
+      /**
+       * Client ids of members that the new generation has and the one before had not, and the other way
+       * round.
+       */
       readonly joined: readonly string[];
       readonly gone: readonly string[];
     }

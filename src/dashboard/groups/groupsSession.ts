@@ -27,7 +27,10 @@ export interface GroupsDependencies {
   own(): OwnCluster | undefined;
   /** The steps of a command on a group; resolves when they have ended. */
   groupAction(action: GroupAction, group: string): Promise<unknown>;
-  /** Whether practice consumers may join a group that others use. @param waiting messages they would take from it */
+  /**
+   * Whether practice consumers may join a group that others use.
+   * @param waiting messages they would take from it
+   */
   mayPractise(group: string, waiting: number): Promise<boolean>;
 }
 
@@ -43,7 +46,10 @@ export class GroupsSession implements ViewSession {
   readonly #watcher = new GroupWatcher();
   readonly #pool: PracticePool;
   readonly #listening: Disposable;
-  /** Groups that practice consumers may join without asking again: their own, and those that somebody has agreed to. */
+  /**
+   * Groups that practice consumers may join without asking again: their own, and those that somebody has
+   * agreed to.
+   */
   readonly #agreed = new Set<string>();
   #watch: Watch = { group: '', topic: '' };
   #support: ProtocolSupport | undefined;

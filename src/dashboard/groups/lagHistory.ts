@@ -1,6 +1,7 @@
 /**
- * The last fifteen minutes of one group on one topic, sampled by polling. Pure data and arithmetic: time is an
- * argument. It keeps offsets, not lag, so that every number the panel shows is derived from the same samples.
+ * The last fifteen minutes of one group on one topic, sampled by polling. Pure data and arithmetic: time is
+ * an argument. It keeps offsets, not lag, so that every number the panel shows is derived from the same
+ * samples.
  */
 import { lagOf, nextOffset, type Progress } from '../../client/groups/lag.ts';
 
@@ -19,7 +20,9 @@ export interface Sample {
   readonly ends: readonly (number | undefined)[];
   /** A share group's start offsets. */
   readonly committed: readonly (number | undefined)[];
-  /** Of a share group: what the cluster counts, since records behind the start offset may be done with, too. */
+  /**
+   * Of a share group: what the cluster counts, since records behind the start offset may be done with, too.
+   */
   readonly lags?: readonly (number | undefined)[];
 }
 
@@ -79,8 +82,8 @@ export function totalIn(sample: Sample): number | undefined {
 }
 
 /**
- * Age of the oldest message that waits: the time since the end offset went past the place where the group goes on,
- * read off the samples. `atLeast` when it was past it already in the first sample.
+ * Age of the oldest message that waits: the time since the end offset went past the place where the group
+ * goes on, read off the samples. `atLeast` when it was past it already in the first sample.
  */
 export function behind(
   samples: readonly Sample[],
@@ -107,7 +110,9 @@ export function behind(
   return { milliseconds: 0, atLeast: false };
 }
 
-/** `behind` of one partition at each sample, as far as it is known then: one walk, since commits go forward. */
+/**
+ * `behind` of one partition at each sample, as far as it is known then: one walk, since commits go forward.
+ */
 export function agesOf(samples: readonly Sample[], partition: number): readonly (number | null)[] {
   let passed = 0;
   let before = Number.NEGATIVE_INFINITY;

@@ -1,6 +1,6 @@
 /**
- * The practice consumers of the panel: at most five, all in one group on one topic. They are real clients over
- * the wire; this only counts, names and stops them.
+ * The practice consumers of the panel: at most five, all in one group on one topic. They are real clients
+ * over the wire; this only counts, names and stops them.
  */
 
 import { Emitter } from '../../base/emitter.ts';
@@ -85,8 +85,8 @@ export class PracticePool {
   }
 
   /**
-   * Starts or stops consumers until `count` run. Another cluster, group, topic or protocol stops the earlier ones first.
-   * Calls are served one after another, so the last one holds.
+   * Starts or stops consumers until `count` run. Another cluster, group, topic or protocol stops the earlier
+   * ones first. Calls are served one after another, so the last one holds.
    */
   set(
     starter: PracticeStarter,
@@ -144,7 +144,10 @@ export class PracticePool {
     await consumer.kill();
   }
 
-  /** @returns the name of the running consumer that is this member; undefined when another window has started it */
+  /**
+   * @returns the name of the running consumer that is this member; undefined when another window has started
+   * it
+   */
   nameOf(memberId: string): string | undefined {
     return this.#running.find(({ state }) => state.memberId === memberId)?.options.clientId;
   }

@@ -1,4 +1,7 @@
-/** A group that has read all that it may, and waits for an open transaction: that explains more than its lag does. Pure. */
+/**
+ * A group that has read all that it may, and waits for an open transaction: that explains more than its lag
+ * does. Pure.
+ */
 import { type HeldPartition, waitOf } from '../../clusters/live/transactionReading.ts';
 import type { GroupSnapshot, Reading } from '../panelProtocol.ts';
 

@@ -1,4 +1,6 @@
-/** The dead letters of the list: sends them back, and remembers which ones for as long as the panel is open. */
+/**
+ * The dead letters of the list: sends them back, and remembers which ones for as long as the panel is open.
+ */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { PanelFrame } from '../viewSession.ts';

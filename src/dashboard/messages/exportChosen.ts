@@ -34,7 +34,9 @@ interface Exportable {
   readonly selected: StoredRecord | undefined;
 }
 
-/** Failures are told as a result, never thrown. The lists are those of this moment, whatever comes meanwhile. */
+/**
+ * Failures are told as a result, never thrown. The lists are those of this moment, whatever comes meanwhile.
+ */
 export async function exportChosen(
   records: Exportable,
   choose: (offer: ExportOffer) => Promise<OpenExport | undefined>,

@@ -73,8 +73,8 @@ function lineOf(record: StoredRecord): string {
 }
 
 /**
- * One object. A value that is JSON stands there as it is, digit for digit; other text is a string, and bytes that are no
- * text are `{"base64": …}`. `exactValue` is there only where that does not tell the bytes.
+ * One object. A value that is JSON stands there as it is, digit for digit; other text is a string, and bytes
+ * that are no text are `{"base64": …}`. `exactValue` is there only where that does not tell the bytes.
  */
 export function jsonOf(record: StoredRecord): string {
   const { partition, offset, timestamp, value, headers, decoded } = record;

@@ -1,4 +1,7 @@
-/** The filter of the Messages view: what it lets through, what is wrong with it, and which records it could not judge. */
+/**
+ * The filter of the Messages view: what it lets through, what is wrong with it, and which records it could
+ * not judge.
+ */
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';

@@ -1,6 +1,7 @@
 /**
- * The range of time that a histogram shows: the last minutes of a topic that is written to, else the time of nearly all its
- * records. A few whose timestamps are far off (microseconds, the year 1970) would leave nothing but empty bars.
+ * The range of time that a histogram shows: the last minutes of a topic that is written to, else the time of
+ * nearly all its records. A few whose timestamps are far off (microseconds, the year 1970) would leave
+ * nothing but empty bars.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -38,7 +39,10 @@ const wrongClock = 24 * 3_600_000;
 /** So much of the topic may lie outside. */
 const few = 0.01;
 const leastRecords = 10;
-/** Each look divides the range into so many parts, and leaves those out at its beginning that hold next to nothing. */
+/**
+ * Each look divides the range into so many parts, and leaves those out at its beginning that hold next to
+ * nothing.
+ */
 const parts = 8;
 const mostLooks = 12;
 

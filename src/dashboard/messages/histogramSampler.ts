@@ -1,7 +1,7 @@
 /**
- * Counts the records of a topic over time without reading them: it asks for the offsets at the borders of buckets and
- * subtracts. Borders that are past are asked for once, and nothing while the topic stays as it is. What range of time that
- * is, `histogramRange.ts` finds.
+ * Counts the records of a topic over time without reading them: it asks for the offsets at the borders of
+ * buckets and subtracts. Borders that are past are asked for once, and nothing while the topic stays as it
+ * is. What range of time that is, `histogramRange.ts` finds.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import { bordersOf, countsOf, stepFor } from '../../messages/buckets.ts';

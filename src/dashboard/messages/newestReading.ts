@@ -1,4 +1,7 @@
-/** Reads the newest records there are, backwards from the end of each partition: stretch by stretch, until there are enough. */
+/**
+ * Reads the newest records there are, backwards from the end of each partition: stretch by stretch, until
+ * there are enough.
+ */
 import type { OpenTransactions } from '../../client/clusterService.ts';
 import { NewestPlan, type RecordMark, type Stretch } from '../../client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -15,7 +18,9 @@ interface NewestOptions {
   readonly read: ReadPart;
 }
 
-/** A stretch further back that holds so many times the records that are kept is read again in shorter ones. */
+/**
+ * A stretch further back that holds so many times the records that are kept is read again in shorter ones.
+ */
 const tooMany = 4;
 
 /** False when it did not get there. */

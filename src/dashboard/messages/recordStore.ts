@@ -1,6 +1,6 @@
 /**
- * The records of one reading: the list that is looked at, and what has come since it is held still. A filter is asked
- * about each record once; another filter is asked about all of them, in slices.
+ * The records of one reading: the list that is looked at, and what has come since it is held still. A filter
+ * is asked about each record once; another filter is asked about all of them, in slices.
  */
 
 import { inSlices } from '../../base/slices.ts';
@@ -79,7 +79,8 @@ export class RecordStore {
   }
 
   /**
-   * Takes records in any order. At the bounds those leave that are in their partition, or came, before the others.
+   * Takes records in any order. At the bounds those leave that are in their partition, or came, before the
+   * others.
    * @param came false for what was there before
    */
   async add(records: readonly StoredRecord[], came = true): Promise<void> {
@@ -110,7 +111,9 @@ export class RecordStore {
     this.#newer = this.#waiting.shown.length;
   }
 
-  /** Shows what another filter lets through, as soon as it has been asked about everything; true when it was. */
+  /**
+   * Shows what another filter lets through, as soon as it has been asked about everything; true when it was.
+   */
   async refilter(test: RecordTest | undefined): Promise<boolean> {
     const wish = ++this.#wish;
     const turn = this.#turn.then(() => this.#refilter(test, wish));

@@ -1,4 +1,7 @@
-/** What is done with the records that are in view: they are copied, filled into the Publish form, and exported. */
+/**
+ * What is done with the records that are in view: they are copied, filled into the Publish form, and
+ * exported.
+ */
 import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { exactText, hexOf } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';

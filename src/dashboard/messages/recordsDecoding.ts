@@ -1,4 +1,7 @@
-/** The schemas of the topic that the Messages view reads: which decoder is in force, and what it says of one message. */
+/**
+ * The schemas of the topic that the Messages view reads: which decoder is in force, and what it says of one
+ * message.
+ */
 import type { Disposable } from '../../base/disposable.ts';
 import type { Inspected, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';

@@ -1,9 +1,11 @@
 /**
- * One reading of a topic: from where it was asked to begin to where the topic ended at that moment, then, unless an end was
- * asked for, what comes. It can be interrupted and goes on where it was. It joins no group and commits nothing.
+ * One reading of a topic: from where it was asked to begin to where the topic ended at that moment, then,
+ * unless an end was asked for, what comes. It can be interrupted and goes on where it was. It joins no group
+ * and commits nothing.
  *
- * For who reads committed records a partition ends where its oldest open transaction begins. Who reads the others, too, gets
- * those up to there in the same way, since only then Kafka tells which were aborted, and what lies behind as it stands.
+ * For who reads committed records a partition ends where its oldest open transaction begins. Who reads the
+ * others, too, gets those up to there in the same way, since only then Kafka tells which were aborted, and
+ * what lies behind as it stands.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';
@@ -50,7 +52,10 @@ export class RecordsReading {
   /** Of the reading that counts; one that was interrupted says nothing any more. */
   #turn = 0;
   #begun = false;
-  /** Records on their way into the store, which may wait for a schema: the positions are behind them only afterwards. */
+  /**
+   * Records on their way into the store, which may wait for a schema: the positions are behind them only
+   * afterwards.
+   */
   #taking: Promise<unknown> = Promise.resolve();
 
   constructor(options: ReadingOptions) {
@@ -226,8 +231,9 @@ export class RecordsReading {
   }
 
   /**
-   * Behind the first record that is later than a range there are more of it where producers set the timestamps: their clocks
-   * differ, and some send late. Only the end of the partition is the end of that, or when it gets too much.
+   * Behind the first record that is later than a range there are more of it where producers set the
+   * timestamps: their clocks differ, and some send late. Only the end of the partition is the end of that, or
+   * when it gets too much.
    */
   async #searchFurther(turn: number): Promise<boolean> {
     for (const position of this.#positions) position.end = position.last;

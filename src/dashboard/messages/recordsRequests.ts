@@ -83,7 +83,8 @@ export const recordsRequest = z.discriminatedUnion('type', [
   request('recordsWindow', { first: integer(0), count: integer(0, maxWindowRows) }),
   // Pauses the list. New records are counted and buffered.
   request('holdRecords', { held: z.boolean() }),
-  // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the first 256 KB.
+  // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the
+  // first 256 KB.
   request('selectRecord', { place: z.nullable(place), all: z.boolean() }),
   request('cancelRecords', {}),
   // The time range of the histogram. If null, the host picks one.

@@ -1,6 +1,7 @@
 /**
- * The host's side of the Messages view: holds the records, the filter and the selection, and tells the webview the stretch of
- * the list that it looks at. It reads while the view is in front of the user, and rests else.
+ * The host's side of the Messages view: holds the records, the filter and the selection, and tells the
+ * webview the stretch of the list that it looks at. It reads while the view is in front of the user, and
+ * rests else.
  */
 import type { Disposable } from '../../base/disposable.ts';
 import type { StoredRecord } from '../../messages/message.ts';

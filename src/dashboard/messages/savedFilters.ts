@@ -1,4 +1,7 @@
-/** The filters of each topic as the workspace remembers them: those with a name until they are deleted, and the last few without. */
+/**
+ * The filters of each topic as the workspace remembers them: those with a name until they are deleted, and
+ * the last few without.
+ */
 import * as z from 'zod/mini';
 import { type Infer, text } from '../requestSchema.ts';
 import type { RecordsFilter } from './recordsProtocol.ts';

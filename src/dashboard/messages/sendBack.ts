@@ -1,4 +1,7 @@
-/** Dead letters on their way back: finds where each is from, has that confirmed, and sends them. Knows no dialogs. */
+/**
+ * Dead letters on their way back: finds where each is from, has that confirmed, and sends them. Knows no
+ * dialogs.
+ */
 
 import { type Outcome, sendMessages } from '../../client/produce/fileMessages.ts';
 import { originalTopicOf, sentBack, tellsOfError } from '../../messages/deadLetter.ts';
@@ -38,7 +41,10 @@ export interface SendBackOutcome extends Outcome {
 export interface SendBackDialogs {
   /** False, and says so, where the cluster is read-only. */
   mayWrite(service: Service): boolean;
-  /** For messages that do not say where they are from: null = they stay here, undefined = nothing is sent at all. */
+  /**
+   * For messages that do not say where they are from: null = they stay here, undefined = nothing is sent at
+   * all.
+   */
   chooseTopic(count: number, all: number, topics: readonly string[]): Promise<string | null | undefined>;
   /** undefined = nothing is sent. */
   confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined>;

@@ -1,6 +1,7 @@
 /**
- * Timestamps of a stretch of a partition where Kafka does not find messages by time, since one before it is far too late. Some
- * messages are read, each once, and those between two of them are spread over the time between.
+ * Timestamps of a stretch of a partition where Kafka does not find messages by time, since one before it is
+ * far too late. Some messages are read, each once, and those between two of them are spread over the time
+ * between.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadingService } from './readingEnds.ts';

@@ -1,4 +1,6 @@
-/** The schemas of the form: which one a key or value has, what it says of the text, and the presses beside it. */
+/**
+ * The schemas of the form: which one a key or value has, what it says of the text, and the presses beside it.
+ */
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
 import type {

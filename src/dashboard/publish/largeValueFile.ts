@@ -1,4 +1,7 @@
-/** Keeps a value of the Publish form that is too long for what a page or a workspace remembers, so that it outlives the window. */
+/**
+ * Keeps a value of the Publish form that is too long for what a page or a workspace remembers, so that it
+ * outlives the window.
+ */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
@@ -19,7 +22,8 @@ export function largeValueFile(path: string): LargeValues {
   return {
     read: async () => await readFile(path, 'utf8').catch(() => ''),
     async write(value) {
-      // One after another: the last one holds. A disk that takes nothing costs the value only when the window closes.
+      // One after another: the last one holds. A disk that takes nothing costs the value only when the window
+      // closes.
       written = written.then(() => change(value)).catch(() => undefined);
       await written;
     },

@@ -80,7 +80,10 @@ export interface NameFinding {
   readonly messages: readonly string[];
   /** A better name. */
   readonly suggestion: string | null;
-  /** The part of it that only a person knows, such as `<service>`: to be typed over. null when it can be used as it is. */
+  /**
+   * The part of it that only a person knows, such as `<service>`: to be typed over. null when it can be used
+   * as it is.
+   */
   readonly gap: { readonly start: number; readonly end: number } | null;
   readonly ruler: readonly {
     readonly segment: string;
@@ -122,6 +125,9 @@ export interface SendError {
   readonly name: string;
   readonly message: string;
   readonly retriable: boolean;
-  /** Why acks=all was refused, where that was it: how many replicas were in sync, and how many `min.insync.replicas` wants. */
+  /**
+   * Why acks=all was refused, where that was it: how many replicas were in sync, and how many
+   * `min.insync.replicas` wants.
+   */
   readonly shortage?: { readonly inSync: number; readonly needed: number } | undefined;
 }

@@ -23,7 +23,10 @@ const sendId = text(64);
 
 const header = z.object({ key, value: text(draftLimits.headerLength), format: z.optional(option) });
 
-/** The content of the form, before templates are expanded and values are encoded. `ProducerText` documents the shared fields. */
+/**
+ * The content of the form, before templates are expanded and values are encoded. `ProducerText` documents the
+ * shared fields.
+ */
 export type Draft = Infer<typeof draft>;
 const draft = z
   .object({
@@ -81,7 +84,8 @@ export const publishRequest = z.discriminatedUnion('type', [
   request('checkSchema', { field }),
   request('schemaAction', { action: schemaAction, field }),
   request('publish', send),
-  // A part of a value that is too long for the page's state. `length` is the total length. An empty value deletes the stored one.
+  // A part of a value that is too long for the page's state. `length` is the total length. An empty value
+  // deletes the stored one.
   request('keepValue', { part: value, from: valuePosition, length: valuePosition }),
   // Stops waiting for that send. `sends` reports its result.
   request('cancelPublish', { id: sendId }),

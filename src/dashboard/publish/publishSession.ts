@@ -172,7 +172,10 @@ export class PublishSession implements ViewSession {
     this.#frame.touched();
   }
 
-  /** undefined when it cannot be sent: what is wrong with the form is posted, and the facts say when the topic has gone. */
+  /**
+   * undefined when it cannot be sent: what is wrong with the form is posted, and the facts say when the topic
+   * has gone.
+   */
   async #prepare(id: string, draft: Draft): Promise<Ready | undefined> {
     const { connection } = this.#frame;
     if (connection === undefined || !this.#canSend(draft)) return undefined;

@@ -35,7 +35,10 @@ export interface PublishOptions {
   readonly onProgress: (sent: number) => void;
 }
 
-/** Sends all copies; a failure ends it and is part of the answer, never thrown. A problem: the first record cannot be made. */
+/**
+ * Sends all copies; a failure ends it and is part of the answer, never thrown. A problem: the first record
+ * cannot be made.
+ */
 export async function publish(
   service: Pick<ClusterService, 'produce'>,
   options: PublishOptions,
@@ -87,8 +90,8 @@ export async function publish(
 }
 
 /**
- * Renders the copies lazily. Copies without a key and a partition are dealt out to all partitions in turn: a producer would
- * keep a whole batch together, which looks like a mistake in a form that says "3 partitions".
+ * Renders the copies lazily. Copies without a key and a partition are dealt out to all partitions in turn: a
+ * producer would keep a whole batch together, which looks like a mistake in a form that says "3 partitions".
  */
 export function* recordsOf({
   draft,

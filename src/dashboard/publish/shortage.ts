@@ -1,4 +1,6 @@
-/** Why acks=all was refused: how many replicas are in sync, and how many the topic wants. It asks only then. */
+/**
+ * Why acks=all was refused: how many replicas are in sync, and how many the topic wants. It asks only then.
+ */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { Send } from './publishProtocol.ts';
 

@@ -1,4 +1,7 @@
-/** What may be typed at a place of a `.kafka` file, the most useful first. The editor filters it by what is typed. */
+/**
+ * What may be typed at a place of a `.kafka` file, the most useful first. The editor filters it by what is
+ * typed.
+ */
 import { encodings } from '../formats.ts';
 import { propertyOf, type Span } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
@@ -17,7 +20,10 @@ export function complete(context: Context, facts: Facts): readonly Suggestion[] 
 
 export const triggerCharacters = ['@', '{', '.', '"', '(', '=', ' '] as const;
 
-/** Whether the character just typed opens the list. It stays closed where Enter usually follows, which would accept an entry. */
+/**
+ * Whether the character just typed opens the list. It stays closed where Enter usually follows, which would
+ * accept an entry.
+ */
 export function opensList({ kind, owner, part }: Context, character: string): boolean {
   if (kind === 'template' || kind === 'pragma') return true;
   if (kind === 'value' || owner === 'key') return character === '"';

@@ -1,4 +1,7 @@
-/** Field names and their values, in JSON and in the filter of `@expect`: from the schema, else from messages of the topic. */
+/**
+ * Field names and their values, in JSON and in the filter of `@expect`: from the schema, else from messages
+ * of the topic.
+ */
 import type { SchemaField } from '../../schema/schema.ts';
 import type { Side } from '../../schema/wire.ts';
 import { placed, propertyOf, type Span, shortened } from '../syntax.ts';

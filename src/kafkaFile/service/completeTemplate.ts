@@ -1,4 +1,7 @@
-/** What may stand between `{{` and `}}`: variables, columns of rows, results of earlier blocks, and functions with an example. */
+/**
+ * What may stand between `{{` and `}}`: variables, columns of rows, results of earlier blocks, and functions
+ * with an example.
+ */
 import { type ProducerBlock, propertyOf, shortened } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
 import { definitionsAt } from '../variables/definitions.ts';

@@ -1,4 +1,7 @@
-/** What stands at an offset of a `.kafka` file, also while its line is half typed. Completion and hover begin here. */
+/**
+ * What stands at an offset of a `.kafka` file, also while its line is half typed. Completion and hover begin
+ * here.
+ */
 import { readPragma } from '../parse.ts';
 import type { KafkaFile, KafkaFileBlock, PlacedBlock, Text } from '../syntax.ts';
 import { type Place, pragmas, properties, type Word } from '../vocabulary.ts';

@@ -1,4 +1,7 @@
-/** What completion and hover cannot read in the file, and which of it a place needs. The editor fetches only that. */
+/**
+ * What completion and hover cannot read in the file, and which of it a place needs. The editor fetches only
+ * that.
+ */
 import type { Schema } from '../../schema/schema.ts';
 import type { TemplateFunctions } from '../template.ts';
 import type { Context } from './context.ts';

@@ -1,4 +1,7 @@
-/** The edits that repair a problem, the preferred one first. Most problems bring their own; the others need the text around them. */
+/**
+ * The edits that repair a problem, the preferred one first. Most problems bring their own; the others need
+ * the text around them.
+ */
 import { changeTo, type Fix, type KafkaFile, type Problem } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
 import { meantName } from '../typed.ts';

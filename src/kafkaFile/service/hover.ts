@@ -1,4 +1,7 @@
-/** What is said of the word under the pointer: a keyword, a property or pragma, its value, a template, or a topic. */
+/**
+ * What is said of the word under the pointer: a keyword, a property or pragma, its value, a template, or a
+ * topic.
+ */
 import { placed, type Span } from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
 import { definitionsAt } from '../variables/definitions.ts';

@@ -1,4 +1,7 @@
-/** Reads JSON that is half typed or holds templates: its names and values, each with the names that lead to it. */
+/**
+ * Reads JSON that is half typed or holds templates: its names and values, each with the names that lead to
+ * it.
+ */
 import type { SchemaField } from '../../schema/schema.ts';
 import type { Text } from '../syntax.ts';
 
@@ -36,7 +39,10 @@ export function jsonWords(json: string): readonly JsonWord[] {
   return words;
 }
 
-/** The fields that these texts have at a path. Their first value stands for the type, and their strings for symbols. */
+/**
+ * The fields that these texts have at a path. Their first value stands for the type, and their strings for
+ * symbols.
+ */
 export function fieldsSeen(texts: readonly string[], at: readonly string[]): readonly SchemaField[] {
   const values = texts
     .flatMap(jsonWords)

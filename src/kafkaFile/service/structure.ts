@@ -25,7 +25,10 @@ export function outline(file: KafkaFile): readonly OutlineItem[] {
   return [...blocks, ...above(file.blocks.length)];
 }
 
-/** Blocks, and the objects and arrays of their values. A fold hides the lines below its start, down to that of its end. */
+/**
+ * Blocks, and the objects and arrays of their values. A fold hides the lines below its start, down to that of
+ * its end.
+ */
 export function folds(file: KafkaFile): readonly Span[] {
   return file.blocks.flatMap((at) => {
     const whole = withoutBlankEnd(file, at);

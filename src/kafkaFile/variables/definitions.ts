@@ -1,6 +1,6 @@
 /**
- * What a file defines for a block. `-- @var` and `-- @cluster:` above the first block hold for all; above or inside any other
- * block, for that one. Offsets count in the file.
+ * What a file defines for a block. `-- @var` and `-- @cluster:` above the first block hold for all; above or
+ * inside any other block, for that one. Offsets count in the file.
  */
 import { pragmasAbove } from '../outerPragmas.ts';
 import {

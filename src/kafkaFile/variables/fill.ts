@@ -102,7 +102,10 @@ function bindText(text: string, scope: Scope, quoting: Quoting): Read<Template> 
   return error === undefined ? bind(template, scope, quoting) : { problem: { ...error, severity: 'error' } };
 }
 
-/** In `"total": {{row.total}},` an empty cell would break the JSON. In an expression, `2026-11-02` would be a subtraction. */
+/**
+ * In `"total": {{row.total}},` an empty cell would break the JSON. In an expression, `2026-11-02` would be a
+ * subtraction.
+ */
 function mustBeJson(value: string, { text }: Template, { start, end }: Reference, quoting: Quoting): boolean {
   if (quoting === 'expression') return /^\d/.test(value);
   return (

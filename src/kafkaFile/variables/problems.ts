@@ -1,4 +1,7 @@
-/** What is wrong with the variables of a file, as far as that can be told before it runs. Offsets count in the file. */
+/**
+ * What is wrong with the variables of a file, as far as that can be told before it runs. Offsets count in the
+ * file.
+ */
 import { fieldsOf } from '../producerFields.ts';
 import {
   changeTo,

@@ -1,6 +1,7 @@
 /**
- * How a template names a value: `{{region}}`, `{{env.HOME}}`, `{{row.id}}`, `{{created.value.items[0].id}}`. The spelling alone tells
- * these from calls like `{{string.uuid}}`, so a block is read without the rest of its file.
+ * How a template names a value: `{{region}}`, `{{env.HOME}}`, `{{row.id}}`, `{{created.value.items[0].id}}`.
+ * The spelling alone tells these from calls like `{{string.uuid}}`, so a block is read without the rest of
+ * its file.
  */
 import type { Span } from '../syntax.ts';
 

@@ -1,4 +1,7 @@
-/** `-- @messages:` makes many messages of a block: of the lines or the array in its value, or of the rows of a file. */
+/**
+ * `-- @messages:` makes many messages of a block: of the lines or the array in its value, or of the rows of a
+ * file.
+ */
 import { parseJson } from '../../schema/exactJson.ts';
 import { type KafkaFileBlock, placed, pragmaOf, problem, type Read, type Text } from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
@@ -24,7 +27,10 @@ export function rowFileOf(block: KafkaFileBlock): Text | undefined {
   return 'value' in read && read.value.kind === 'file' ? { ...written, text: read.value.path } : undefined;
 }
 
-/** The lines or items of a block's value, at their places in the block; undefined when the value is one message. */
+/**
+ * The lines or items of a block's value, at their places in the block; undefined when the value is one
+ * message.
+ */
 export function writtenRows(block: KafkaFileBlock): readonly Text[] | undefined {
   const kind = pragmaOf(block, 'messages')?.value.text;
   const value = block.kind === 'producer' ? block.value : undefined;

@@ -1,4 +1,7 @@
-/** Which values a block can name, and where they come from: `--var`, then the block, the file and the environment. */
+/**
+ * Which values a block can name, and where they come from: `--var`, then the block, the file and the
+ * environment.
+ */
 
 import type { JsonNode } from '../../schema/exactJson.ts';
 import { unescaped } from '../arguments.ts';

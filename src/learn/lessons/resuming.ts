@@ -1,4 +1,6 @@
-/** Lesson 5: a group continues at its committed offsets, and what was read after the last commit comes again. */
+/**
+ * Lesson 5: a group continues at its committed offsets, and what was read after the last commit comes again.
+ */
 import type { Localizer } from '../../base/localizer.ts';
 import { committedOf, groupOf, killedSince, sum } from '../facts.ts';
 import { type Act, type Check, type Lesson, learnGroup, learnTopic, type Step } from '../lesson.ts';

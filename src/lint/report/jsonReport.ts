@@ -22,7 +22,9 @@ interface JsonPlace {
   readonly line: number;
 }
 
-/** `{"names": […], "topics": […]}`: all names, or those that depart from something, and who uses which topic. */
+/**
+ * `{"names": […], "topics": […]}`: all names, or those that depart from something, and who uses which topic.
+ */
 export function jsonReport({ names, topics, skipped }: Report, all: boolean): string {
   const shown = all ? names : names.filter(isDeparture);
   const mapped = topicMap(topics).map(({ name, writes, reads, named, unknown }) => ({

@@ -1,6 +1,6 @@
 /**
- * The lines of names in a terminal: each with what is to be said of it and where it stands. Names that stand in one file alone
- * share its path. What would break lines is left out where something else tells it.
+ * The lines of names in a terminal: each with what is to be said of it and where it stands. Names that stand
+ * in one file alone share its path. What would break lines is left out where something else tells it.
  */
 import { printable, widthOf } from '../../base/textWidth.ts';
 import type { JudgedName } from './judgedName.ts';

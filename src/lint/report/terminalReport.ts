@@ -1,6 +1,6 @@
 /**
- * The report for who reads it in a terminal: a name once, however often it is used, with what is wrong with it and where it
- * stands. The worst names come first. `textReport.ts` has a line a place, for programs.
+ * The report for who reads it in a terminal: a name once, however often it is used, with what is wrong with
+ * it and where it stands. The worst names come first. `textReport.ts` has a line a place, for programs.
  */
 import { styleText } from 'node:util';
 import { printable } from '../../base/textWidth.ts';
@@ -84,7 +84,10 @@ export function terminalReport(
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** True where no team's config holds, and no name follows the default convention either: there is none to depart from. */
+/**
+ * True where no team's config holds, and no name follows the default convention either: there is none to
+ * depart from.
+ */
 function isConventionOpen({ names }: Report): boolean {
   const unagreed = names.filter(({ isAgreed }) => !isAgreed);
   return (
@@ -100,7 +103,10 @@ const ofConvention: ReadonlySet<FindingCode> = new Set([
   'derived-name',
 ]);
 
-/** What is left to be said of a name where there is no convention to depart from. Warnings, as in `.kafka` files, stay. */
+/**
+ * What is left to be said of a name where there is no convention to depart from. Warnings, as in `.kafka`
+ * files, stay.
+ */
 function withoutConvention(judged: JudgedName): JudgedName {
   if (judged.isAgreed) return judged;
   const findings = judged.findings.filter(

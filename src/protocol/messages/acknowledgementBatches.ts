@@ -5,7 +5,8 @@ export const acknowledgementBatches = array(
   struct({
     firstOffset: int64(),
     lastOffset: int64(),
-    // One for all, or one for each offset. 0 there is no such record, 1 accept, 2 release, 3 reject, 4 renew the lock.
+    // One for all, or one for each offset. 0 there is no such record, 1 accept, 2 release, 3 reject, 4 renew
+    // the lock.
     acknowledgeTypes: array(int8()),
   }),
 );

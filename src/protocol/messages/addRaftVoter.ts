@@ -1,4 +1,7 @@
-/** AddRaftVoter: another node votes for the controller (KIP-853). v1 may be answered before the change is committed. */
+/**
+ * AddRaftVoter: another node votes for the controller (KIP-853). v1 may be answered before the change is
+ * committed.
+ */
 import { api, array, boolean, int16, int32, string, struct, uint16, uuid } from '../schema.ts';
 
 export const addRaftVoterApi = api({

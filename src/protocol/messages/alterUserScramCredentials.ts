@@ -1,4 +1,7 @@
-/** AlterUserScramCredentials: users get a password for SCRAM, or lose it. The client salts and hashes it itself (KIP-554). */
+/**
+ * AlterUserScramCredentials: users get a password for SCRAM, or lose it. The client salts and hashes it
+ * itself (KIP-554).
+ */
 import { api, array, bytes, int8, int16, int32, string, struct } from '../schema.ts';
 
 export const alterUserScramCredentialsApi = api({

@@ -1,4 +1,7 @@
-/** What a consumer group of the new protocol (KIP-848) consists of, in __consumer_offsets, framed as the committed offsets are. */
+/**
+ * What a consumer group of the new protocol (KIP-848) consists of, in __consumer_offsets, framed as the
+ * committed offsets are.
+ */
 import { array, bytes, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
 import { ofGroup, ofMember, partitionsOfTopics, targetAssignmentMetadata } from './groupRecordParts.ts';
 
@@ -41,7 +44,8 @@ export const consumerGroupMemberMetadataValue = message({
     subscribedTopicRegex: string({ nullable: true }),
     rebalanceTimeoutMs: int32({ default: -1 }),
     serverAssignor: string({ nullable: true }),
-    // Of a member that still speaks the classic protocol; null is written, since nothing stands for an empty one.
+    // Of a member that still speaks the classic protocol; null is written, since nothing stands for an empty
+    // one.
     classicMemberMetadata: struct(
       {
         sessionTimeoutMs: int32(),

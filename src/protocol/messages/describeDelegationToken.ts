@@ -1,4 +1,7 @@
-/** DescribeDelegationToken: which delegation tokens there are (KIP-48). v2 flexible, v3 who has asked for each. */
+/**
+ * DescribeDelegationToken: which delegation tokens there are (KIP-48). v2 flexible, v3 who has asked for
+ * each.
+ */
 import { api, array, bytes, int16, int32, int64, string, struct } from '../schema.ts';
 
 export const describeDelegationTokenApi = api({

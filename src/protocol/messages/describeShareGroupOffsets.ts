@@ -1,4 +1,7 @@
-/** DescribeShareGroupOffsets: how far share groups are (KIP-932). v1 tells how many records they have before them (KIP-1226). */
+/**
+ * DescribeShareGroupOffsets: how far share groups are (KIP-932). v1 tells how many records they have before
+ * them (KIP-1226).
+ */
 import { api, array, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
 export const describeShareGroupOffsetsApi = api({

@@ -1,4 +1,7 @@
-/** ReadShareGroupState: who leads a partition now asks how far a group is, and shuts out who led it before (KIP-932). */
+/**
+ * ReadShareGroupState: who leads a partition now asks how far a group is, and shuts out who led it before
+ * (KIP-932).
+ */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';
 import { partitionResult, stateBatches } from './shareGroupState.ts';
 

@@ -1,4 +1,7 @@
-/** ReadShareGroupStateSummary: how far a group is in a partition, without its records (KIP-932). v1 counts those that are done. */
+/**
+ * ReadShareGroupStateSummary: how far a group is in a partition, without its records (KIP-932). v1 counts
+ * those that are done.
+ */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';
 import { partitionResult } from './shareGroupState.ts';
 

@@ -1,6 +1,7 @@
 /**
- * ShareFetch: a member of a share group takes records, and tells what became of those before (KIP-932). v2 a limit that counts
- * records exactly, and locks that are renewed (KIP-1206, KIP-1222). Version 0 was an early one, and is gone.
+ * ShareFetch: a member of a share group takes records, and tells what became of those before (KIP-932). v2 a
+ * limit that counts records exactly, and locks that are renewed (KIP-1206, KIP-1222). Version 0 was an early
+ * one, and is gone.
  */
 import { api, array, boolean, int8, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
 import { acknowledgementBatches, leaderIdAndEpoch, nodeEndpoints } from './acknowledgementBatches.ts';

@@ -1,4 +1,7 @@
-/** ShareGroupHeartbeat: join, stay in, and leave a share group (KIP-932). Version 0 was an early one, and is gone. */
+/**
+ * ShareGroupHeartbeat: join, stay in, and leave a share group (KIP-932). Version 0 was an early one, and is
+ * gone.
+ */
 import { api, array, int16, int32, string, struct, uuid } from '../schema.ts';
 
 export const shareGroupHeartbeatApi = api({

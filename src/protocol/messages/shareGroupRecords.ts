@@ -1,4 +1,7 @@
-/** What a share group (KIP-932) consists of, in __consumer_offsets. How far it is stands in __share_group_state. */
+/**
+ * What a share group (KIP-932) consists of, in __consumer_offsets. How far it is stands in
+ * __share_group_state.
+ */
 import { array, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
 import { ofGroup, ofMember, partitionsOfTopics, targetAssignmentMetadata } from './groupRecordParts.ts';
 

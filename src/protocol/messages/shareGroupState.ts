@@ -1,4 +1,7 @@
-/** What the coordinator of share partitions is told and asked of one: fields that its five requests have in common. */
+/**
+ * What the coordinator of share partitions is told and asked of one: fields that its five requests have in
+ * common.
+ */
 import { array, int8, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
 /** How far delivery is: 0 available, 2 acknowledged, 4 archived. */

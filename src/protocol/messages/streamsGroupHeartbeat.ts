@@ -1,7 +1,7 @@
 /**
- * StreamsGroupHeartbeat: an instance of Kafka Streams joins, stays in, and leaves a group whose tasks the coordinator assigns
- * (KIP-1071). v1 how far a state may be behind and still be taken for restored; whether the coordinator wants the whole topology
- * (KIP-1331).
+ * StreamsGroupHeartbeat: an instance of Kafka Streams joins, stays in, and leaves a group whose tasks the
+ * coordinator assigns (KIP-1071). v1 how far a state may be behind and still be taken for restored; whether
+ * the coordinator wants the whole topology (KIP-1331).
  */
 import { api, array, boolean, int8, int16, int32, int64, string, struct } from '../schema.ts';
 import { endpoint, keyValues, subtopology, taskIds, taskOffset } from './streamsGroupParts.ts';

@@ -1,4 +1,7 @@
-/** What a group of Kafka Streams (KIP-1071) consists of, in __consumer_offsets, framed as the committed offsets are. */
+/**
+ * What a group of Kafka Streams (KIP-1071) consists of, in __consumer_offsets, framed as the committed
+ * offsets are.
+ */
 import { array, int8, int32, int64, message, string, struct } from '../schema.ts';
 import { ofGroup, ofMember, targetAssignmentMetadata } from './groupRecordParts.ts';
 import { endpoint, keyValues, subtopology, taskIds } from './streamsGroupParts.ts';

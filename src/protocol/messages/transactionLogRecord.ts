@@ -1,6 +1,6 @@
 /**
- * The state of a transactional id, in __transaction_state. Key: int16 key of this message, then its bytes in version 0.
- * Value: int16 version, then its bytes; none when the id has expired.
+ * The state of a transactional id, in __transaction_state. Key: int16 key of this message, then its bytes in
+ * version 0. Value: int16 version, then its bytes; none when the id has expired.
  */
 import { array, int8, int16, int32, int64, message, string, struct } from '../schema.ts';
 

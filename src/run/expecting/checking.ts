@@ -17,7 +17,10 @@ import { TopicWatch } from './topicWatch.ts';
 
 type Offsets = readonly PartitionOffset[];
 
-/** Where the topics of the expectations end now; all topics, if a name depends on a block that has yet to run. @throws {KafkaError} */
+/**
+ * Where the topics of the expectations end now; all topics, if a name depends on a block that has yet to run.
+ * @throws {KafkaError}
+ */
 export async function beginningOf(file: KafkaFile, context: RunContext): Promise<Offsets> {
   const names = file.blocks
     .filter(({ block }) => expects(block))
@@ -113,7 +116,10 @@ function offsetsNow(
   }, signal);
 }
 
-/** The group is not joined: a member would see only its share of the partitions, and take that from the service under test. */
+/**
+ * The group is not joined: a member would see only its share of the partitions, and take that from the
+ * service under test.
+ */
 async function committedBy(
   group: string | undefined,
   { service, signal, l10n }: RunContext,

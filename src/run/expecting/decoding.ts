@@ -1,4 +1,7 @@
-/** Lets conditions see keys and values as the block's formats say: JSON by a schema, a number for `long`, text in its encoding. */
+/**
+ * Lets conditions see keys and values as the block's formats say: JSON by a schema, a number for `long`, text
+ * in its encoding.
+ */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';

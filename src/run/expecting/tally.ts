@@ -1,4 +1,7 @@
-/** Counts the messages that match an expectation, and says why it is not met. It keeps only a few of them. Pure. */
+/**
+ * Counts the messages that match an expectation, and says why it is not met. It keeps only a few of them.
+ * Pure.
+ */
 import type { Localizer } from '../../base/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type Condition, fieldText } from '../../messages/conditions.ts';
@@ -34,7 +37,8 @@ export class Tally {
       return;
     }
     if (!results.includes(false)) this.#doubtful ??= record;
-    // Among messages with as many true conditions, the first condition decides: it usually says which message is meant.
+    // Among messages with as many true conditions, the first condition decides: it usually says which message
+    // is meant.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
     if (score >= (this.#nearest?.score ?? 0)) this.#nearest = { record, score };
   }
@@ -103,7 +107,10 @@ export class Tally {
   }
 }
 
-/** True, false, or why it is neither. Bytes that were not decoded have no fields, so `!has(value.error)` must not hold for them. */
+/**
+ * True, false, or why it is neither. Bytes that were not decoded have no fields, so `!has(value.error)` must
+ * not hold for them.
+ */
 function judge({ test, fields }: Condition, record: StoredRecord): boolean | string {
   for (const side of ['key', 'value'] as const) {
     const reason = record.decoded?.[side]?.reason;

@@ -1,4 +1,7 @@
-/** Where topics end. An answer has every partition or is an error: a partition that is left out could hide a message. */
+/**
+ * Where topics end. An answer has every partition or is an error: a partition that is left out could hide a
+ * message.
+ */
 import { retry } from '../../base/retry.ts';
 import type { Isolation } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';

@@ -1,6 +1,6 @@
 /**
- * Reads what arrives in a topic for a while. Silence proves nothing, so at the end it asks where every partition ends and reads
- * up to there: either all messages were seen, or it throws.
+ * Reads what arrives in a topic for a while. Silence proves nothing, so at the end it asks where every
+ * partition ends and reads up to there: either all messages were seen, or it throws.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,6 @@
-/** Access paths: the fields and getters that lead from an object to a topic name, as in `row.getType().topic`. */
+/**
+ * Access paths: the fields and getters that lead from an object to a topic name, as in `row.getType().topic`.
+ */
 import { type Access, type Expression, methodCall, propertyOf } from './program.ts';
 
 /** Longer paths are dropped, so that `node = node.next` cannot extend a path forever. */
@@ -22,7 +24,10 @@ export function propertyKey(name: string): string {
   return propertyOf(name.replace(/^[_#]+/, '')).toLowerCase();
 }
 
-/** The `propertyKey` that a method sets: `setTopic`, `withTopic`, a builder's `topic`, and the assignment `topic=`. */
+/**
+ * The `propertyKey` that a method sets: `setTopic`, `withTopic`, a builder's `topic`, and the assignment
+ * `topic=`.
+ */
 export function setterKey(method: string): string {
   return propertyKey(method.replace(/^(?:set|with)_?|=$/gi, ''));
 }

@@ -1,4 +1,7 @@
-/** The values of calls that every language has, recognised by their names: lists, maps, formats, joins and defaults. */
+/**
+ * The values of calls that every language has, recognised by their names: lists, maps, formats, joins and
+ * defaults.
+ */
 import {
   collects,
   flagDefault,
@@ -30,7 +33,10 @@ import type { Values } from './values.ts';
 
 type Found = readonly Expression[];
 
-/** `receivers` are the values of the object that the call is made on. The call itself is the value of an unknown call. */
+/**
+ * `receivers` are the values of the object that the call is made on. The call itself is the value of an
+ * unknown call.
+ */
 export function resolveBuiltinCall(call: Call, receivers: Found, values: Values): Found {
   const { arguments: given } = call;
   const name = lastName(call.callee) ?? '';

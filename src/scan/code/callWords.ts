@@ -1,6 +1,6 @@
 /**
- * Names of calls that mean the same in every language, as far as a topic's name goes through them. What only one library
- * calls so belongs into its table.
+ * Names of calls that mean the same in every language, as far as a topic's name goes through them. What only
+ * one library calls so belongs into its table.
  */
 
 /** What a program calls the object or class that it is in. */

@@ -1,6 +1,7 @@
 /**
- * Resolves expressions in other files of a project. Each expression is resolved once per scan, and an expression that leads back to
- * itself has no value along that way. Results contain no syntax of the other file, only texts and references to its objects.
+ * Resolves expressions in other files of a project. Each expression is resolved once per scan, and an
+ * expression that leads back to itself has no value along that way. Results contain no syntax of the other
+ * file, only texts and references to its objects.
  */
 import type { Outlines, Viewpoint } from './imports.ts';
 import { Outside } from './outside.ts';
@@ -42,8 +43,8 @@ export interface OpenFile extends ParsedFile {
 
 const charactersPerStep = 8;
 /**
- * A function is resolved once for each list of arguments. Below this many nested calls into other files, it is resolved once with
- * unknown arguments, because the number of lists grows exponentially with the depth.
+ * A function is resolved once for each list of arguments. Below this many nested calls into other files, it
+ * is resolved once with unknown arguments, because the number of lists grows exponentially with the depth.
  */
 const maxNestedCalls = 3;
 
@@ -106,7 +107,10 @@ export class CrossFileResolver {
   }
 }
 
-/** Identifies an expression that crosses files. Such an expression is a chain of members and calls with literal arguments. */
+/**
+ * Identifies an expression that crosses files. Such an expression is a chain of members and calls with
+ * literal arguments.
+ */
 export function expressionKey(expression: Expression): string {
   switch (expression.kind) {
     case 'reference':
@@ -171,7 +175,10 @@ function exportValue(file: OpenFile, value: Expression, by: Expression): readonl
   }
 }
 
-/** `new Bus()`, Python's `Bus()`, Ruby's `Bus.new` and the end of a builder. Nothing can be read from any other call. */
+/**
+ * `new Bus()`, Python's `Bus()`, Ruby's `Bus.new` and the end of a builder. Nothing can be read from any
+ * other call.
+ */
 function createsObject(value: Expression, { view }: OpenFile): boolean {
   if (value.kind !== 'call') return false;
   const factory = view.family === 'python' ? /^[A-Z]/ : /^(?:New|new$|[bB]uild$)/;
@@ -186,7 +193,10 @@ function exportText({ view }: OpenFile, text: Text, by: Expression): Text {
   return { ...text, elsewhere: text.elsewhere ?? { path: view.path, by: mapArguments(by, withoutOrigins) } };
 }
 
-/** Drops the origins of an argument. Otherwise each file on the way would nest the origins of all files before it. */
+/**
+ * Drops the origins of an argument. Otherwise each file on the way would nest the origins of all files before
+ * it.
+ */
 function withoutOrigins(argument: Expression): Expression {
   if (argument.kind === 'choice') return { kind: 'choice', options: argument.options.map(withoutOrigins) };
   return argument.kind === 'text'

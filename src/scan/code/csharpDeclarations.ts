@@ -43,8 +43,8 @@ export const notes: Table<Note> = {
 };
 
 /**
- * Namespaces may be imported for a whole project, in another file: a type, an attribute or a method that says Kafka in its
- * name is as good as an import.
+ * Namespaces may be imported for a whole project, in another file: a type, an attribute or a method that says
+ * Kafka in its name is as good as an import.
  */
 function said(node: KnownNode, to: Notes): void {
   const { type, text, parent } = node;
@@ -79,7 +79,10 @@ function property(node: KnownNode, to: Notes, of: ReadExpression): void {
   });
 }
 
-/** `name = …`: another value for what is declared elsewhere, a member of the class or a variable of the function. */
+/**
+ * `name = …`: another value for what is declared elsewhere, a member of the class or a variable of the
+ * function.
+ */
 function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
   const left = field(node, 'left');
   const value = of(field(node, 'right'));

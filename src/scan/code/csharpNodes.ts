@@ -45,7 +45,9 @@ export function bodyOf(node: KnownNode): KnownNode | undefined {
   return field(node, 'body') ?? childOf(node, 'arrow_expression_clause');
 }
 
-/** What a method, an accessor or a lambda gives back: an expression body, or what its `return` statements say. */
+/**
+ * What a method, an accessor or a lambda gives back: an expression body, or what its `return` statements say.
+ */
 export function returnedBy(node: KnownNode): readonly KnownNode[] {
   const body = bodyOf(node);
   if (body === undefined) return [];

@@ -1,4 +1,7 @@
-/** Where C# programs name topics: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions, and others. */
+/**
+ * Where C# programs name topics: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions, and
+ * others.
+ */
 import type { Found } from '../recogniser.ts';
 import { containerRules } from './containerRules.ts';
 import type { Text } from './program.ts';
@@ -41,8 +44,8 @@ const confluent: readonly Rule[] = [
 ];
 
 /**
- * Moq: `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no written type. An expression tree cannot omit
- * optional arguments, so a call of Confluent's producer always has three.
+ * Moq: `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no written type. An expression
+ * tree cannot omit optional arguments, so a call of Confluent's producer always has three.
  */
 const mocks: readonly Rule[] = [
   {
@@ -155,7 +158,10 @@ const others: readonly Rule[] = [
   { form: 'new', name: /^ConsumerOptions$/, places: ['0'], library: /^KafkaNet/ },
 ];
 
-/** `services.AddKafkaConsumer(options => options.Topic = "orders")`, where the project or a library defines that method. */
+/**
+ * `services.AddKafkaConsumer(options => options.Topic = "orders")`, where the project or a library defines
+ * that method.
+ */
 const optionSetter: Rule = {
   form: 'call',
   name: /^Topic(?:s|Names?)?=$/,

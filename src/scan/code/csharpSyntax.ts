@@ -1,4 +1,7 @@
-/** How C# is read: its nodes as the expressions of `program.ts`. What it declares is `csharpDeclarations.ts`' matter. */
+/**
+ * How C# is read: its nodes as the expressions of `program.ts`. What it declares is `csharpDeclarations.ts`'
+ * matter.
+ */
 import { notes } from './csharpDeclarations.ts';
 import { attributeClass, isAssigned, nameOf, returnedBy } from './csharpNodes.ts';
 import {
@@ -90,7 +93,9 @@ export const csharpSyntax = syntaxOf({
   notes,
 });
 
-/** `options.Value.Topic` is also `options.Topic`: what is written as the type of options is what they hold. */
+/**
+ * `options.Value.Topic` is also `options.Topic`: what is written as the type of options is what they hold.
+ */
 function member(node: KnownNode, of: ReadExpression): Expression {
   const receiver = field(node, 'expression');
   const property = nameOf(field(node, 'name'));
@@ -103,7 +108,10 @@ function member(node: KnownNode, of: ReadExpression): Expression {
   return choiceOf([direct, memberOf(of(field(receiver, 'expression')), property, node.startIndex)]);
 }
 
-/** `nameof(OrderPaid)` is a text. It covers the whole call, so that no fix replaces the symbol by a topic name. */
+/**
+ * `nameof(OrderPaid)` is a text. It covers the whole call, so that no fix replaces the symbol by a topic
+ * name.
+ */
 function nameOfSymbol(node: KnownNode): Expression | undefined {
   const value = textAt(node, 'function') === 'nameof' ? /(\w+)\s*\)$/.exec(node.text)?.[1] : undefined;
   return value === undefined
@@ -137,8 +145,8 @@ function anonymous(node: KnownNode, of: ReadExpression): Expression {
 }
 
 /**
- * `new X(…) { Name = … }` is a construction with the properties as named arguments; a list or a dictionary is what is in
- * it; without a type there is nothing but the properties.
+ * `new X(…) { Name = … }` is a construction with the properties as named arguments; a list or a dictionary is
+ * what is in it; without a type there is nothing but the properties.
  */
 function made(node: KnownNode, type: KnownNode | undefined, of: ReadExpression): Expression | undefined {
   const initializer = field(node, 'initializer') ?? childOf(node, 'initializer_expression');
@@ -175,7 +183,10 @@ function entryAt(key: Expression, value: Expression): Entry {
 const lists = new Set(['initializer_expression', 'element_binding_expression', 'collection_expression']);
 const betweenTypeAndValue = new Set([...lists, 'argument', 'variable_declarator', 'equals_value_clause']);
 
-/** What `new("orders", 0)` makes: the type of the variable or property, or that of the elements of the list around. */
+/**
+ * What `new("orders", 0)` makes: the type of the variable or property, or that of the elements of the list
+ * around.
+ */
 function targetTypeOf(node: KnownNode): KnownNode | undefined {
   let isElement = false;
   for (let above = node.parent; above !== undefined; above = above.parent) {

@@ -1,4 +1,7 @@
-/** What declarations have in common in many languages: the forms of `forms.ts` are expressions, these are notes. */
+/**
+ * What declarations have in common in many languages: the forms of `forms.ts` are expressions, these are
+ * notes.
+ */
 import { isItself } from './callWords.ts';
 import { callOf, choiceOf, elementOf, type Given, type Note, reference } from './forms.ts';
 import type { KnownNode } from './knownNode.ts';
@@ -34,7 +37,8 @@ export function enumEntry(places: Places, name: Part, argumentsOf: Given): Note 
     const at = node.startIndex;
     const entry = textAt(node, name);
     const start = part(node, name)?.startIndex ?? at;
-    // The range ends before the identifier's last letter, so that no fix replaces the identifier by a topic name.
+    // The range ends before the identifier's last letter, so that no fix replaces the identifier by a topic
+    // name.
     const entryName: Text = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
     const value = { ...callOf(reference(owner, at), argumentsOf(node, of), at, 'new'), entryName };
     to.declare({ name: entry, ...place, type: owner, value });
@@ -56,7 +60,9 @@ export function keysAndValues(list: Expression, at: number): readonly [Expressio
   return [elementOf(methodCall(list, 'keys', [], at), at), elementOf(list, at)];
 }
 
-/** See `Parameter.argumentCount`. `isVariadic` means that the last parameter takes any number of arguments. */
+/**
+ * See `Parameter.argumentCount`. `isVariadic` means that the last parameter takes any number of arguments.
+ */
 export function argumentCountOf(
   count: number,
   optionalCount: number,

@@ -1,4 +1,7 @@
-/** Records which files and outline lookups a result was computed from, so that a cached result can be validated. */
+/**
+ * Records which files and outline lookups a result was computed from, so that a cached result can be
+ * validated.
+ */
 import type { Outlines } from './imports.ts';
 import type { Family } from './outline.ts';
 
@@ -8,7 +11,9 @@ export const fileKeyPrefix = '/';
 export const wholeProjectKey = '*';
 const maxKeys = 1_000;
 
-/** The key for the files that declare a name. The empty name stands for the files that re-export other files. */
+/**
+ * The key for the files that declare a name. The empty name stands for the files that re-export other files.
+ */
 export function outlineKey(family: Family, name: string): string {
   return `${family} ${name}`;
 }

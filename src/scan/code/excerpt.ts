@@ -1,6 +1,6 @@
 /**
- * Shortens a long Java or Scala file before it is parsed. It removes the methods and statements that cannot affect a topic name,
- * and the comments. In apache/kafka, that is two thirds of the text.
+ * Shortens a long Java or Scala file before it is parsed. It removes the methods and statements that cannot
+ * affect a topic name, and the comments. In apache/kafka, that is two thirds of the text.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import { column, rowLength, type SyntaxTree } from '../syntaxTree.ts';
@@ -27,7 +27,10 @@ export interface Excerpt {
   restore(tree: SyntaxTree): SyntaxTree;
 }
 
-/** Keeps the code that matches one of the `patterns`, and the code that it gets its values from. Returns undefined to keep all. */
+/**
+ * Keeps the code that matches one of the `patterns`, and the code that it gets its values from. Returns
+ * undefined to keep all.
+ */
 export function excerptOf(text: string, isJava: boolean, patterns: readonly RegExp[]): Excerpt | undefined {
   const layout = layoutOf(text, isJava);
   const removable = layout && removableCode(text, layout, patterns);
@@ -80,7 +83,10 @@ function removableCode(
   });
 }
 
-/** Goes backwards through a body, and keeps the statements that give a value to a variable that kept code mentions. */
+/**
+ * Goes backwards through a body, and keeps the statements that give a value to a variable that kept code
+ * mentions.
+ */
 function removableStatements(text: string, method: Method, patterns: readonly RegExp[]): readonly Range[] {
   const mentioned = new Set<string>();
   const removable: Range[] = [];
@@ -90,7 +96,8 @@ function removableStatements(text: string, method: Method, patterns: readonly Re
     const code = text.slice(statement.start, statement.end);
     const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
     const effect = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
-    // The last part of a statement that contains a lambda, or of the header of a loop, has unmatched parentheses.
+    // The last part of a statement that contains a lambda, or of the header of a loop, has unmatched
+    // parentheses.
     const isRemovable =
       effect !== null && !mentioned.has(effect[1] ?? '') && isBalanced(code) && !matchesAny(patterns, code);
     if (isRemovable) removable.push({ start: statement.start, end: statement.end - 1 });

@@ -1,6 +1,7 @@
 /**
- * Finds the topic names of a program. It collects the places where a topic belongs, from the library rules and from the sinks of
- * other files, and resolves each place to its literals. Some of those literals are in other files.
+ * Finds the topic names of a program. It collects the places where a topic belongs, from the library rules
+ * and from the sinks of other files, and resolves each place to its literals. Some of those literals are in
+ * other files.
  */
 import type { Found, Occurrence, Tentative } from '../recogniser.ts';
 import { formatPath } from './access.ts';
@@ -159,8 +160,9 @@ function sinksAt({ value, use }: Place, file: OpenFile): readonly Sink[] {
 }
 
 /**
- * Returns true for an options object, and if the object or its first member is about messages. Other objects are not followed.
- * Tools and libraries pass partitions and nodes through hundreds of classes, and following those finds hardly any topic.
+ * Returns true for an options object, and if the object or its first member is about messages. Other objects
+ * are not followed. Tools and libraries pass partitions and nodes through hundreds of classes, and following
+ * those finds hardly any topic.
  */
 function isAboutMessages(object: Instance | HandedOver): boolean {
   const holder = object.kind === 'instance' ? object.owner : `${object.to.name} ${object.to.type}`;

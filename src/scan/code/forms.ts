@@ -1,6 +1,6 @@
 /**
- * What expressions look like in a syntax tree: the entries of a language's table, which says by the types of its nodes what
- * they stand for.
+ * What expressions look like in a syntax tree: the entries of a language's table, which says by the types of
+ * its nodes what they stand for.
  *
  *     'identifier this': name,
  *     field_access: member('object', 'field'),

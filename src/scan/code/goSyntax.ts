@@ -69,7 +69,9 @@ function typed(node: KnownNode, of: ReadExpression): Expression | undefined {
   return callOf(of(type), [{ value: of(value) }], node.startIndex);
 }
 
-/** A list, a map or a struct; elements without a type of their own have that of the list's or map's elements. */
+/**
+ * A list, a map or a struct; elements without a type of their own have that of the list's or map's elements.
+ */
 function composite(
   type: KnownNode | undefined,
   body: KnownNode | undefined,
@@ -127,7 +129,10 @@ function untyped(node: KnownNode, of: ReadExpression): Expression | undefined {
   return composite(type.type === 'pointer_type' ? part(type, 0) : type, node, of);
 }
 
-/** `message.Topic = "orders"` is read as a call of what sets the field: `Topic=`; `topics["created"] = "orders"` as one of `put`. */
+/**
+ * `message.Topic = "orders"` is read as a call of what sets the field: `Topic=`;
+ * `topics["created"] = "orders"` as one of `put`.
+ */
 function setter(node: KnownNode, of: ReadExpression): Expression | undefined {
   const [left] = listOf(field(node, 'left'));
   const [right] = listOf(field(node, 'right'));
@@ -146,13 +151,18 @@ function imported(node: KnownNode, to: Notes): void {
   to.import({ module, local: local === '.' ? undefined : local });
 }
 
-/** The name of a package by its path: `github.com/segmentio/kafka-go` is `kafka`, `…/sarama/v2` is `sarama`. */
+/**
+ * The name of a package by its path: `github.com/segmentio/kafka-go` is `kafka`, `…/sarama/v2` is `sarama`.
+ */
 function packageOf(path: string): string {
   const last = path.split('/').findLast((one) => !/^v\d+$/.test(one)) ?? path;
   return last.replace(/\.v\d+$/, '').replace(/^go-|-go$/, '');
 }
 
-/** `flag.StringVar(&topic, "topic", "orders", "what it is")`: what a variable holds when nobody says otherwise. */
+/**
+ * `flag.StringVar(&topic, "topic", "orders", "what it is")`: what a variable holds when nobody says
+ * otherwise.
+ */
 function flag(node: KnownNode, to: Notes, of: ReadExpression): void {
   const function_ = textAt(field(node, 'function'), 'field');
   if (!/^String\w*VarP?$/.test(function_)) return;
@@ -254,7 +264,8 @@ function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
 function interfaceMethod(node: KnownNode, to: Notes): void {
   const owner = textAt(around(node, new Set(['type_spec'])), 'name');
   parameters(node, to);
-  // The range is the interface's own, which distinguishes its parameters from those of other methods with this name.
+  // The range is the interface's own, which distinguishes its parameters from those of other methods with
+  // this name.
   const range = extent(node.parent ?? node);
   to.declare({
     name: textAt(node, 'name'),

@@ -22,7 +22,10 @@ export function callWith(function_: KnownNode, of: ReadExpression): Call | undef
   return call.kind === 'call' ? call : undefined;
 }
 
-/** What the parameter at `index` of `count` gets; undefined where nobody can tell. A second one is the half of a pair. */
+/**
+ * What the parameter at `index` of `count` gets; undefined where nobody can tell. A second one is the half of
+ * a pair.
+ */
 export function handedOver(call: Call | undefined, index: number, count = 1): Expression | undefined {
   if (call === undefined) return undefined;
   const { callee, arguments: given, at } = call;

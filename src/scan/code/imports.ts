@@ -1,7 +1,7 @@
 /**
- * Which file of a folder a name means that is used in another: by the imports that say so, or since both are of one package.
- * Languages differ in how they write a module, hardly in what it tells: the path of a file or the name of a package, and at the
- * end of it perhaps names within.
+ * Which file of a folder a name means that is used in another: by the imports that say so, or since both are
+ * of one package. Languages differ in how they write a module, hardly in what it tells: the path of a file or
+ * the name of a package, and at the end of it perhaps names within.
  */
 import { nearestTo } from '../../naming/services.ts';
 import type { Family, Outline } from './outline.ts';
@@ -124,7 +124,10 @@ function passedOnBy(barrel: Outline): readonly (readonly string[])[] {
   });
 }
 
-/** A module by its parts. One that is told from the file's own place begins with the folder, and is marked by an empty part. */
+/**
+ * A module by its parts. One that is told from the file's own place begins with the folder, and is marked by
+ * an empty part.
+ */
 function partsOf(module: string, { path, family }: Pick<Viewpoint, 'path' | 'family'>): readonly string[] {
   const here = folderOf(path);
   switch (family) {

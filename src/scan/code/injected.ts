@@ -1,4 +1,7 @@
-/** What Spring's `@Value`, MicroProfile's `@ConfigProperty` and Micronaut's `@Property` put into a field or parameter. */
+/**
+ * What Spring's `@Value`, MicroProfile's `@ConfigProperty` and Micronaut's `@Property` put into a field or
+ * parameter.
+ */
 import { anyOf } from './declarations.ts';
 import type { KnownNode } from './knownNode.ts';
 import { childOf, named } from './nodes.ts';

@@ -113,7 +113,9 @@ function typeOf(node: KnownNode): string | undefined {
   return type === 'var' ? undefined : type;
 }
 
-/** Inlining a method for each call is expensive, so it is done only if the result can contain a topic name. */
+/**
+ * Inlining a method for each call is expensive, so it is done only if the result can contain a topic name.
+ */
 function resultOf(method_: KnownNode, of: ReadExpression): Expression {
   const hasParameters = named(field(method_, 'parameters')).length > 0;
   if (hasParameters && !textType.test(textAt(method_, 'type'))) return other;

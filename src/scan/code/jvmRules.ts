@@ -1,4 +1,6 @@
-/** Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them. */
+/**
+ * Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them.
+ */
 import { containerRules } from './containerRules.ts';
 import { afterTopicOption, inAddress, inAssignment, inConstant, inProperties } from './picks.ts';
 import type { Rule } from './rules.ts';
@@ -151,7 +153,10 @@ const springRules: readonly Rule[] = [
   { form: 'call', name: /^(?:consumeFromEmbeddedTopics|addTopics)$/, places: ['1+', '0'], library: spring },
 ];
 
-/** Spark, whose options are strings: `subscribePattern` is a regular expression. Scala makes a strategy, Java calls for one. */
+/**
+ * Spark, whose options are strings: `subscribePattern` is a regular expression. Scala makes a strategy, Java
+ * calls for one.
+ */
 const sparkRules: readonly Rule[] = [
   {
     form: 'call',
@@ -227,7 +232,8 @@ const streamsRules: readonly Rule[] = [
   { form: 'call', name: /^addSource$/, first: notOffsetReset, places: ['1+'], library: streams },
   { form: 'call', name: /^addSource$/, first: offsetReset, places: ['2+'], library: streams },
   { form: 'call', name: /^addSink$/, places: ['1'], library: streams },
-  // The topology's takes seven arguments, or eight with an extractor of timestamps; the builder's takes fewer.
+  // The topology's takes seven arguments, or eight with an extractor of timestamps; the builder's takes
+  // fewer.
   { form: 'call', name: /^addGlobalStore$/, places: ['1'], arguments: [4, 6], library: streams },
   { form: 'call', name: /^addGlobalStore$/, places: ['4'], arguments: [7, 7], library: streams },
   { form: 'call', name: /^addGlobalStore$/, places: ['5'], arguments: [8, 8], library: streams },

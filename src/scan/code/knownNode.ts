@@ -1,4 +1,7 @@
-/** A node of a syntax tree, as the syntax readers see it. Punctuation gets an object only if a reader needs it. */
+/**
+ * A node of a syntax tree, as the syntax readers see it. Punctuation gets an object only if a reader needs
+ * it.
+ */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import { column, rowLength, type SyntaxTree } from '../syntaxTree.ts';
 import type { Expression } from './program.ts';

@@ -124,7 +124,10 @@ function rootOf(expression: Expression | undefined): Expression | undefined {
   return expression?.kind === 'member' ? rootOf(expression.of) : expression;
 }
 
-/** `consumer.apply { subscribe(topics) }`, `with(consumer) { … }`: what the call is on, unless the file declares it. */
+/**
+ * `consumer.apply { subscribe(topics) }`, `with(consumer) { … }`: what the call is on, unless the file
+ * declares it.
+ */
 function implied(call: KnownNode, method: string): KnownNode | undefined {
   for (let lambda = around(call, lambdas); lambda !== undefined; lambda = around(lambda, lambdas)) {
     const receiver = receiverIn(lambda);
@@ -161,7 +164,10 @@ function argumentsOf(node: KnownNode, of: ReadExpression): readonly Argument[] {
   });
 }
 
-/** A literal, or what it is put together from; `\$` begins a placeholder of Spring's and stays as it is written. */
+/**
+ * A literal, or what it is put together from; `\$` begins a placeholder of Spring's and stays as it is
+ * written.
+ */
 function textOf(node: KnownNode, of: ReadExpression): Expression | undefined {
   const quotes = node.type === 'string_literal' ? 1 : 3;
   const start = node.startIndex + quotes;

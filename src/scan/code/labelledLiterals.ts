@@ -1,6 +1,7 @@
 /**
- * Finds literals that a program calls a topic, as in `TOPIC = "orders"` or `topic: 'orders'`, without parsing it. Other brokers
- * have topics too, so such a literal counts only if the same name is a Kafka topic elsewhere in the project.
+ * Finds literals that a program calls a topic, as in `TOPIC = "orders"` or `topic: 'orders'`, without parsing
+ * it. Other brokers have topics too, so such a literal counts only if the same name is a Kafka topic
+ * elsewhere in the project.
  */
 import type { Occurrence } from '../recogniser.ts';
 import { saysOther, usesOtherBroker } from '../text/brokers.ts';

@@ -1,4 +1,7 @@
-/** Finds the methods, statements, comments and imports of a Java or Scala file by its punctuation, without a parser. */
+/**
+ * Finds the methods, statements, comments and imports of a Java or Scala file by its punctuation, without a
+ * parser.
+ */
 import { messageWord, textType } from './callWords.ts';
 import type { Import } from './program.ts';
 
@@ -28,7 +31,10 @@ export interface Layout {
   readonly imports: readonly (Range & Import)[];
   /** The fields that methods can assign or add topic names to. */
   readonly textFields: readonly string[];
-  /** The records, classes and functions that take a text and are not among `methods`. Their code is never removed. */
+  /**
+   * The records, classes and functions that take a text and are not among `methods`. Their code is never
+   * removed.
+   */
   readonly otherCallables: readonly string[];
 }
 

@@ -43,7 +43,10 @@ function pairsOf(content: Content): Sequence {
 /** Calls that put the elements of a list together. */
 export const joins = /^(?:join|Join|joinToString|implode|mkString)$/;
 
-/** The parts of `["shop", "orders"].join(".")`, of `".".join(parts)`, and of `String.join(".", "shop", "orders")`. */
+/**
+ * The parts of `["shop", "orders"].join(".")`, of `".".join(parts)`, and of
+ * `String.join(".", "shop", "orders")`.
+ */
 export function joinedBy(
   { callee, arguments: given }: Call,
   receivers: readonly Expression[],

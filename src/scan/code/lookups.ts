@@ -1,4 +1,7 @@
-/** Values that a program takes from its surroundings, variables of the environment and settings by their keys, and their defaults. */
+/**
+ * Values that a program takes from its surroundings, variables of the environment and settings by their keys,
+ * and their defaults.
+ */
 import { fallsBack, givesDefault } from './callWords.ts';
 import {
   type Argument,
@@ -24,7 +27,9 @@ export function settingsOf(call: Call, resolve: Resolve): readonly Text[] {
   return resolve(key.value).flatMap((one) => (one.kind === 'text' ? [settingAt(one.value)] : []));
 }
 
-/** `getenv("X", "orders")`, `Environment.get("X").orElse("orders")`: the text that holds when nothing is set. */
+/**
+ * `getenv("X", "orders")`, `Environment.get("X").orElse("orders")`: the text that holds when nothing is set.
+ */
 export function defaultOf({ callee, arguments: given }: Call, resolve: Resolve): readonly Expression[] {
   const name = lastName(callee) ?? '';
   const isDefault = givesDefault.test(name);
@@ -36,7 +41,10 @@ export function defaultOf({ callee, arguments: given }: Call, resolve: Resolve):
   return last === undefined || (!isDefault && !saysKey(positional, resolve)) ? [] : resolve(last.value);
 }
 
-/** Whether what stands before the last argument is a key: a text or a constant, unlike `propertyOf(block, "topic")`. */
+/**
+ * Whether what stands before the last argument is a key: a text or a constant, unlike
+ * `propertyOf(block, "topic")`.
+ */
 function saysKey(given: readonly Argument[], resolve: Resolve): boolean {
   const key = given.at(-2)?.value;
   if (key === undefined) return false;

@@ -1,4 +1,7 @@
-/** Mappings that calls make: `Map.of("orders", 3)`, `mapOf("orders" to 3)`, `new Map([["orders", 3]])`, `topics.put("orders", 3)`. */
+/**
+ * Mappings that calls make: `Map.of("orders", 3)`, `mapOf("orders" to 3)`, `new Map([["orders", 3]])`,
+ * `topics.put("orders", 3)`.
+ */
 import { adds, putsIn } from './callWords.ts';
 import { pair, sequence } from './lists.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * The declarations of one name in a file: which of them are meant in a place, and which belong to a class. The same question
- * gets the same list, so that what is found out of a list can be remembered by it.
+ * The declarations of one name in a file: which of them are meant in a place, and which belong to a class.
+ * The same question gets the same list, so that what is found out of a list can be remembered by it.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Declaration } from './program.ts';
@@ -10,7 +10,10 @@ type Declarations = readonly Declaration[];
 type DeclarationScope = Scope<Declaration>;
 
 const none: Declarations = [];
-/** Above this number of assignments, a use gets only the last assignment before it, if that one has certainly run. */
+/**
+ * Above this number of assignments, a use gets only the last assignment before it, if that one has certainly
+ * run.
+ */
 const maxMergedAssignments = 16;
 
 export class Namesakes {
@@ -39,7 +42,10 @@ export class Namesakes {
     }
   }
 
-  /** What a function gives a field, or a variable around it, is known wherever that is: `init { topic = "orders" }`. */
+  /**
+   * What a function gives a field, or a variable around it, is known wherever that is:
+   * `init { topic = "orders" }`.
+   */
   #atHome(assignment: Declaration): Declaration {
     if (this.#declared.hasWithin(assignment)) return assignment;
     const home = this.#declared.around(assignment.from, assignment.to);
@@ -87,7 +93,10 @@ export class Namesakes {
   }
 }
 
-/** The declarations of the scope and of those around it. Returns the scope's own list if there is no outer scope. */
+/**
+ * The declarations of the scope and of those around it. Returns the scope's own list if there is no outer
+ * scope.
+ */
 function outwards(scope: DeclarationScope): Declarations {
   if (scope.outer === undefined) return scope.own;
   const lists: Declarations[] = [];

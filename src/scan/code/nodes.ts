@@ -1,4 +1,7 @@
-/** Ways through a syntax tree that every language's reader takes. Each may be asked of a node that is not there. */
+/**
+ * Ways through a syntax tree that every language's reader takes. Each may be asked of a node that is not
+ * there.
+ */
 import type { KnownNode } from './knownNode.ts';
 
 type Maybe = KnownNode | undefined;

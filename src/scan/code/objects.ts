@@ -1,6 +1,7 @@
 /**
- * Reads members of values that are not literals: a parameter, an object of another file, any instance of a class, or a section
- * of the configuration. Where the result is not known here, it remembers the access path for the code that supplies the object.
+ * Reads members of values that are not literals: a parameter, an object of another file, any instance of a
+ * class, or a section of the configuration. Where the result is not known here, it remembers the access path
+ * for the code that supplies the object.
  */
 import { extendPath, propertyKey } from './access.ts';
 import { isGetter, keepsList, looksUp, passesOn, unwraps } from './callWords.ts';
@@ -63,7 +64,9 @@ export class Objects {
     }
   }
 
-  /** `event.topic()`, where `event` was created by `new OrderCreated(…)` and another file declares that class. */
+  /**
+   * `event.topic()`, where `event` was created by `new OrderCreated(…)` and another file declares that class.
+   */
   #readConstructed(creation: Call, read: MemberRead): Found {
     const { member, call } = read;
     // The object gets its values later, or from a framework.
@@ -99,7 +102,10 @@ export class Objects {
     return hasArguments(read) && kind !== 'abstract' ? declared : [...declared, ...stored];
   }
 
-  /** A repository's inherited `findAll()` returns instances of its type argument, as in `JpaRepository<Outbox, Long>`. */
+  /**
+   * A repository's inherited `findAll()` returns instances of its type argument, as in
+   * `JpaRepository<Outbox, Long>`.
+   */
   #readInherited(instance: Instance, read: MemberRead, depth: number): Found {
     const { path, owner } = instance;
     const inHeader = (part: keyof ClassHeader): readonly Instance[] =>
@@ -164,7 +170,10 @@ function hasArguments({ call }: MemberRead): boolean {
   return call !== undefined && call.arguments.length > 0;
 }
 
-/** Whether the call returns its receiver, as far as topic names are concerned: `topic.trim()`, `rows.stream()`. */
+/**
+ * Whether the call returns its receiver, as far as topic names are concerned: `topic.trim()`,
+ * `rows.stream()`.
+ */
 function keepsValue({ member: { name }, call }: MemberRead): boolean {
   if (call === undefined) return false;
   return unwraps.test(name) || keepsList.test(name) || (passesOn.test(name) && !isGetter.test(name));

@@ -1,12 +1,15 @@
 /**
- * What a program may declare for other files, read off its lines: a folder has thousands of programs, and hardly any must be
- * parsed to find the one that holds a constant. It may name too much, never too little of what stands at the top of a file.
+ * What a program may declare for other files, read off its lines: a folder has thousands of programs, and
+ * hardly any must be parsed to find the one that holds a constant. It may name too much, never too little of
+ * what stands at the top of a file.
  */
 
 export interface Outline {
   /** Relative to the folder, with `/`. */
   readonly path: string;
-  /** The parts of that path as an import has them: without the ending, or the name of a folder's main file. */
+  /**
+   * The parts of that path as an import has them: without the ending, or the name of a folder's main file.
+   */
   readonly module: readonly string[];
   readonly family: Family;
   /** As the file writes it: `demo.shop`, `Demo\Shop`. */
@@ -100,7 +103,8 @@ export function classHeadersIn(text: string): ReadonlyMap<string, ClassHeader> {
   const headers = new Map<string, ClassHeader>();
   const typesIn = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
   for (const [, name = '', written = ''] of text.matchAll(classHeaders)) {
-    // Parentheses hold the parameters of a constructor. Only in Python, where nothing follows them, they hold the supertypes.
+    // Parentheses hold the parameters of a constructor. Only in Python, where nothing follows them, they hold
+    // the supertypes.
     const [header = ''] = written.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
     const supertypes = typesIn(header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''));
     const typeArguments = typesIn(header).filter((type) => !supertypes.includes(type));

@@ -1,4 +1,7 @@
-/** The rest of the project as one file sees it: which file declares a name that this file uses, and what its value is there. */
+/**
+ * The rest of the project as one file sees it: which file declares a name that this file uses, and what its
+ * value is there.
+ */
 import { isItself } from './callWords.ts';
 import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
 import { Dependencies } from './dependencies.ts';
@@ -38,7 +41,10 @@ export class Outside {
     return this.#file.view.path;
   }
 
-  /** Everything that was looked up through this object, directly or not. A result is valid until one of these changes. */
+  /**
+   * Everything that was looked up through this object, directly or not. A result is valid until one of these
+   * changes.
+   */
   get dependencies(): ReadonlySet<string> {
     return this.#dependencies.keys;
   }
@@ -72,7 +78,10 @@ export class Outside {
     return result;
   }
 
-  /** Replaces each argument by the literals that it may be, because names of this file mean nothing in another one. */
+  /**
+   * Replaces each argument by the literals that it may be, because names of this file mean nothing in another
+   * one.
+   */
   exportArguments(path: string, { callee, arguments: given }: Call, textsOf: TextsOf): readonly Argument[] {
     const name = lastName(callee) ?? '';
     // Resolving an argument may open many more files.
@@ -88,7 +97,10 @@ export class Outside {
     }));
   }
 
-  /** The files that declare a name which this file does not declare. `next` follows it, as `ORDERS` in `Topics.ORDERS`. */
+  /**
+   * The files that declare a name which this file does not declare. `next` follows it, as `ORDERS` in
+   * `Topics.ORDERS`.
+   */
   meantBy(name: string, next?: string): readonly Meant[] {
     const key = `${name}.${next ?? ''}`;
     const known = this.#meant.get(key) ?? meantBy(name, next, this.#file.view, this.#outlines);
@@ -144,7 +156,10 @@ function nextOf(expression: Expression): string | undefined {
   return next;
 }
 
-/** Replaces the first name of a chain by its `names` in another file. Returns undefined if the chain is only that file's module. */
+/**
+ * Replaces the first name of a chain by its `names` in another file. Returns undefined if the chain is only
+ * that file's module.
+ */
 function translate(
   expression: Expression,
   names: readonly string[],

@@ -1,4 +1,7 @@
-/** Where PHP programs name topics: php-rdkafka, longlang/phpkafka, kafka-php, Laravel Kafka, Enqueue, and others. */
+/**
+ * Where PHP programs name topics: php-rdkafka, longlang/phpkafka, kafka-php, Laravel Kafka, Enqueue, and
+ * others.
+ */
 import type { Rule } from './rules.ts';
 
 export const phpLibraries = /kafka/i;

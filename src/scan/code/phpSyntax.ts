@@ -1,4 +1,7 @@
-/** How PHP is read: its nodes as the expressions and declarations of `program.ts`. Variables go by their names without `$`. */
+/**
+ * How PHP is read: its nodes as the expressions and declarations of `program.ts`. Variables go by their names
+ * without `$`.
+ */
 import { isItself } from './callWords.ts';
 import { anyOf, keysAndValues, returned, written } from './declarations.ts';
 import {

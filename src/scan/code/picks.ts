@@ -1,4 +1,6 @@
-/** Names that are only a part of what a call is given: of an address, of JSON, of a command. See `Rule.pick`. */
+/**
+ * Names that are only a part of what a call is given: of an address, of JSON, of a command. See `Rule.pick`.
+ */
 import { isTuning } from '../text/topicKeys.ts';
 import { type Expression, said, type Text } from './program.ts';
 import type { Values } from './values.ts';

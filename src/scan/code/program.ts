@@ -1,6 +1,7 @@
 /**
- * A program as far as topic names need it, the same for every language: what is called, what is declared, what is
- * imported. A language's `…Syntax.ts` reads it out of a syntax tree; nothing here knows a language or a library.
+ * A program as far as topic names need it, the same for every language: what is called, what is declared,
+ * what is imported. A language's `…Syntax.ts` reads it out of a syntax tree; nothing here knows a language or
+ * a library.
  */
 
 export type Expression =
@@ -38,7 +39,10 @@ export interface Elsewhere {
   readonly by: Expression;
 }
 
-/** A name: of a variable, a constant, a parameter, a class. `at` is where it is said, which decides what it means. */
+/**
+ * A name: of a variable, a constant, a parameter, a class. `at` is where it is said, which decides what it
+ * means.
+ */
 export interface Reference {
   readonly kind: 'reference';
   readonly name: string;
@@ -121,7 +125,10 @@ export interface Access {
   readonly isCall: boolean;
 }
 
-/** A value of another file that is resolved only when it is read, such as an enum entry or the entry of a mapping. */
+/**
+ * A value of another file that is resolved only when it is read, such as an enum entry or the entry of a
+ * mapping.
+ */
 export interface Foreign {
   readonly kind: 'foreign';
   readonly path: string;
@@ -129,7 +136,10 @@ export interface Foreign {
   readonly by: Expression;
 }
 
-/** Any instance of one of the project's classes, such as a row from a database, or a member of such an instance. */
+/**
+ * Any instance of one of the project's classes, such as a row from a database, or a member of such an
+ * instance.
+ */
 export interface Instance {
   readonly kind: 'instance';
   /** The file that declares the class. */
@@ -174,7 +184,10 @@ export interface Declaration {
   readonly isAssignment?: true | undefined;
   /** The offset at which the declaring node ends. `readProgram` sets it. */
   readonly end?: number;
-  /** The offset at which the block around an assignment ends. The assignment has run in all code from `end` to there. */
+  /**
+   * The offset at which the block around an assignment ends. The assignment has run in all code from `end` to
+   * there.
+   */
   readonly blockEnd?: number | undefined;
 }
 
@@ -186,7 +199,10 @@ export interface Parameter {
   readonly argumentCount?: readonly [min: number, max: number] | undefined;
 }
 
-/** `import x as local from module`; `module` is the whole path of what is imported where a language has only that. */
+/**
+ * `import x as local from module`; `module` is the whole path of what is imported where a language has only
+ * that.
+ */
 export interface Import {
   readonly module: string;
   /** The name by which the file knows it; undefined for a wildcard. */
@@ -196,7 +212,10 @@ export interface Import {
 export interface Program {
   /** The source, for the few facts that a pattern finds in all languages alike. */
   readonly text: string;
-  /** Where the file says that its declarations belong: `demo.shop` in Java; in Go only the last part of the path. */
+  /**
+   * Where the file says that its declarations belong: `demo.shop` in Java; in Go only the last part of the
+   * path.
+   */
   readonly package?: string | undefined;
   readonly imports: readonly Import[];
   readonly declarations: ReadonlyMap<string, readonly Declaration[]>;
@@ -208,7 +227,9 @@ export interface Program {
   readonly inStatements?: readonly Text[];
 }
 
-/** `of.name(…)`, where a text means such a call and spells it otherwise: `topics[kind] = "orders"` is a `put`. */
+/**
+ * `of.name(…)`, where a text means such a call and spells it otherwise: `topics[kind] = "orders"` is a `put`.
+ */
 export function methodCall(of: Expression, name: string, given: readonly Expression[], at: number): Call {
   const callee: Expression = { kind: 'member', of, name, at };
   return { kind: 'call', form: 'call', callee, arguments: given.map((value) => ({ value })), at };
@@ -231,7 +252,10 @@ export function said(expression: Expression): string {
   return expression.kind === 'member' ? `${said(expression.of)}.${expression.name}` : '';
 }
 
-/** `com.shop.Topics<String>` → `Topics`; `[]kafka.Message` → `Message`; `Mock<Foo>` → `Foo`; `Option<Foo>` stays `Option`. */
+/**
+ * `com.shop.Topics<String>` → `Topics`; `[]kafka.Message` → `Message`; `Mock<Foo>` → `Foo`; `Option<Foo>`
+ * stays `Option`.
+ */
 export function simpleType(type: string): string {
   const held = /^(?:[\w.]*\.)?(?:Mock|Mocked|Lazy)<(.+)>$/s.exec(type)?.[1];
   if (held !== undefined) return simpleType(held);

@@ -30,7 +30,9 @@ export function classesOf(file: OpenFile, expression: Expression, depth = 0): re
   });
 }
 
-/** The written types of a field that a class in another file declares: `ClientKafka` for `this.link.client`. */
+/**
+ * The written types of a field that a class in another file declares: `ClientKafka` for `this.link.client`.
+ */
 export function fieldTypesOf(file: OpenFile, expression: Expression): readonly string[] {
   const { outside } = file;
   return objectsOf(file, expression).flatMap((value) => {
@@ -43,7 +45,10 @@ export function fieldTypesOf(file: OpenFile, expression: Expression): readonly s
   });
 }
 
-/** Whether a class of the project has a method that looks like a library's, but whose first argument is not the topic: `send(key, note)`. */
+/**
+ * Whether a class of the project has a method that looks like a library's, but whose first argument is not
+ * the topic: `send(key, note)`.
+ */
 export function takesPayloadFirst({ outside }: OpenFile, type: string, method: string): boolean {
   return outside.instancesOf(type).some(({ path, owner }) =>
     outside.inspect(path, ({ scopes }) => {
@@ -57,7 +62,10 @@ export function takesPayloadFirst({ outside }: OpenFile, type: string, method: s
   );
 }
 
-/** Like `Values.resolve`, but it uses written types and skips chains of calls. Resolving those would open many files. */
+/**
+ * Like `Values.resolve`, but it uses written types and skips chains of calls. Resolving those would open many
+ * files.
+ */
 function objectsOf({ scopes, values, outside }: OpenFile, expression: Expression): readonly Expression[] {
   const declared = scopes.declared(expression);
   const types = declared.flatMap(({ type }) => type || []);

@@ -1,4 +1,7 @@
-/** Where Python programs name topics: the Kafka clients of PyPI, Faust, FastStream, Quix, and the big data tools. */
+/**
+ * Where Python programs name topics: the Kafka clients of PyPI, Faust, FastStream, Quix, and the big data
+ * tools.
+ */
 import { containerRules } from './containerRules.ts';
 import { ifHelpMentionsKafka, inAssignment } from './picks.ts';
 import type { Rule } from './rules.ts';
@@ -6,7 +9,9 @@ import type { Rule } from './rules.ts';
 /** `from x import y` is the module `x.y`. */
 export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confluent\b|^redpanda/i;
 
-/** Every module but those of other brokers and of the network: nothing tells the program's own from the rest. */
+/**
+ * Every module but those of other brokers and of the network: nothing tells the program's own from the rest.
+ */
 export const pythonNeutral =
   /^(?!(?:pika|aio_pika|aiormq|amqp|aioamqp|kombu|celery|paho|aiomqtt|asyncio_mqtt|gmqtt|amqtt|hbmqtt|pulsar|nats|stan|redis|aioredis|google|boto3|botocore|aioboto3|aiobotocore|azure|stomp|proton|zmq|gnsq|nsq|rq|dramatiq|requests|httpx|aiohttp|websockets?|socketio|socket|smtplib|faststream\.(?:rabbit|nats|redis|mqtt))\b)/;
 

@@ -17,7 +17,9 @@ import { namesInStatements } from './statements.ts';
 
 /** How a language's nodes are read. Both functions are asked for every node; most mean nothing to them. */
 export interface Syntax {
-  /** What a node stands for as an expression, undefined for nodes that are none; `of` reads the nodes below. */
+  /**
+   * What a node stands for as an expression, undefined for nodes that are none; `of` reads the nodes below.
+   */
   readonly expression: (node: KnownNode, of: ReadExpression) => Expression | undefined;
   /** Tells `notes` what the node declares or imports. */
   readonly note: (node: KnownNode, notes: Notes, of: ReadExpression) => void;
@@ -34,7 +36,9 @@ export interface Notes {
   readonly package: (name: string) => void;
 }
 
-/** Deeper nesting than this is a machine's text, not a program's: it is not read, so that no stack overflows. */
+/**
+ * Deeper nesting than this is a machine's text, not a program's: it is not read, so that no stack overflows.
+ */
 const deepestExpression = 150;
 
 export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Program {

@@ -1,4 +1,7 @@
-/** What a program does with the topics it names: it writes to them or reads them, as far as the call's name tells. */
+/**
+ * What a program does with the topics it names: it writes to them or reads them, as far as the call's name
+ * tells.
+ */
 import type { Role } from '../recogniser.ts';
 import { type Call, lastName, type Mapping, simpleType } from './program.ts';
 

@@ -1,4 +1,7 @@
-/** Where Ruby programs name topics: ruby-kafka, rdkafka, WaterDrop, Karafka, Racecar, DeliveryBoy, Phobos, Deimos. */
+/**
+ * Where Ruby programs name topics: ruby-kafka, rdkafka, WaterDrop, Karafka, Racecar, DeliveryBoy, Phobos,
+ * Deimos.
+ */
 import type { Rule } from './rules.ts';
 
 /** Modules are constants here: a program says `Karafka` where another imports it. */

@@ -1,10 +1,13 @@
 /**
- * Finds out from a text alone which rules can apply to it. Searching a text costs a hundredth of parsing it, and in a repository
- * of Kafka tools every file mentions Kafka, but few name a topic.
+ * Finds out from a text alone which rules can apply to it. Searching a text costs a hundredth of parsing it,
+ * and in a repository of Kafka tools every file mentions Kafka, but few name a topic.
  */
 import type { Rule } from './rules.ts';
 
-/** Follows the name in a call: arguments, type arguments, a block or a text. `as` follows an import that gets another name. */
+/**
+ * Follows the name in a call: arguments, type arguments, a block or a text. `as` follows an import that gets
+ * another name.
+ */
 const afterCalledName = String.raw`\s*(?:\((?!\s*\))|[{<'":\[!?]|as\b)`;
 
 interface RuleGroup {

@@ -1,6 +1,7 @@
 /**
- * The tables of libraries, as data, and how they are held against a program: which calls, constructions, annotations
- * and structs take a topic name, and where in them. What a name stands for is `values.ts`'s matter.
+ * The tables of libraries, as data, and how they are held against a program: which calls, constructions,
+ * annotations and structs take a topic name, and where in them. What a name stands for is `values.ts`'s
+ * matter.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -38,7 +39,10 @@ export interface Use extends Purpose {
   readonly at: number;
   /** The sink that the call passes the topic to. See `sinkId`. */
   readonly supplies?: string;
-  /** `nameOnly` uses are not on the map. `fallback` uses are on it only if the topic has no other use with the same role. */
+  /**
+   * `nameOnly` uses are not on the map. `fallback` uses are on it only if the topic has no other use with the
+   * same role.
+   */
   readonly certainty?: 'fallback' | 'nameOnly' | undefined;
 }
 
@@ -59,22 +63,29 @@ export interface Rule {
   /** The name of what is called, made or annotated, without what it is a member of; the type of a struct. */
   readonly name: RegExp;
   /**
-   * What it is called on: its type, or its own name where the file does not tell the type. A rule without it takes any
-   * receiver, and none.
+   * What it is called on: its type, or its own name where the file does not tell the type. A rule without it
+   * takes any receiver, and none.
    */
   readonly on?: RegExp;
   /** With `on`: also without a receiver, as inside a class of the library's. */
   readonly bare?: true;
   /**
-   * Where topics stand: `0` an argument, `1+` that and all after it, `topic` a named argument or a key of a mapping
-   * among the arguments; then `.key` in what stands there, `.*` every value of it, `.@keys` its keys. Lists are looked into.
+   * Where topics stand: `0` an argument, `1+` that and all after it, `topic` a named argument or a key of a
+   * mapping among the arguments; then `.key` in what stands there, `.*` every value of it, `.@keys` its keys.
+   * Lists are looked into.
    */
   readonly places: readonly string[];
   /** Only in files that import a module which matches. */
   readonly library?: RegExp;
-  /** The mapping with the topic must have another key like this: what tells a Kafka record from another broker's. */
+  /**
+   * The mapping with the topic must have another key like this: what tells a Kafka record from another
+   * broker's.
+   */
   readonly beside?: RegExp;
-  /** What the first argument must say, as a literal or as a constant: `ConfigResource(RESOURCE_TOPIC, "orders")`. */
+  /**
+   * What the first argument must say, as a literal or as a constant:
+   * `ConfigResource(RESOURCE_TOPIC, "orders")`.
+   */
   readonly first?: RegExp;
   /** Not where an argument is such a constant: `Transport.RMQ`. */
   readonly unless?: RegExp;
@@ -82,11 +93,17 @@ export interface Rule {
   readonly arguments?: readonly [least: number, most: number];
   /** Texts hold several names with this between them. */
   readonly separator?: string;
-  /** All that it is called on, each call with its first argument: `TableDescriptor.forConnector(kafka).format(json)`. */
+  /**
+   * All that it is called on, each call with its first argument:
+   * `TableDescriptor.forConnector(kafka).format(json)`.
+   */
   readonly chain?: RegExp;
   /** Takes the names out of what stands in the places. */
   readonly pick?: Picker;
-  /** The call itself says Kafka: it holds in a library for many brokers, and in a file that imports none of Kafka's. */
+  /**
+   * The call itself says Kafka: it holds in a library for many brokers, and in a file that imports none of
+   * Kafka's.
+   */
   readonly saysKafka?: true;
   /** For a common name: what else a file must say to be worth parsing. */
   readonly hint?: RegExp;
@@ -98,16 +115,19 @@ export interface Rule {
 /** What there is to say of a language beside its syntax. */
 export interface Dialect {
   readonly rules: readonly Rule[];
-  /** Modules of Kafka libraries: a file that imports none of them holds no names, but see `Rule.saysKafka`. */
+  /**
+   * Modules of Kafka libraries: a file that imports none of them holds no names, but see `Rule.saysKafka`.
+   */
   readonly libraries: RegExp;
   /**
-   * Modules that open no file, and yet are not foreign where they meet Kafka's: the program's own, and those that serve
-   * several brokers.
+   * Modules that open no file, and yet are not foreign where they meet Kafka's: the program's own, and those
+   * that serve several brokers.
    */
   readonly neutral?: RegExp;
   /**
-   * Modules by which one file of a project tells the broker of all: NestJS's handlers say nothing of Kafka, `main.ts` does.
-   * `said` is how it says so, `gate` what the files hold that it speaks for. A project that also says `others` has several brokers, and nobody can tell which is meant.
+   * Modules by which one file of a project tells the broker of all: NestJS's handlers say nothing of Kafka,
+   * `main.ts` does. `said` is how it says so, `gate` what the files hold that it speaks for. A project that
+   * also says `others` has several brokers, and nobody can tell which is meant.
    */
   readonly projectWide?: {
     readonly module: RegExp;
@@ -115,7 +135,10 @@ export interface Dialect {
     readonly gate: RegExp;
     readonly others: RegExp;
   };
-  /** The language's libraries take named arguments, but no objects of options. Other arguments need not be resolved then. */
+  /**
+   * The language's libraries take named arguments, but no objects of options. Other arguments need not be
+   * resolved then.
+   */
   readonly hasNoOptionObjects?: boolean;
   /** The types of clients that other files may reach through a field. See `ClientField`. */
   readonly clientTypes?: RegExp;
@@ -289,7 +312,9 @@ function hasKey(entries: readonly Entry[], like: RegExp): boolean {
   return entries.some(({ key }) => like.test(key));
 }
 
-/** Modules of the program itself, which may pass on what a library has: `./kafka`, `../messaging/producer`. */
+/**
+ * Modules of the program itself, which may pass on what a library has: `./kafka`, `../messaging/producer`.
+ */
 const own = /^(?!@[a-z])(?:[.@~#/]|src\/|app[/.]|lib\/)/;
 
 const saysNothing =

@@ -1,4 +1,7 @@
-/** What Rust declares and imports, as the declarations of `program.ts`. `self` and `Self` go by the name of their type. */
+/**
+ * What Rust declares and imports, as the declarations of `program.ts`. `self` and `Self` go by the name of
+ * their type.
+ */
 import { assignment, returned } from './declarations.ts';
 import { callOf, choiceOf, elementOf, memberOf, type Note, reference, type Table } from './forms.ts';
 import { callWith, handedOver } from './handedOver.ts';

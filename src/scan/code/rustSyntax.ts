@@ -1,4 +1,7 @@
-/** How Rust is read: its nodes as the expressions of `program.ts`. What it declares is `rustDeclarations.ts`' matter. */
+/**
+ * How Rust is read: its nodes as the expressions of `program.ts`. What it declares is `rustDeclarations.ts`'
+ * matter.
+ */
 import {
   arms,
   binary,

@@ -1,6 +1,7 @@
 /**
- * Expressions in macros. What stands in `vec![…]` or `select! { … }` is tokens to Rust's grammar: here they are read
- * from their end, which tells calls, paths and lists apart. A `token_tree` is a group in brackets with all between them.
+ * Expressions in macros. What stands in `vec![…]` or `select! { … }` is tokens to Rust's grammar: here they
+ * are read from their end, which tells calls, paths and lists apart. A `token_tree` is a group in brackets
+ * with all between them.
  */
 import { callOf, memberOf, reference } from './forms.ts';
 import type { KnownNode } from './knownNode.ts';
@@ -92,7 +93,10 @@ function struct(type: string, body: KnownNode, of: ReadExpression): Expression {
   return { kind: 'mapping', type, entries, at: body.startIndex };
 }
 
-/** What stands between the commas of a group; with a name where one is written, as in `format!` and in structs. */
+/**
+ * What stands between the commas of a group; with a name where one is written, as in `format!` and in
+ * structs.
+ */
 function argumentsIn(group_: KnownNode, of: ReadExpression): readonly Argument[] {
   const tokens = group_.children;
   const given: Argument[] = [];

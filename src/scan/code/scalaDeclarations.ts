@@ -134,7 +134,10 @@ function parameters(
     });
 }
 
-/** `case object Orders extends Topic("orders")`, `case Orders extends Topic("orders")`: made by the class that they extend. */
+/**
+ * `case object Orders extends Topic("orders")`, `case Orders extends Topic("orders")`: made by the class that
+ * they extend.
+ */
 function entry(node: KnownNode, to: Notes, of: ReadExpression): void {
   const value = written(node, 'extend', of);
   const place = places.scopeOf(node);
@@ -142,7 +145,9 @@ function entry(node: KnownNode, to: Notes, of: ReadExpression): void {
   if (value !== undefined) to.declare({ name: textAt(node, 'name'), ...place, type, value });
 }
 
-/** What the call that the function is given to hands over. In curly brackets, all that follows is its body. */
+/**
+ * What the call that the function is given to hands over. In curly brackets, all that follows is its body.
+ */
 function lambda(node: KnownNode, to: Notes, of: ReadExpression): void {
   const home = node.parent?.type === 'block' ? node.parent : node;
   const first = field(node, 'parameters') ?? field(node, 'lambda_start');

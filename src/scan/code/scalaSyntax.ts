@@ -1,4 +1,7 @@
-/** How Scala is read: its nodes as the expressions of `program.ts`. What it declares is `scalaDeclarations.ts`' matter. */
+/**
+ * How Scala is read: its nodes as the expressions of `program.ts`. What it declares is
+ * `scalaDeclarations.ts`' matter.
+ */
 import {
   annotation,
   arms,
@@ -74,7 +77,10 @@ function spoken(node: KnownNode, of: ReadExpression): Expression {
   return methodCall(left, textAt(node, 'operator'), [right], node.startIndex);
 }
 
-/** The grammar has nodes for the gaps in a text, `$kind` and `${kind.name}`, and none for what stands between them. */
+/**
+ * The grammar has nodes for the gaps in a text, `$kind` and `${kind.name}`, and none for what stands between
+ * them.
+ */
 function text(node: KnownNode, of: ReadExpression): Expression | undefined {
   if (childOf(node, 'escape_sequence') !== undefined) return undefined;
   const quotes = node.text.startsWith('"""') ? 3 : 1;
@@ -92,7 +98,10 @@ function text(node: KnownNode, of: ReadExpression): Expression | undefined {
   return { kind: 'joined', parts };
 }
 
-/** Methods that are called without brackets, where they tell something of a name; the first ones give back the same. */
+/**
+ * Methods that are called without brackets, where they tell something of a name; the first ones give back the
+ * same.
+ */
 const givesSame =
   /^(?:as(?:Java|Scala)\w*|to(?:Seq|Vector|IndexedSeq|Iterable|Buffer|Map|Nel|NonEmpty\w*|Chunk)|iterator|get|some|pure)$/;
 const isMethod =

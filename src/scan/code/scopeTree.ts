@@ -1,6 +1,6 @@
 /**
- * What is known where. Scopes lie in each other or apart, so those around a place are found by halving and by climbing,
- * however many functions have a variable of the same name.
+ * What is known where. Scopes lie in each other or apart, so those around a place are found by halving and by
+ * climbing, however many functions have a variable of the same name.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
@@ -45,7 +45,8 @@ export class ScopeTree<T extends Range> {
   /** Whether some scope lies in the range, or is the same. */
   hasWithin({ from, to }: Range): boolean {
     const last = this.#scopes[this.#countUpTo(to - 1) - 1];
-    // Scopes lie in each other or apart: of those that begin before the end, the last one is in the range if any is.
+    // Scopes lie in each other or apart: of those that begin before the end, the last one is in the range if
+    // any is.
     return last !== undefined && last.from >= from && last.to <= to;
   }
 

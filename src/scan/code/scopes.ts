@@ -92,7 +92,9 @@ export class Scopes {
     return more.length === 0 ? members : [...members, ...more.flatMap((one) => named.membersOf(one))];
   }
 
-  /** For an abstract member of `this`: the members of that name, which are in the classes made of this one. */
+  /**
+   * For an abstract member of `this`: the members of that name, which are in the classes made of this one.
+   */
   namesakesOf({ of, name }: Member): readonly Declaration[] {
     return isItself.test(lastName(of) ?? '') ? (this.#named(name)?.members ?? none) : none;
   }
@@ -135,7 +137,10 @@ export class Scopes {
     return byKey.get(key) ?? none;
   }
 
-  /** Whether the file has functions with this name, and none of them returns a value that its arguments could change. */
+  /**
+   * Whether the file has functions with this name, and none of them returns a value that its arguments could
+   * change.
+   */
   ignoresArguments(name: string): boolean {
     const functions = this.#declarations.get(name)?.filter(({ isFunction }) => isFunction === true) ?? none;
     return (
@@ -240,7 +245,9 @@ export class Scopes {
     return scopes.around(from, to) !== undefined;
   }
 
-  /** The class whose method takes the parameter; null for a function of no class, undefined for a constructor. */
+  /**
+   * The class whose method takes the parameter; null for a function of no class, undefined for a constructor.
+   */
   homeOf(declaration: Declaration): string | null | undefined {
     const home = this.#named(declaration.parameter?.of ?? '')?.functionAround(declaration);
     return home === undefined ? undefined : (home.owner ?? null);
@@ -282,7 +289,10 @@ export class Scopes {
   }
 }
 
-/** The name of what is called, and of what a chain of calls begins with: `new Bus().on(…)` and `Bus.create()` are a `Bus`. */
+/**
+ * The name of what is called, and of what a chain of calls begins with: `new Bus().on(…)` and `Bus.create()`
+ * are a `Bus`.
+ */
 function makersOf(call: Call): readonly string[] {
   const names: string[] = [];
   let one: Expression = call;

@@ -1,6 +1,7 @@
 /**
- * Objects that a framework fills from the configuration: Spring's `@ConfigurationProperties`, .NET options, Go structs and
- * Python settings. A member of such an object is a setting, and the members on the way to it spell the setting's key.
+ * Objects that a framework fills from the configuration: Spring's `@ConfigurationProperties`, .NET options,
+ * Go structs and Python settings. A member of such an object is a setting, and the members on the way to it
+ * spell the setting's key.
  */
 import { settingAt } from './lookups.ts';
 import {
@@ -13,7 +14,10 @@ import {
 } from './program.ts';
 import type { Scopes } from './scopes.ts';
 
-/** Starts a key whose section is unknown: `*Producer.topic` ends in `topic`, preferably in a section named like `Producer`. */
+/**
+ * Starts a key whose section is unknown: `*Producer.topic` ends in `topic`, preferably in a section named
+ * like `Producer`.
+ */
 export const unknownPrefix = '*';
 
 /** The key of the topic that the service declares in a `NewTopic` bean. */
@@ -24,7 +28,10 @@ const settingsVariable = /^_?(?:cfg|conf|config|settings)$|[a-z_](?:Config|Setti
 /** These types hold any key. Their keys are arguments of calls, not members. */
 const keyValueStore = /^(?:Properties|I?Configuration)$/;
 
-/** The section that a field, parameter or variable stands for, if any. `values` are those that the file gives it. */
+/**
+ * The section that a field, parameter or variable stands for, if any. `values` are those that the file gives
+ * it.
+ */
 export function sectionOfDeclaration(
   { name, owner, type, parameter, isFunction }: Declaration,
   scopes: Scopes,

@@ -8,7 +8,9 @@ import type { Declaration, Expression, Program, Text } from './program.ts';
 const otherPurpose =
   /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
 
-/** `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name distinguishes groups of the same name. */
+/**
+ * `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name distinguishes groups of the same name.
+ */
 const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)?(?: \d+)?$/i;
 
 interface Constant {
@@ -40,7 +42,9 @@ export function siblingConstants(
   });
 }
 
-/** Groups constants by their class or object. Each constructor argument of enum entries is a group of its own. */
+/**
+ * Groups constants by their class or object. Each constructor argument of enum entries is a group of its own.
+ */
 function groupConstants(declarations: readonly Declaration[]): ReadonlyMap<string, readonly Constant[]> {
   const groups = new Map<string, Constant[]>();
   const add = (group: string, name: string, value: Expression): void => {

@@ -1,6 +1,7 @@
 /**
- * Sinks are the ways in which one file lets other files supply a topic name. The file that contains the Kafka call exports them,
- * and each file that mentions a sink is analysed with it, even if that file does not import a Kafka library.
+ * Sinks are the ways in which one file lets other files supply a topic name. The file that contains the Kafka
+ * call exports them, and each file that mentions a sink is analysed with it, even if that file does not
+ * import a Kafka library.
  */
 import { formatPath } from './access.ts';
 import { familyOf } from './outline.ts';
@@ -10,7 +11,10 @@ import { calledWord } from './wordSet.ts';
 
 export type Sink = Wrapper | TopicProperty | ClientField;
 
-/** A function or constructor that passes a parameter on to a place where a topic belongs: `publish(topic, event)`. */
+/**
+ * A function or constructor that passes a parameter on to a place where a topic belongs:
+ * `publish(topic, event)`.
+ */
 export interface Wrapper {
   readonly kind: 'wrapper';
   /** The file that declares the function. */
@@ -61,7 +65,10 @@ export function sinkId(sink: Sink): string {
   return `${path} ${owner}${target}${formatPath(sink.access)} ${role} ${tentative}`;
 }
 
-/** A file can use the sink only if it contains `word`, and all words of at least one of the `alternatives`. See `WordSet`. */
+/**
+ * A file can use the sink only if it contains `word`, and all words of at least one of the `alternatives`.
+ * See `WordSet`.
+ */
 export function wordsOfSink(sink: Sink): {
   readonly word: string;
   readonly alternatives: readonly (readonly string[])[];

@@ -1,12 +1,19 @@
-/** Spring's placeholders in a literal: `${app.topics.orders:orders}` is the name `orders`, and a key whose value is one. */
+/**
+ * Spring's placeholders in a literal: `${app.topics.orders:orders}` is the name `orders`, and a key whose
+ * value is one.
+ */
 import type { Found, Occurrence } from '../recogniser.ts';
 import { propertyOf, type Text } from './program.ts';
 import { unknownPrefix } from './sections.ts';
 
-/** The names in a literal of a Spring program, in Kotlin with `\$` for `$`; a literal without placeholders is itself a name. */
+/**
+ * The names in a literal of a Spring program, in Kotlin with `\$` for `$`; a literal without placeholders is
+ * itself a name.
+ */
 export function expandPlaceholders({ value, start, end }: Text): Found {
   if (!/[$#]\{/.test(value)) return { names: [{ name: value, start, end }] };
-  // `#{@topics.orders}` and `#{topics.getOrders()}` read a property of a bean, which is usually bound to the configuration.
+  // `#{@topics.orders}` and `#{topics.getOrders()}` read a property of a bean, which is usually bound to the
+  // configuration.
   const [, members] = /^#\{@?\w+((?:\.\w+(?:\(\))?)+)\}$/.exec(value) ?? [];
   if (members !== undefined)
     return {

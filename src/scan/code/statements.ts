@@ -1,4 +1,6 @@
-/** SQL in the strings of a program: the tables and streams that Flink, ksqlDB and ClickHouse make of topics. */
+/**
+ * SQL in the strings of a program: the tables and streams that Flink, ksqlDB and ClickHouse make of topics.
+ */
 import { sqlNames } from '../text/sql.ts';
 import type { KnownNode } from './knownNode.ts';
 import { named } from './nodes.ts';

@@ -13,7 +13,10 @@ export const maxValues = 500;
 /** Nobody's topic is that long, and a machine's text doubles with every part. */
 const longest = 1_000;
 
-/** One text for every way the parts can be put together; none where a part is unknown. @param written parts that are literals */
+/**
+ * One text for every way the parts can be put together; none where a part is unknown.
+ * @param written parts that are literals
+ */
 export function combined(
   parts: readonly (readonly Text[])[],
   written: readonly boolean[],

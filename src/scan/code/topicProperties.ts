@@ -7,7 +7,10 @@ import { classesOf } from './projectClasses.ts';
 import type { Place } from './rules.ts';
 import { sinkId, type TopicProperty } from './sinks.ts';
 
-/** The values that the file's classes, constructor calls, builders, setters and struct literals give to the property. */
+/**
+ * The values that the file's classes, constructor calls, builders, setters and struct literals give to the
+ * property.
+ */
 export function propertyValues(file: OpenFile, property: TopicProperty): readonly Place[] {
   const { path, owner, purpose } = property;
   const [{ name } = { name: '' }, ...rest] = property.access;

@@ -1,4 +1,6 @@
-/** What something is, as far as the file tells: the type of a receiver, and the library that it comes from. */
+/**
+ * What something is, as far as the file tells: the type of a receiver, and the library that it comes from.
+ */
 import { standsFor } from './callWords.ts';
 import { type Declaration, type Expression, lastName, type Program, simpleType } from './program.ts';
 import type { Scopes } from './scopes.ts';
@@ -30,8 +32,8 @@ export class Types {
   }
 
   /**
-   * The simple names by which the expression's type goes: written (`KafkaTemplate`), made (`new Producer()`), or given
-   * by a call (`kafka.producer()` is a `producer`). Empty when the file does not tell.
+   * The simple names by which the expression's type goes: written (`KafkaTemplate`), made (`new Producer()`),
+   * or given by a call (`kafka.producer()` is a `producer`). Empty when the file does not tell.
    */
   typesOf(expression: Expression, depth = 0): readonly string[] {
     if (depth > deepest) return [];
@@ -76,7 +78,10 @@ export class Types {
     return types.length > 0 || name === undefined ? types : [name];
   }
 
-  /** The name of what is called, and the one by which a library knows it: `import { KafkaConsumer as Reader }`. */
+  /**
+   * The name of what is called, and the one by which a library knows it:
+   * `import { KafkaConsumer as Reader }`.
+   */
   namesOf(callee: Expression): readonly string[] {
     const known = this.#names.get(callee) ?? this.#namesOf(callee);
     this.#names.set(callee, known);
@@ -92,8 +97,8 @@ export class Types {
   }
 
   /**
-   * Whether the program declares what is called, with a body, and says of no parameter that it is a topic: `send(key, letter)`.
-   * Then it is no library's, and what it does with its arguments is seen there.
+   * Whether the program declares what is called, with a body, and says of no parameter that it is a topic:
+   * `send(key, letter)`. Then it is no library's, and what it does with its arguments is seen there.
    */
   isOwn(callee: Expression): boolean {
     const own = this.#scopes.functionsOf(callee).filter(({ value }) => value !== undefined);

@@ -1,11 +1,16 @@
-/** Where TypeScript and JavaScript programs name topics: the Kafka clients of npm, NestJS, and infrastructure as code. */
+/**
+ * Where TypeScript and JavaScript programs name topics: the Kafka clients of npm, NestJS, and infrastructure
+ * as code.
+ */
 import { containerRules } from './containerRules.ts';
 import type { Rule } from './rules.ts';
 
 /** `import { x } from "y"` is the module `y/x`: a name with Kafka in it is as good as a package's. */
 export const typescriptLibraries = /kafka|^sinek(?:\/|$)/i;
 
-/** The program's own modules; Nest's, whose decorators and clients are every broker's; what tests expect with. */
+/**
+ * The program's own modules; Nest's, whose decorators and clients are every broker's; what tests expect with.
+ */
 export const typescriptNeutral =
   /^[.~#/]|^@\/|^(?:src|app|lib)\/|^@(?:app|apps|src|lib|libs|shared|common|core)\/|^@nestjs\/|^(?:vitest|@jest\/globals|chai|sinon|(?:node:)?assert)(?:\/|$)/;
 
@@ -19,8 +24,8 @@ const handsOver =
   /^(?!(?:stringify|parse|log|info|debug|warn|error|trace|dispatch|save|insert\w*|update\w*|set[A-Z]\w*State|setState|use[A-Z]\w*|json|render|assign)$)./;
 
 /**
- * Records and partitions of any client, wherever they are handed over: to a client, to a wrapper around one, to the
- * expectation of a test.
+ * Records and partitions of any client, wherever they are handed over: to a client, to a wrapper around one,
+ * to the expectation of a test.
  */
 const records: readonly Rule[] = [
   { form: 'call', name: handsOver, places: ['topic', 'topicMessages.topic'], beside: /^messages$/ },

@@ -1,6 +1,6 @@
 /**
- * Resolves the values that an expression may have. It follows constants, fields, enum entries, functions, parameters and defaults
- * through one file, and passes names that the file does not declare to `Outside`.
+ * Resolves the values that an expression may have. It follows constants, fields, enum entries, functions,
+ * parameters and defaults through one file, and passes names that the file does not declare to `Outside`.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -32,7 +32,10 @@ import { sectionOfDeclaration, sectionOfName, settingOfSection } from './section
 import { combined, maxValues } from './texts.ts';
 import type { WorkBudget } from './workBudget.ts';
 
-/** The calls that are inlined for one outermost call. Functions that each call the next one twice double this work. */
+/**
+ * The calls that are inlined for one outermost call. Functions that each call the next one twice double this
+ * work.
+ */
 const maxInlinedCalls = 1_000;
 
 type Found = readonly Expression[];
@@ -66,7 +69,10 @@ export class Values {
     return this.#once(this.#byExpression, expression, () => this.#resolve(expression));
   };
 
-  /** The string literals that the expression may be, including those in lists. A joined text is a literal at its last part. */
+  /**
+   * The string literals that the expression may be, including those in lists. A joined text is a literal at
+   * its last part.
+   */
   readonly texts = (expression: Expression): readonly Text[] =>
     this.elements(expression).flatMap((value) => {
       if (value.kind === 'section') return settingOfSection(value) ?? [];
@@ -352,7 +358,10 @@ export class Values {
     return values;
   }
 
-  /** Replaces the parameters in an expression by the arguments of a call, also where local variables lead to them. */
+  /**
+   * Replaces the parameters in an expression by the arguments of a call, also where local variables lead to
+   * them.
+   */
   #filled(expression: Expression, function_: string, call: Call, depth: number): Expression {
     return filled(expression, (reference) => {
       if (!this.#budget.spend()) return other;
@@ -368,7 +377,9 @@ export class Values {
   }
 }
 
-/** Whether the value ends the search. The other kinds only describe an object whose content is still unknown. */
+/**
+ * Whether the value ends the search. The other kinds only describe an object whose content is still unknown.
+ */
 function isConcrete({ kind }: Expression): boolean {
   return kind !== 'call' && kind !== 'instance' && kind !== 'section' && kind !== 'foreign';
 }

@@ -1,6 +1,6 @@
 /**
- * The identifiers of a program, as sorted hashes. It shows which files may use a name without reading them again, and takes about
- * 1 kB per file. A collision only causes one needless analysis.
+ * The identifiers of a program, as sorted hashes. It shows which files may use a name without reading them
+ * again, and takes about 1 kB per file. A collision only causes one needless analysis.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 

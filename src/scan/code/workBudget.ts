@@ -1,4 +1,6 @@
-/** Limits the work that the analysis of one file may cause, including the work in the files that it refers to. */
+/**
+ * Limits the work that the analysis of one file may cause, including the work in the files that it refers to.
+ */
 
 /** A step resolves one expression or handles one value. */
 export const maxStepsPerFile = 1_000_000;
@@ -38,7 +40,10 @@ export class WorkBudget {
     return true;
   }
 
-  /** Runs one level of a recursion. Returns undefined without running it if the steps or the depth are used up. */
+  /**
+   * Runs one level of a recursion. Returns undefined without running it if the steps or the depth are used
+   * up.
+   */
   descend<T>(work: () => T): T | undefined {
     if (this.#depth >= maxDepth) {
       this.cutOff();

@@ -1,4 +1,7 @@
-/** Finds the wrappers that a file declares, and the calls that it makes to the wrappers of other files. See `Wrapper`. */
+/**
+ * Finds the wrappers that a file declares, and the calls that it makes to the wrappers of other files. See
+ * `Wrapper`.
+ */
 
 import { addTo } from '../../base/multimap.ts';
 import { applyPath } from './access.ts';
@@ -46,7 +49,9 @@ export function wrapperFor(
   };
 }
 
-/** The arguments that the file passes to wrappers of other files. `matchedByRules` has the offsets of calls. */
+/**
+ * The arguments that the file passes to wrappers of other files. `matchedByRules` has the offsets of calls.
+ */
 export function wrapperArguments(
   file: OpenFile,
   types: Types,
@@ -109,7 +114,9 @@ function isOwnObject(receiver: Expression): boolean {
   return receiver.kind === 'reference' && isItself.test(receiver.name);
 }
 
-/** Whether the class is the wrapper's own, extends it, or is an interface that the wrapper's class implements. */
+/**
+ * Whether the class is the wrapper's own, extends it, or is an interface that the wrapper's class implements.
+ */
 function hasMethod({ path, owner }: Instance, wrapper: Wrapper, { view, outside }: OpenFile): boolean {
   if (owner === wrapper.owner && path === wrapper.path) return true;
   if (wrapper.supertypes.includes(owner)) return true;
@@ -117,7 +124,8 @@ function hasMethod({ path, owner }: Instance, wrapper: Wrapper, { view, outside 
     const methods = scopes.membersIn(owner, wrapper.name);
     if (view.family !== 'go')
       return methods.length === 0 && scopes.supertypesOf(owner).includes(wrapper.owner ?? '');
-    // Go declares the methods of a struct in any file of its package, and a type implements an interface without naming it.
+    // Go declares the methods of a struct in any file of its package, and a type implements an interface
+    // without naming it.
     if (methods.length === 0) return owner === wrapper.owner;
     const parameters = scopes.parametersOf(wrapper.name).filter((one) => scopes.homeOf(one) === owner);
     return (

@@ -1,6 +1,6 @@
 /**
- * Topics that a script passes to programs other than Kafka's tools. The caller must have evidence that the script is about
- * Kafka, because the commands themselves have none.
+ * Topics that a script passes to programs other than Kafka's tools. The caller must have evidence that the
+ * script is about Kafka, because the commands themselves have none.
  */
 import type { Occurrence } from '../recogniser.ts';
 import { saysOther } from './brokers.ts';
@@ -10,7 +10,9 @@ import { nameAt } from './names.ts';
 import { type Command, commandsOf, pieces, Variables } from './shellWords.ts';
 import { isTopicKey } from './topicKeys.ts';
 
-/** Programs that search or print their arguments, and those whose "topic" belongs to a repository or a chat. */
+/**
+ * Programs that search or print their arguments, and those whose "topic" belongs to a repository or a chat.
+ */
 const unrelated =
   /^(?:[ef]?grep|rg|awk|man|test|\[\[?|case|getopts?|gh|glab|git|gerrit|ntfy|ros2?|throw|die|fail|Write-\w+)$|:$/;
 const maxNesting = 3;
@@ -41,7 +43,10 @@ export function applicationNames(
   return [...passed, ...variableValues(variables), ...powerShellValues(text, start)];
 }
 
-/** Values of variables that are called "topic", wherever the script passes them: `topics=(orders:3 payments:6)`. */
+/**
+ * Values of variables that are called "topic", wherever the script passes them:
+ * `topics=(orders:3 payments:6)`.
+ */
 function variableValues(variables: Variables): readonly Occurrence[] {
   return variables
     .own()
@@ -63,7 +68,10 @@ function isList(name: string, value: string): boolean {
   return !/\s/.test(value) || (/topics$|list$/i.test(name) && !isCommandOrFile(value));
 }
 
-/** `$topic = "orders"`, `$topics = @("orders", "payments")`, `$topics = @(@{ Name = "orders"; Policy = "compact" })`. */
+/**
+ * `$topic = "orders"`, `$topics = @("orders", "payments")`,
+ * `$topics = @(@{ Name = "orders"; Policy = "compact" })`.
+ */
 function powerShellValues(text: string, start: number): readonly Occurrence[] {
   const assignment = /^[ \t]*(?:\[[\w[\]]{1,20}\] ?)?\$(?:env:)?(\w+)[ \t]*=[ \t]*(@?\([^()]*\)|["'].*)/gm;
   return [...text.matchAll(assignment)].flatMap(({ 0: whole, 1: name = '', 2: list = '', index }) => {
@@ -99,7 +107,10 @@ function isApplication(command: Command): boolean {
   return !unrelated.test(name) && !isMessageFunction(name);
 }
 
-/** A marker for a topic in a template: `<TOPIC>`, `__TOPIC_NAME__`, `{{topic}}`, `\${KAFKA_TOPIC}`, `TOPIC_PLACEHOLDER`. */
+/**
+ * A marker for a topic in a template: `<TOPIC>`, `__TOPIC_NAME__`, `{{topic}}`, `\${KAFKA_TOPIC}`,
+ * `TOPIC_PLACEHOLDER`.
+ */
 const marker = /^(?:[\\$]*[<{%@_]+ ?(\w+?) ?[\\>}%@_]+|([A-Z_]+))$/;
 
 /** `sed "s/<TOPIC>/orders/"` fills a template. */

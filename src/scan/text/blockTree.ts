@@ -1,6 +1,7 @@
 /**
- * TOML, HOCON, HCL, and the settings of Telegraf, Logstash, Alloy, rsyslog and syslog-ng as a configuration tree. All of them write
- * keys, values, lists and blocks by the same few marks, so one reader does. What it does not understand becomes no name.
+ * TOML, HOCON, HCL, and the settings of Telegraf, Logstash, Alloy, rsyslog and syslog-ng as a configuration
+ * tree. All of them write keys, values, lists and blocks by the same few marks, so one reader does. What it
+ * does not understand becomes no name.
  */
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
 import { writtenText } from './writtenText.ts';
@@ -11,7 +12,10 @@ interface Token {
   readonly start: number;
 }
 
-/** Texts and comments that are never closed take the rest, so that none is looked for in vain from each beginning. */
+/**
+ * Texts and comments that are never closed take the rest, so that none is looked for in vain from each
+ * beginning.
+ */
 const token =
   /#[^\n]*|(?<!\S)\/\/[^\n]*|\/\*(?:[\s\S]*?\*\/|[\s\S]*)|(?<text>"""(?:[\s\S]*?"""|[\s\S]*)|'''(?:[\s\S]*?'''|[\s\S]*)|"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?)|(?<mark>\n|=>|\+=|[=:,;()[\]{}])|(?<word>(?:\$\{[^{}\n]*\}|[^\s"'=:,;()[\]{}#])+)/g;
 

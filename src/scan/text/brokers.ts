@@ -1,12 +1,15 @@
-/** Whose configuration it is: the words by which Kafka, and other brokers that have topics, give themselves away. */
+/**
+ * Whose configuration it is: the words by which Kafka, and other brokers that have topics, give themselves
+ * away.
+ */
 
 const kafka =
   /kafka|redpanda|ksql|strimzi|debezium|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
 const others =
   /mqtt|mosquitto|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:amqp|jms|nats|rabbitmq|redis|ros|sns)[-_]topic/i;
 /**
- * Systems whose settings are rarely called "topic", or that most services use for something else. They count only in a key or
- * above it, not for the whole file.
+ * Systems whose settings are rarely called "topic", or that most services use for something else. They count
+ * only in a key or above it, not for the whole file.
  */
 const incidental =
   /rabbit|amqp|topic[-_.]?exchange$|(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;

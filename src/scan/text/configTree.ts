@@ -1,4 +1,7 @@
-/** Configuration as a tree, whatever it is written in: what `yamlTree.ts`, `jsonTree.ts` and `properties.ts` read. */
+/**
+ * Configuration as a tree, whatever it is written in: what `yamlTree.ts`, `jsonTree.ts` and `properties.ts`
+ * read.
+ */
 import { type Holder, holderOf } from './holder.ts';
 
 export type ConfigNode = ConfigMap | ConfigList | ConfigText;
@@ -25,7 +28,10 @@ export interface ConfigText {
   readonly value: string;
   /** Where the text begins, behind its quotes. */
   readonly start: number;
-  /** For a text over several lines, or with escapes: where what follows each of them begins, in the text and in the source. */
+  /**
+   * For a text over several lines, or with escapes: where what follows each of them begins, in the text and
+   * in the source.
+   */
   readonly lines?: readonly Line[];
 }
 

@@ -1,4 +1,6 @@
-/** YAML, JSON, properties and env files: how a whole file is read. The rules are in the files beside this one. */
+/**
+ * YAML, JSON, properties and env files: how a whole file is read. The rules are in the files beside this one.
+ */
 import type { Found, Occurrence, Source } from '../recogniser.ts';
 import { channelNames, isAsyncApi } from './asyncApi.ts';
 import { blockTree } from './blockTree.ts';
@@ -83,7 +85,8 @@ function found(source: Source, parse: (text: string) => ConfigNode | readonly Co
     TopicProperties.of(topicProperties).mayBeSetIn(text);
   if (!mayHold || messages.test(path)) return { names: [] };
   const trees = [parse(text)].flat();
-  // The documents of a Spring file are profiles of one configuration, and only one of them may have the brokers.
+  // The documents of a Spring file are profiles of one configuration, and only one of them may have the
+  // brokers.
   const hasKafkaProfile =
     trees.length > 1 && springFile.test(path) && isAboutKafka(trees.map(labelsOf).join('\n'));
   const context = { isKafkaFile: isKafkaFile || hasKafkaProfile };
@@ -112,7 +115,9 @@ function namesIn(
   ];
 }
 
-/** Files within a file: the entries of a ConfigMap, the configuration that a chart or a variable passes on. */
+/**
+ * Files within a file: the entries of a ConfigMap, the configuration that a chart or a variable passes on.
+ */
 function fileNames(node: ConfigNode, topicProperties: ReadonlySet<string>, key = ''): readonly Occurrence[] {
   if (node.kind === 'list') return node.items.flatMap((item) => fileNames(item, topicProperties));
   if (node.kind === 'map') {

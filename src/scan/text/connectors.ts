@@ -1,6 +1,6 @@
 /**
- * Kafka Connect: a connector's `topics` are Kafka's, whatever system it connects and whether or not a word says Kafka. What belongs
- * to that system says so in the key: `mqtt.topics`.
+ * Kafka Connect: a connector's `topics` are Kafka's, whatever system it connects and whether or not a word
+ * says Kafka. What belongs to that system says so in the key: `mqtt.topics`.
  */
 import type { Occurrence } from '../recogniser.ts';
 import { saysOther } from './brokers.ts';
@@ -31,12 +31,15 @@ export function connectorNames(node: ConfigNode): readonly Occurrence[] {
   ];
 }
 
-/** A pair of strings in JSON, with or without escaped quotes, in SQL, in Terraform or in a hash table of PowerShell. */
+/**
+ * A pair of strings in JSON, with or without escaped quotes, in SQL, in Terraform or in a hash table of
+ * PowerShell.
+ */
 const quotedPair = /(["'])([\w.-]{1,200})\\?\1\s{0,80}[:=]\s{0,80}\\?(["'])((?:(?!\\?\3)[^\n]){0,4000})/g;
 
 /**
- * Returns the names in connector definitions within a script or a statement. It reads pairs of strings instead of parsing,
- * because variables and nested quotes make such JSON invalid until the script runs.
+ * Returns the names in connector definitions within a script or a statement. It reads pairs of strings
+ * instead of parsing, because variables and nested quotes make such JSON invalid until the script runs.
  */
 export function inlineConnectorNames(text: string): readonly Occurrence[] {
   if (!text.includes('connector.class')) return [];

@@ -15,8 +15,8 @@ export function roleOfSetting(path: string, isReadByProgram: boolean): Role | un
 }
 
 /**
- * Returns true for a file that configures the service in whose folder it is. Deployment files and the files of a
- * configuration server configure other services, so a direction in them would draw a wrong arrow.
+ * Returns true for a file that configures the service in whose folder it is. Deployment files and the files
+ * of a configuration server configure other services, so a direction in them would draw a wrong arrow.
  */
 export function isOwnConfiguration(path: string): boolean {
   return (

@@ -1,4 +1,7 @@
-/** Markdown and the like: names in fenced blocks and in commands between backticks, as hints. Prose names nothing. */
+/**
+ * Markdown and the like: names in fenced blocks and in commands between backticks, as hints. Prose names
+ * nothing.
+ */
 import type { Example, Found, Occurrence, Source } from '../recogniser.ts';
 import {
   findInBlocks,

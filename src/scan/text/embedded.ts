@@ -1,4 +1,7 @@
-/** What a text of a configuration may hold: a script, or a file of its own. Offsets are brought back to the source. */
+/**
+ * What a text of a configuration may hold: a script, or a file of its own. Offsets are brought back to the
+ * source.
+ */
 import type { Occurrence } from '../recogniser.ts';
 import { applicationNames, optionValues } from './applicationCommands.ts';
 import { type ConfigNode, isProse } from './configTree.ts';

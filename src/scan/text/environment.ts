@@ -1,4 +1,7 @@
-/** Topics in variables of the environment: `KAFKA_TOPIC`, `ORDERS_TOPIC`, `KAFKA_CREATE_TOPICS`, wherever these are set. */
+/**
+ * Topics in variables of the environment: `KAFKA_TOPIC`, `ORDERS_TOPIC`, `KAFKA_CREATE_TOPICS`, wherever
+ * these are set.
+ */
 import type { Occurrence } from '../recogniser.ts';
 import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
 import { type ConfigNode, type ConfigText, type Setting, textOf } from './configTree.ts';
@@ -29,7 +32,10 @@ export function environmentNames(
   return inSource(text, variableNames(path.at(-1) ?? '', { value: text.value, start: 0 }, isKafka));
 }
 
-/** Returns true for values such as those of `KAFKA_TOPICS="docker exec broker kafka-topics"` and `TOPICS_FILE=topics.yml`. */
+/**
+ * Returns true for values such as those of `KAFKA_TOPICS="docker exec broker kafka-topics"` and
+ * `TOPICS_FILE=topics.yml`.
+ */
 export function isCommandOrFile(value: string): boolean {
   return /(?:^|[\s"'/])kafka-topics(?![\w-])|\s--?[a-z]|^["']?(?:docker|kubectl|podman|rpk) |^["']?[\w-]+\.(?:ya?ml|csv|properties)["']?$/.test(
     value,
@@ -73,8 +79,9 @@ export function variableNames(spelling: string, piece: Piece, isKafka: boolean):
 }
 
 /**
- * Variables that a script sets, for itself or for what it starts: `export KAFKA_TOPIC=orders`, `${KAFKA_TOPIC:-orders}`.
- * Scripts also keep state in variables such as `TOPIC_STATUS`, so one that is not exported needs a key or value that fits.
+ * Variables that a script sets, for itself or for what it starts: `export KAFKA_TOPIC=orders`,
+ * `${KAFKA_TOPIC:-orders}`. Scripts also keep state in variables such as `TOPIC_STATUS`, so one that is not
+ * exported needs a key or value that fits.
  */
 export function assignedNames(text: string, isKafka: boolean): readonly Occurrence[] {
   if (!/[=$]/.test(text)) return [];
@@ -98,7 +105,10 @@ export function assignedNames(text: string, isKafka: boolean): readonly Occurren
   ];
 }
 
-/** Settings that a program is started with: `--kafka.producer.topic=orders`, `-Dkafka.topic=orders`, `--set kafka.topic=orders`. */
+/**
+ * Settings that a program is started with: `--kafka.producer.topic=orders`, `-Dkafka.topic=orders`,
+ * `--set kafka.topic=orders`.
+ */
 export function optionNames(text: string): readonly Occurrence[] {
   const option = /(?<!\S)["']?((?:--|-D)[\w.-]+|[\w-]+(?:\.[\w-]+)+)=("[^"\n]*"|'[^'\n]*'|[^\s"']+)/g;
   return [...text.matchAll(option)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>

@@ -10,7 +10,8 @@ const opening = /<<-?[ \t]*(["']?)(\w+)\1/g;
 
 export function hereDocuments(text: string): readonly HereDocument[] {
   const lines = linesOf(text);
-  // Tells at once that a document never ends: `1 << n` looks like the beginning of one, and may stand in every line.
+  // Tells at once that a document never ends: `1 << n` looks like the beginning of one, and may stand in
+  // every line.
   const lastAt = new Map(lines.map(({ value }, index) => [value.trim(), index]));
   const documents: HereDocument[] = [];
   for (let index = 0; index < lines.length; index += 1) {

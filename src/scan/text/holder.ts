@@ -1,6 +1,6 @@
 /**
- * What a map of a configuration says of the broker that its values belong to. Gathered once for a map: in a flat file
- * thousands of keys ask the same one.
+ * What a map of a configuration says of the broker that its values belong to. Gathered once for a map: in a
+ * flat file thousands of keys ask the same one.
  */
 import { hasBrokerAddress, isAboutKafka, saysKafka, saysOther } from './brokers.ts';
 import type { ConfigEntry, ConfigMap } from './configTree.ts';
@@ -16,7 +16,9 @@ export interface Holder {
   readonly isWorkload: boolean;
 }
 
-/** `above` is the map around it where this one only completes what that says: the `Properties` of a resource. */
+/**
+ * `above` is the map around it where this one only completes what that says: the `Properties` of a resource.
+ */
 export function holderOf({ entries }: ConfigMap, above?: Holder): Holder {
   const labels = entries.map(keyAndAddress).join('\n');
   return {

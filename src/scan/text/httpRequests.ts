@@ -1,4 +1,7 @@
-/** Request files of the HTTP clients in VS Code and IntelliJ: connector definitions, and calls of the REST proxy. */
+/**
+ * Request files of the HTTP clients in VS Code and IntelliJ: connector definitions, and calls of the REST
+ * proxy.
+ */
 import type { Found, Occurrence, Source } from '../recogniser.ts';
 import { namesInFile } from './configuration.ts';
 import { distinct, moved, nameAt } from './names.ts';

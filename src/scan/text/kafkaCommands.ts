@@ -97,14 +97,20 @@ function withoutEscapedQuotes(script: string): string {
 
 /** Words of a shell's own before a command. */
 const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
-/** Programs that run others, by one word without any mark in it; any other such word begins a sentence or is for searching. */
+/**
+ * Programs that run others, by one word without any mark in it; any other such word begins a sentence or is
+ * for searching.
+ */
 const runner =
   /^(?:sudo|doas|su|gosu|env|exec|eval|command|nohup|nice|timeout|watch|xargs|retry|run|call|start|cmd|kafka|bash|sh|zsh|ksh|ash|dash|ssh|docker|podman|nerdctl|kubectl|oc|k|minikube|vagrant|gcloud|aws|heroku|fly|npx|curl)$/;
 /** Functions that say something: `log_info "kafka-topics is missing"`. */
 const speaker =
   /(?:^|[_-])(?:echo|print\w*|log|logger|info|warn\w*|err\w*|msg|say|usage|help|title|status)(?:$|[_-])/i;
 
-/** Whether a command runs what it names, and does not speak of it: `echo "use kcat -t orders"`, `apt-get install kcat`. */
+/**
+ * Whether a command runs what it names, and does not speak of it: `echo "use kcat -t orders"`,
+ * `apt-get install kcat`.
+ */
 function isRun(command: Command): boolean {
   const first = command.find((words) => !keyword.test(words[0]?.text ?? ''));
   return (first ?? []).some((word) => {
@@ -195,7 +201,9 @@ function after(words: Command, ...path: readonly RegExp[]): readonly Alternative
   return rest;
 }
 
-/** Confluent's REST proxy: `/topics/orders` with its own content type, `/v3/clusters/…/topics/orders/records`. */
+/**
+ * Confluent's REST proxy: `/topics/orders` with its own content type, `/v3/clusters/…/topics/orders/records`.
+ */
 function restTopics(words: Command): readonly Alternatives[] {
   const isRest = words.some(([word]) => /application\/vnd\.kafka|\/v3\/clusters\//.test(word?.text ?? ''));
   return !isRest

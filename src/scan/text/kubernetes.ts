@@ -1,4 +1,7 @@
-/** Kubernetes resources that are topics, or that name some: the operators of Strimzi, Confluent, Redpanda, Aiven. */
+/**
+ * Kubernetes resources that are topics, or that name some: the operators of Strimzi, Confluent, Redpanda,
+ * Aiven.
+ */
 import type { Occurrence } from '../recogniser.ts';
 import { saysKafka } from './brokers.ts';
 import { type ConfigNode, entryOf, textOf } from './configTree.ts';

@@ -1,4 +1,6 @@
-/** From a value in a topic's place to the names in it: placeholders give their defaults, lists several names. */
+/**
+ * From a value in a topic's place to the names in it: placeholders give their defaults, lists several names.
+ */
 import type { Occurrence } from '../recogniser.ts';
 
 /** A text and where it stands; its offsets are exact as long as it is written without escapes. */
@@ -9,7 +11,10 @@ export interface Piece {
 
 /** Where some tools look a variable up is said before its name: `${env:TOPIC:-orders}`. */
 const source = '(?:env|sys|ctx|opt|self|param|ssm|file|secret):';
-/** `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}`, `${env:TOPIC, 'orders'}`. What a template fills in, only it knows. */
+/**
+ * `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}`, `${env:TOPIC, 'orders'}`. What a template fills
+ * in, only it knows.
+ */
 const placeholder = new RegExp(
   `^\\$\\{(?:${source})?(?!${source})[\\w.\\-[\\]]+(?::(?!\\?)[-=]?|, *|(?<=\\{[A-Z][A-Z0-9_]*)-)([^{}]*)\\}$`,
 );
@@ -85,7 +90,10 @@ function trim({ value, start }: Piece): Piece {
   return { value: rest.replace(/(?<![\s"'])[\s"']+$/, ''), start: start + value.length - rest.length };
 }
 
-/** What may be meant as a name, even if Kafka refuses it: no number, switch, path, address, pattern, sentence or word for a name. */
+/**
+ * What may be meant as a name, even if Kafka refuses it: no number, switch, path, address, pattern, sentence
+ * or word for a name.
+ */
 export function isName(value: string): boolean {
   return (
     value.length > 0 &&

@@ -1,4 +1,6 @@
-/** Jupyter notebooks: the code cells are one Python program, whose names are hints like those of any example. */
+/**
+ * Jupyter notebooks: the code cells are one Python program, whose names are hints like those of any example.
+ */
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type { Found, Source } from '../recogniser.ts';
 
@@ -17,7 +19,10 @@ export function findInNotebook({ text }: Source): Found {
   return { names: [], examples: [{ path: 'notebook.py', text: program, start: 0 }] };
 }
 
-/** The end of a line, with Python's backslash before it and JSON's comma after it; a literal on one line; any other escape. */
+/**
+ * The end of a line, with Python's backslash before it and JSON's comma after it; a literal on one line; any
+ * other escape.
+ */
 const escaped =
   /((?:\\\\)?(?:\\r)?\\n(?:",\s*")?)|[bfru]{0,2}(?:\\"){3}|([bfru]{0,2}\\"(?:[^\\"]|\\\\(?:\\.|[^\\"]))*\\")|\\./g;
 

@@ -1,4 +1,7 @@
-/** What the keys beside one say of it where they are lines of their own, as in properties: `….connector`, `….type`, `….pattern`. */
+/**
+ * What the keys beside one say of it where they are lines of their own, as in properties: `….connector`,
+ * `….type`, `….pattern`.
+ */
 import { saysKafka, saysOther } from './brokers.ts';
 import type { Setting } from './configTree.ts';
 import { isNameKey, isTuningOf } from './topicKeys.ts';

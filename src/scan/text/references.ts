@@ -15,8 +15,8 @@ export class References {
   }
 
   /**
-   * Returns the names in a value and in the settings that it refers to. Each key is followed once for each role, which ends
-   * cycles and keeps the work linear.
+   * Returns the names in a value and in the settings that it refers to. Each key is followed once for each
+   * role, which ends cycles and keeps the work linear.
    */
   namesOf(text: ConfigText, role: Role | undefined): readonly Occurrence[] {
     const texts = [text];

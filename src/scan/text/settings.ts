@@ -1,6 +1,7 @@
 /**
- * Which values of a configuration are topics. A key that says `topic` counts only where something says Kafka: the path, what
- * stands beside it, or the whole file where no other broker is in it. Values that merely look like names are never taken.
+ * Which values of a configuration are topics. A key that says `topic` counts only where something says Kafka:
+ * the path, what stands beside it, or the whole file where no other broker is in it. Values that merely look
+ * like names are never taken.
  */
 import type { Occurrence } from '../recogniser.ts';
 import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
@@ -45,7 +46,10 @@ export interface SettingsContext {
   readonly isKafkaFile?: boolean;
 }
 
-/** Returns the topic names in the settings of a tree. Evidence near a key has priority over evidence in the whole tree. */
+/**
+ * Returns the topic names in the settings of a tree. Evidence near a key has priority over evidence in the
+ * whole tree.
+ */
 export function settingNames(
   tree: ConfigNode,
   topicProperties: ReadonlySet<string>,
@@ -57,7 +61,8 @@ export function settingNames(
   const wanted = TopicProperties.of(topicProperties);
   const words = wordsOf(tree);
   const hasOtherBroker = usesOtherBroker(words);
-  // A program passes one of these keys to Kafka, so the keys next to it that are called "topic" are Kafka's too.
+  // A program passes one of these keys to Kafka, so the keys next to it that are called "topic" are Kafka's
+  // too.
   const kafkaSections = new Set(
     settings.filter(({ path }) => wanted.has(path.join('.'))).map(({ path }) => sectionOf(path)),
   );
@@ -76,7 +81,8 @@ export function settingNames(
     if (!isWanted && (isVariable(key) || isListVariable)) return environmentNames(setting, aboutKafka);
     if (bindings.isForOtherBroker(path)) return [];
     const isNearKafka = setting.path.length > 1 && kafkaSections.has(sectionOf(setting.path));
-    // Next to Redis or RabbitMQ, evidence from the whole file is enough only for a value that looks like a topic's name.
+    // Next to Redis or RabbitMQ, evidence from the whole file is enough only for a value that looks like a
+    // topic's name.
     const isLikelyKafka =
       isKafkas && (!isMixed || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
     if (!isWanted && (isOthers || !isTopic(path, setting, peers, isLikelyKafka, isNearKafka)))
@@ -97,7 +103,10 @@ function sectionOf(path: readonly string[]): string {
   return path.slice(0, -1).join('.');
 }
 
-/** Whether keys, addresses or classes say Kafka. A course, a blog or a repository may well be called so, and has topics, too. */
+/**
+ * Whether keys, addresses or classes say Kafka. A course, a blog or a repository may well be called so, and
+ * has topics, too.
+ */
 function isSetUpFor(node: ConfigNode): boolean {
   if (node.kind === 'text')
     return /kafka[\w.-]{0,99}:\d|:\d?909[2-8]\b|\w\.kafka(?![-\w])|(?<![\w/])kafka\.[\w-]+\./i.test(

@@ -1,4 +1,7 @@
-/** Functions that a script defines, as far as their arguments are topics: `create() { kafka-topics.sh --topic "$1"; }`. */
+/**
+ * Functions that a script defines, as far as their arguments are topics:
+ * `create() { kafka-topics.sh --topic "$1"; }`.
+ */
 import { type Alternatives, type Command, commandsOf, Variables } from './shellWords.ts';
 
 /** Stands for an argument while a function's body is read; no shell's word begins like this. */
@@ -7,7 +10,10 @@ const positional = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '@', '*'];
 const definition =
   /(?:^|\n)[ \t]*(?:function[ \t]+([\w-]+)[ \t]*(?:\(\))?|([\w-]+)[ \t]*\(\))\s*\{([\s\S]{0,4000}?)(?:\n\}|;[ \t]*\}[ \t]*(?=\n|$))/g;
 
-/** Words of a script's commands that stand where a function of the script has a topic; `topicsOf` tells those of one command. */
+/**
+ * Words of a script's commands that stand where a function of the script has a topic; `topicsOf` tells those
+ * of one command.
+ */
 export function handedTopics(
   text: string,
   commands: readonly Command[],

@@ -1,4 +1,7 @@
-/** A shell script as commands of words: quotes taken off, comments left out, variables that the script sets filled in. */
+/**
+ * A shell script as commands of words: quotes taken off, comments left out, variables that the script sets
+ * filled in.
+ */
 
 /** One word, or one of the values that a variable in its place may have. */
 export interface Word {
@@ -57,7 +60,10 @@ export function commandsOf(text: string, variables: Variables, start = 0): reado
   return commands;
 }
 
-/** `read -ra TOPICS <<< "$LIST"` has all words; of `IFS=: read name partitions <<< "$entry"` the first matters. */
+/**
+ * `read -ra TOPICS <<< "$LIST"` has all words; of `IFS=: read name partitions <<< "$entry"` the first
+ * matters.
+ */
 function read(words: readonly Word[], variables: Variables): void {
   const list = words.findIndex((word) => word.text === '<<<');
   const given = words[list + 1];
@@ -103,7 +109,10 @@ function trimmed(value: string, start: number): Word {
   return { text, start: start + (isQuoted ? 1 : 0), isUnknown: false };
 }
 
-/** `$NAME`, `${NAME[@]}`, `${NAME:-orders}`, `${!NAME[@]}` for the keys, `${NAME%%:*}` for what is before the colon. */
+/**
+ * `$NAME`, `${NAME[@]}`, `${NAME:-orders}`, `${!NAME[@]}` for the keys, `${NAME%%:*}` for what is before the
+ * colon.
+ */
 const expansion = /^\$?\$\{?(!?[A-Za-z_]\w*|\d|[@*])(?:\[[@*]\])?(?::[-=]([^{}]*)|%%?([^\w{}])\*)?\}?$/;
 
 function fill(word: Word, variables: Variables): Alternatives {
@@ -132,8 +141,8 @@ export function pieces(word: Word): readonly Word[] {
 }
 
 /**
- * What lies between blanks, quotes and separators, by a single pattern: linear in the length of the text. Expansions have
- * a longest length, since each that is never closed is looked for in vain up to there.
+ * What lies between blanks, quotes and separators, by a single pattern: linear in the length of the text.
+ * Expansions have a longest length, since each that is never closed is looked for in vain up to there.
  */
 const token =
   /(?<comment>(?<=^|[\s;&|(])#[^\n]*|^[ \t]*(?:REM|::)[ \t][^\n]*)|(?<join>[\\^`]\r?\n)|(?<end>\r?\n|;|&&?|\|\|?)|(?<array>[A-Za-z_]\w*\+?=\((?:(?<=\s)#[^\n]{0,200}\n|(?!(?<=\s)#)[^()])*\))|(?<word>(?:"(?:[^"\\]|\\[\s\S])*"|'[^']*'|\$\{[^}\n]{0,200}\}|\$\([^()\n]{0,500}\)|`[^`\n]{0,500}`|\\.|[^\s;&|"'`\\()])+)|(?<other>[\s\S])/gm;

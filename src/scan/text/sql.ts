@@ -7,7 +7,10 @@ export function findInSql({ text }: Source): Found {
   return { names: distinct(sqlNames(withoutComments(text))) };
 }
 
-/** The same for statements in another text, such as a command's: there `--` is a comment only before the rest of a line. */
+/**
+ * The same for statements in another text, such as a command's: there `--` is a comment only before the rest
+ * of a line.
+ */
 export function sqlNames(text: string): readonly Occurrence[] {
   if (!/kafka|connector/i.test(text)) return [];
   const code = text.replace(/^[ \t]*--[ \t].*/gm, (comment) => ' '.repeat(comment.length));

@@ -5,7 +5,9 @@ import type { Setting } from './configTree.ts';
 import { keyWords } from './topicKeys.ts';
 
 const destination = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/i;
-/** A property of a binding: the binder's own prefix, if any, the binding's name, and the first key below it. */
+/**
+ * A property of a binding: the binder's own prefix, if any, the binding's name, and the first key below it.
+ */
 const bindingProperty =
   /^spring\.cloud\.stream\.(?:([\w-]+)\.(?:streams\.)?)?bindings\.(.+?)\.(binder|group|consumer|producer)(?:\.|$)/i;
 const functionBinding = /^(.+)-(in|out)-\d+$/;

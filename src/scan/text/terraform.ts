@@ -1,6 +1,7 @@
 /**
- * Terraform and OpenTofu: topic resources, with the locals, defaults and literal sets of the same file. A text ends with its
- * quote or its line, so that one which is never closed is not looked through to the end of the file.
+ * Terraform and OpenTofu: topic resources, with the locals, defaults and literal sets of the same file. A
+ * text ends with its quote or its line, so that one which is never closed is not looked through to the end of
+ * the file.
  */
 import type { Found, Occurrence, Source } from '../recogniser.ts';
 import { isAboutKafka, saysKafka } from './brokers.ts';
@@ -152,7 +153,10 @@ function textNames(node: ConfigNode | undefined): readonly Occurrence[] {
   return node.kind === 'list' ? node.items.flatMap(textNames) : namesIn(node);
 }
 
-/** A module is handed its topics by all kinds of keys: they count where it says Kafka, as in any configuration. */
+/**
+ * A module is handed its topics by all kinds of keys: they count where it says Kafka, as in any
+ * configuration.
+ */
 function moduleNames({ labels, body, start }: Block, values: TerraformValues): readonly Occurrence[] {
   if (labels[0] !== 'module' || !saysKafka(body)) return [];
   const entries = attributesOf(body, start).flatMap(({ name, value, at }): ConfigEntry[] => {
@@ -162,7 +166,10 @@ function moduleNames({ labels, body, start }: Block, values: TerraformValues): r
   return settingNames({ kind: 'map', entries }, new Set());
 }
 
-/** Defaults of variables, and locals, that are called "topics". The resources that use them are usually in another file. */
+/**
+ * Defaults of variables, and locals, that are called "topics". The resources that use them are usually in
+ * another file.
+ */
 function declaredNames({ labels, body, start }: Block, isKafka: boolean): readonly Occurrence[] {
   if (labels[0] !== 'variable' && labels[0] !== 'locals') return [];
   const isKafkaFile = isKafka || (labels[0] === 'variable' && isAboutKafka(body));

@@ -1,6 +1,7 @@
 /**
- * What the values in a Terraform file come to, as far as the file itself says it: literals, lists, maps, locals, the defaults of
- * variables, and what a resource or an expression is made `for`. A call that changes a text, or a text with a gap, comes to nothing.
+ * What the values in a Terraform file come to, as far as the file itself says it: literals, lists, maps,
+ * locals, the defaults of variables, and what a resource or an expression is made `for`. A call that changes
+ * a text, or a text with a gap, comes to nothing.
  */
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
 import type { Piece } from './names.ts';

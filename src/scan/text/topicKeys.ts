@@ -23,7 +23,10 @@ export function isTopicPrefixKey(key: string, value: string): boolean {
 const purpose =
   /^(?:to-)?(?:in|out|input|output|source|sink|target|consumer?|producer?|publish|subscribe|read|write|dl[qt]|dead-letter)$/;
 
-/** Returns true for `dlq: orders.dlq`. Such keys also hold modes and suffixes, so the value must look like the name. */
+/**
+ * Returns true for `dlq: orders.dlq`. Such keys also hold modes and suffixes, so the value must look like the
+ * name.
+ */
 export function isDeadLetterKey(key: string, value: string): boolean {
   return (
     /(?:^|[-_])(?:dl[qt]|dead[-_]?letter(?:[-_]?queue)?)(?:[-_]?name)?$/i.test(key) &&
@@ -66,8 +69,8 @@ const event = /^(?:create|reset|count|min|max|delay|timeout|config|policy|descri
 const settingValue = /^(?:gzip|snappy|lz4|zstd|uncompressed|compact|delete|earliest|latest|all)$/;
 
 /**
- * Like `isTuning`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of topics, and then the
- * name repeats them: `password-reset: user.password-reset`.
+ * Like `isTuning`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of
+ * topics, and then the name repeats them: `password-reset: user.password-reset`.
  */
 export function isTuningOf(key: string, value: string): boolean {
   if ((key !== '' && settingValue.test(value)) || /client[-_]?id$/i.test(key)) return true;
@@ -79,7 +82,10 @@ export function isTuningOf(key: string, value: string): boolean {
   return valueWords.length < 2 || !words.every((word) => hasStem(valueWords, word));
 }
 
-/** Returns true if the value contains a word of its key, as the names of topics usually do: `orders: shop.order.v1`. */
+/**
+ * Returns true if the value contains a word of its key, as the names of topics usually do:
+ * `orders: shop.order.v1`.
+ */
 export function repeatsKey(key: string, value: string): boolean {
   const valueWords = literalWords(value);
   return keyWords(key).some((word) => word.length > 2 && hasStem(valueWords, word));

@@ -1,4 +1,7 @@
-/** Text files with one topic in each line, which a script reads to create the topics: `orders`, `payments:3:1`. */
+/**
+ * Text files with one topic in each line, which a script reads to create the topics: `orders`,
+ * `payments:3:1`.
+ */
 import type { Found, Source } from '../recogniser.ts';
 import { nameAt } from './names.ts';
 

@@ -1,4 +1,6 @@
-/** Topics that are said by several keys together: in access rules, in lists with partitions, as keys of a map. */
+/**
+ * Topics that are said by several keys together: in access rules, in lists with partitions, as keys of a map.
+ */
 import type { Occurrence } from '../recogniser.ts';
 import { saysKafka } from './brokers.ts';
 import { type ConfigMap, type ConfigNode, entryOf, textOf } from './configTree.ts';
@@ -69,7 +71,10 @@ function isCounted({ entries }: ConfigMap, path: readonly string[], aboutKafka: 
   );
 }
 
-/** `topic-partitions: {orders: 3}`, `topics: {orders: {partitions: 3}}` below something of Kafka's, or with nothing else said. */
+/**
+ * `topic-partitions: {orders: 3}`, `topics: {orders: {partitions: 3}}` below something of Kafka's, or with
+ * nothing else said.
+ */
 function isKeyOfTopic(key: string, value: ConfigNode, path: readonly string[], aboutKafka: boolean): boolean {
   if (/^(?:options?|configs?|configuration|settings|defaults?|properties)$/i.test(key)) return false;
   const above = path.at(-1) ?? '';

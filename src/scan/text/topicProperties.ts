@@ -33,13 +33,18 @@ export class TopicProperties {
     return (/^[A-Z][A-Z\d_]*$/.test(name) || name.includes('__')) && this.has(name);
   }
 
-  /** A cheap test before parsing. It looks for the first word of each key's last part, which is the same in all spellings. */
+  /**
+   * A cheap test before parsing. It looks for the first word of each key's last part, which is the same in
+   * all spellings.
+   */
   mayBeSetIn(text: string): boolean {
     return this.#firstWords?.test(text) === true;
   }
 }
 
-/** The same for `app.orderTopic`, `app.order-topic[0]` and `APP_ORDER_TOPIC`, as in Spring's relaxed binding. */
+/**
+ * The same for `app.orderTopic`, `app.order-topic[0]` and `APP_ORDER_TOPIC`, as in Spring's relaxed binding.
+ */
 export function normaliseKey(key: string): string {
   return key.replace(/\[\d+\]|[-_.:]/g, '').toLowerCase();
 }

@@ -1,4 +1,7 @@
-/** Rewrites the lists and loops of PowerShell and batch files as those of a POSIX shell. All offsets stay the same. */
+/**
+ * Rewrites the lists and loops of PowerShell and batch files as those of a POSIX shell. All offsets stay the
+ * same.
+ */
 
 export function asPosixScript(path: string, text: string): string {
   if (/\.psm?1$/i.test(path)) return fromPowerShell(text);

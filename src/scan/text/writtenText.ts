@@ -1,4 +1,7 @@
-/** Texts that are not written as they read, with escapes or over several lines; and from what is found in them back to the source. */
+/**
+ * Texts that are not written as they read, with escapes or over several lines; and from what is found in them
+ * back to the source.
+ */
 import type { Occurrence } from '../recogniser.ts';
 import type { ConfigText, Line } from './configTree.ts';
 import { namesIn } from './names.ts';
@@ -55,7 +58,10 @@ export function inSource({ lines, start }: ConfigText, names: readonly Occurrenc
   return names.map((name) => ({ ...name, start: toSource(name.start), end: toSource(name.end - 1) + 1 }));
 }
 
-/** The last line that begins at the offset or before; halved, since a file in a file may have thousands of lines and names. */
+/**
+ * The last line that begins at the offset or before; halved, since a file in a file may have thousands of
+ * lines and names.
+ */
 function lineAt(lines: readonly Line[], offset: number): Line | undefined {
   let low = 0;
   let high = lines.length;

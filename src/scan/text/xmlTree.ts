@@ -1,4 +1,7 @@
-/** XML as a configuration tree: attributes and children are entries of their element, which is a text if it has neither. */
+/**
+ * XML as a configuration tree: attributes and children are entries of their element, which is a text if it
+ * has neither.
+ */
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
 
 /** Comments that are never closed take the rest, so that none is looked for in vain from each beginning. */
@@ -50,7 +53,10 @@ function close(open: Element[]): void {
   if (element !== undefined) open.at(-1)?.entries.push(entryOf(element));
 }
 
-/** `<topic>a</topic>`; `<property name="topic" value="a"/>` and its like say a key and a value, not a property and a name. */
+/**
+ * `<topic>a</topic>`; `<property name="topic" value="a"/>` and its like say a key and a value, not a property
+ * and a name.
+ */
 function entryOf({ tag, start, entries, text }: Element): ConfigEntry {
   const textAt = (key: RegExp): ConfigText | undefined => {
     const value: ConfigNode | undefined = entries.find((entry) => key.test(entry.key))?.value;

@@ -1,4 +1,7 @@
-/** YAML as configuration trees, one for a document. Holes of templates (`{{ … }}`) do not break what is around them. */
+/**
+ * YAML as configuration trees, one for a document. Holes of templates (`{{ … }}`) do not break what is around
+ * them.
+ */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments, Scalar } from 'yaml';
 import type { ConfigEntry, ConfigNode, Line } from './configTree.ts';
 import { type TextStyle, writtenText } from './writtenText.ts';
@@ -98,20 +101,27 @@ function indentOf(lines: readonly string[]): number {
   return Number.isFinite(least) ? least : 0;
 }
 
-/** Helm's and Jinja's actions become blanks or marks of the same length, so that offsets stay and no value is a name. */
+/**
+ * Helm's and Jinja's actions become blanks or marks of the same length, so that offsets stay and no value is
+ * a name.
+ */
 function withoutHoles(text: string): string {
   if (!/\{[{%]/.test(text)) return text;
   return text
     .replace(/^[ \t]*(?:\{\{[^\n]*\}\}|\{%[^\n]*%\})[ \t]*$/gm, (line) => ' '.repeat(line.length))
     .replace(/\{\{.*/g, (rest) => {
-      // Only up to the last end: what is never closed would be followed to the end of its line from each beginning.
+      // Only up to the last end: what is never closed would be followed to the end of its line from each
+      // beginning.
       const end = rest.lastIndexOf('}}') + 2;
       const holes = end < 2 ? '' : rest.slice(0, end);
       return holes.replace(/\{\{.*?\}\}/g, filled) + rest.slice(holes.length);
     });
 }
 
-/** Keeps the literal of `{{ .Values.topic | default "orders" }}` at its offset, in the form `${______:orders  }`. */
+/**
+ * Keeps the literal of `{{ .Values.topic | default "orders" }}` at its offset, in the form
+ * `${______:orders }`.
+ */
 function filled(hole: string): string {
   const [, before, name] =
     /^(.{3,200}\| ?default[ (]["'])([\w.-]+)["']\)?(?: ?\| ?quote)? ?-?\}\}$/.exec(hole) ?? [];

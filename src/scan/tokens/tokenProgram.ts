@@ -1,6 +1,6 @@
 /**
- * Reads calls, lists, settings and constants out of tokens, as the `Program` that rules are held against. What has an operator in
- * it is unknown, so that no part of a name is taken for a whole one.
+ * Reads calls, lists, settings and constants out of tokens, as the `Program` that rules are held against.
+ * What has an operator in it is unknown, so that no part of a name is taken for a whole one.
  */
 import { callOf, memberOf, reference } from '../code/forms.ts';
 import {
@@ -163,7 +163,9 @@ function endsValue(next: Token | undefined): boolean {
   return next.beginsLine && (next.kind === 'word' || next.kind === 'group' || next.text === '@');
 }
 
-/** One with escapes, or with something filled in, is no name. Groovy fills nothing in between single quotes. */
+/**
+ * One with escapes, or with something filled in, is no name. Groovy fills nothing in between single quotes.
+ */
 function literal(written: string, at: number): Expression {
   const [, before = '', quote, value = ''] = /^(<*(["']))(.*)\2/.exec(written) ?? [];
   if (value.includes('\\') || (quote === '"' && /\$|#\{/.test(value))) return other;

@@ -1,4 +1,7 @@
-/** The languages that are read by their tokens, each file by itself: C, C++, Elixir, Erlang, Groovy, F# and Clojure. */
+/**
+ * The languages that are read by their tokens, each file by itself: C, C++, Elixir, Erlang, Groovy, F# and
+ * Clojure.
+ */
 import { csharpRules, withoutSettings } from '../code/csharpRules.ts';
 import { findNames } from '../code/findNames.ts';
 import { jvmLibraries, jvmNeutral, jvmRules } from '../code/jvmRules.ts';

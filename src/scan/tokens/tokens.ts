@@ -1,4 +1,7 @@
-/** Cuts a program into words, texts, signs and brackets, for languages whose grammar the extension does not carry. */
+/**
+ * Cuts a program into words, texts, signs and brackets, for languages whose grammar the extension does not
+ * carry.
+ */
 
 /** How a language is written. No pattern has a group that captures. */
 export interface Lexicon {

@@ -8,7 +8,9 @@ import { exampleOfAvro } from './example.ts';
 import { fieldsAt } from './fields.ts';
 import { parseAvroSchema } from './parseSchema.ts';
 
-/** @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has */
+/**
+ * @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has
+ */
 export function readAvro(text: string, references: readonly SchemaReference[]): Schema {
   const type = parseAvroSchema(text, references);
   return {

@@ -1,4 +1,7 @@
-/** Avro's numbers and lengths in bytes. The reader believes no length: each is checked against the bytes that remain. */
+/**
+ * Avro's numbers and lengths in bytes. The reader believes no length: each is checked against the bytes that
+ * remain.
+ */
 import { SchemaError } from '../schema.ts';
 
 export class AvroReader {

@@ -1,6 +1,7 @@
 /**
- * Whether what was written with one Avro schema can be read with another, by Avro's rules of schema resolution. Kinds and places are
- * those of Apache Avro's `SchemaCompatibility`, which registries answer with.
+ * Whether what was written with one Avro schema can be read with another, by Avro's rules of schema
+ * resolution. Kinds and places are those of Apache Avro's `SchemaCompatibility`, which registries answer
+ * with.
  */
 import { limits, SchemaError } from '../schema.ts';
 import {

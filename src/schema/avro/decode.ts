@@ -1,4 +1,7 @@
-/** Avro's bytes become a JSON tree. Bytes of another schema, or hostile ones, end with a reason that names the field. */
+/**
+ * Avro's bytes become a JSON tree. Bytes of another schema, or hostile ones, end with a reason that names the
+ * field.
+ */
 import {
   arrayNode,
   type JsonMember,

@@ -1,6 +1,6 @@
 /**
- * JSON of a person becomes Avro's bytes, or problems at their places. In a union a value stands plainly, and then takes the first
- * branch that fits, or in Avro's wrapper: `{"shop.Card": {…}}`.
+ * JSON of a person becomes Avro's bytes, or problems at their places. In a union a value stands plainly, and
+ * then takes the first branch that fits, or in Avro's wrapper: `{"shop.Card": {…}}`.
  */
 import {
   type JsonMember,
@@ -55,7 +55,10 @@ export class Encoder {
     return { bytes: this.#writer.written() };
   }
 
-  /** The bytes of a field's default, which is a part of the schema. @returns undefined when it does not fit */
+  /**
+   * The bytes of a field's default, which is a part of the schema.
+   * @returns undefined when it does not fit
+   */
   encodeDefault(type: AvroType, node: JsonNode): Uint8Array | undefined {
     this.#defaults++;
     const fits = this.#tryToWrite(type, node);
@@ -65,7 +68,10 @@ export class Encoder {
     return bytes;
   }
 
-  /** A decoded value as it stands in a union: in a wrapper only where it would else be taken for another branch. */
+  /**
+   * A decoded value as it stands in a union: in a wrapper only where it would else be taken for another
+   * branch.
+   */
   inUnion(union: AvroUnion, branch: AvroType, node: JsonNode): JsonNode {
     for (const choice of this.#choices(union, node)) {
       if (choice.branch === branch && choice.node === node) return node;

@@ -1,4 +1,7 @@
-/** The smallest value that is valid: defaults, the first branch that is not null, one item a list. Recursion ends where it can. */
+/**
+ * The smallest value that is valid: defaults, the first branch that is not null, one item a list. Recursion
+ * ends where it can.
+ */
 import { arrayNode, type JsonNode, nodeOf, numberNode, objectNode, stringNode } from '../exactJson.ts';
 import { SchemaError } from '../schema.ts';
 import { decodeAvro } from './decode.ts';

@@ -1,4 +1,7 @@
-/** An Avro schema's JSON with every name in full. Clients write one schema in many ways, and these become equal. */
+/**
+ * An Avro schema's JSON with every name in full. Clients write one schema in many ways, and these become
+ * equal.
+ */
 import { arrayNode, type JsonNode, type JsonObject, memberOf, objectNode, stringNode } from '../exactJson.ts';
 import { textOf } from '../jsonText.ts';
 import { fullName } from './parseSchema.ts';

@@ -1,4 +1,7 @@
-/** Which logical type a part of an Avro schema has. One that is unknown or does not fit its type is none, as Avro has it. */
+/**
+ * Which logical type a part of an Avro schema has. One that is unknown or does not fit its type is none, as
+ * Avro has it.
+ */
 import { type JsonNode, memberOf } from '../exactJson.ts';
 import { maxDigits } from './decimals.ts';
 import type { AvroType, LogicalType } from './types.ts';

@@ -1,6 +1,7 @@
 /**
- * The text of an Avro schema becomes types. Odd names such as `my-order` are taken as they are: such schemas stand in registries.
- * What others made wrong, and Avro ignores, is ignored here too: a logical type that does not fit its type.
+ * The text of an Avro schema becomes types. Odd names such as `my-order` are taken as they are: such schemas
+ * stand in registries. What others made wrong, and Avro ignores, is ignored here too: a logical type that
+ * does not fit its type.
  */
 import { type JsonNode, type JsonString, memberOf, parseJson, printJson } from '../exactJson.ts';
 import { textOf } from '../jsonText.ts';
@@ -8,7 +9,9 @@ import { limits, SchemaError, type SchemaReference, type TextPlace } from '../sc
 import { logicalTypeOf } from './logicalTypes.ts';
 import { type AvroField, type AvroRecord, type AvroType, nameOfType, primitives } from './types.ts';
 
-/** @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has */
+/**
+ * @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has
+ */
 export function parseAvroSchema(text: string, references: readonly SchemaReference[]): AvroType {
   return new SchemaParser(references).parse(text);
 }

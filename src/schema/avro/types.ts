@@ -1,4 +1,7 @@
-/** An Avro schema with its names resolved: each use of a named type is the same object, so recursive ones are circles. */
+/**
+ * An Avro schema with its names resolved: each use of a named type is the same object, so recursive ones are
+ * circles.
+ */
 import type { JsonNode } from '../exactJson.ts';
 
 export type AvroType = AvroPrimitive | AvroArray | AvroMap | AvroEnum | AvroFixed | AvroRecord | AvroUnion;

@@ -1,6 +1,6 @@
 /**
- * Whether every value that one JSON Schema allows is valid in another. That cannot be decided in general: a change of a keyword
- * that is not compared here is refused by its name, never taken for compatible.
+ * Whether every value that one JSON Schema allows is valid in another. That cannot be decided in general: a
+ * change of a keyword that is not compared here is refused by its name, never taken for compatible.
  */
 import { printJson } from '../exactJson.ts';
 import type { Incompatibility, TextPlace } from '../schema.ts';

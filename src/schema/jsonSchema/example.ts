@@ -1,6 +1,6 @@
 /**
- * A small value of a JSON Schema: of a few guesses, the first that is valid. Where none is, as with most patterns, the first
- * guess stays, and checking it shows the person what to change.
+ * A small value of a JSON Schema: of a few guesses, the first that is valid. Where none is, as with most
+ * patterns, the first guess stays, and checking it shows the person what to change.
  */
 import { arrayNode, type JsonNode, memberOf, nodeOf, objectNode, stringNode } from '../exactJson.ts';
 import { anything, type Subschema } from './subschema.ts';

@@ -1,4 +1,7 @@
-/** JSON Schema as one of the kinds of schemas. A value is checked when it is written, and shown as it is when it is read. */
+/**
+ * JSON Schema as one of the kinds of schemas. A value is checked when it is written, and shown as it is when
+ * it is read.
+ */
 
 import { memberOf, parseJson, printJson } from '../exactJson.ts';
 import { readableJson, textOf, treeOf, withSortedNames } from '../jsonText.ts';

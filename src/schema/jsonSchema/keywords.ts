@@ -1,4 +1,6 @@
-/** The keywords of JSON Schema that constrain a value, what each must hold, and their forms in older drafts. */
+/**
+ * The keywords of JSON Schema that constrain a value, what each must hold, and their forms in older drafts.
+ */
 import { type JsonMember, type JsonNode, type JsonObject, memberOf } from '../exactJson.ts';
 import { bounds, typeNames } from './subschema.ts';
 

@@ -1,4 +1,7 @@
-/** The text of a JSON Schema becomes subschemas. A `$ref` leads into this text or a reference; nothing is downloaded. */
+/**
+ * The text of a JSON Schema becomes subschemas. A `$ref` leads into this text or a reference; nothing is
+ * downloaded.
+ */
 import {
   type JsonMember,
   type JsonNode,

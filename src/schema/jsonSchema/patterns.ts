@@ -1,4 +1,6 @@
-/** Regular expressions of a schema, matched by RE2 in linear time. It has no lookaround and no backreferences. */
+/**
+ * Regular expressions of a schema, matched by RE2 in linear time. It has no lookaround and no backreferences.
+ */
 import { RE2JS } from 're2js';
 import type { Budget } from './budget.ts';
 

@@ -1,4 +1,7 @@
-/** A JSON Schema that has been read: the keywords of draft 2020-12 whatever its own draft, and each `$ref` resolved. */
+/**
+ * A JSON Schema that has been read: the keywords of draft 2020-12 whatever its own draft, and each `$ref`
+ * resolved.
+ */
 import { type JsonNode, nodeOf } from '../exactJson.ts';
 import type { TextPlace } from '../schema.ts';
 

@@ -20,7 +20,9 @@ const maxProblems = 100;
 /** Of one value and one subschema. */
 class Outcome {
   readonly problems: SchemaProblem[] = [];
-  /** The properties or items that a keyword has looked at, for `unevaluatedProperties` and `unevaluatedItems`. */
+  /**
+   * The properties or items that a keyword has looked at, for `unevaluatedProperties` and `unevaluatedItems`.
+   */
   readonly evaluated = new Set<JsonNode>();
   /** Set when the value has none of these types. */
   expectedTypes: readonly string[] | undefined;

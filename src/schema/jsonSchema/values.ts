@@ -1,4 +1,7 @@
-/** What JSON Schema asks of single values: equality and multiples with every digit, and the formats that Eddy checks. */
+/**
+ * What JSON Schema asks of single values: equality and multiples with every digit, and the formats that Eddy
+ * checks.
+ */
 import type { JsonNode, JsonNumber } from '../exactJson.ts';
 
 /** The same text for equal values: `1.0` is `1`, and the order of names does not count. */

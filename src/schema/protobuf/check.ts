@@ -1,4 +1,7 @@
-/** What protoc refuses in a file that can be read: names and numbers that are there twice, and what proto3 does not have. */
+/**
+ * What protoc refuses in a file that can be read: names and numbers that are there twice, and what proto3
+ * does not have.
+ */
 import type { SchemaProblem } from '../schema.ts';
 import {
   type DescriptorProto,

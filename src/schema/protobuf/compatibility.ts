@@ -1,6 +1,7 @@
 /**
- * Whether a newer `.proto` schema reads what was written with an older one. Fields are compared by their numbers, since the
- * names are not in the bytes. What registries refuse is refused here, also where bytes alone could still be read.
+ * Whether a newer `.proto` schema reads what was written with an older one. Fields are compared by their
+ * numbers, since the names are not in the bytes. What registries refuse is refused here, also where bytes
+ * alone could still be read.
  */
 import type { LinkedFile } from './files.ts';
 import {

@@ -1,6 +1,6 @@
 /**
- * A value of a message that shows every field once: one item a list, the first field of a oneof. Recursion ends where it
- * begins.
+ * A value of a message that shows every field once: one item a list, the first field of a oneof. Recursion
+ * ends where it begins.
  */
 import { arrayNode, type JsonNode, nodeOf, objectNode, stringNode } from '../exactJson.ts';
 import { type DescField, type DescMessage, ScalarType } from './library.ts';

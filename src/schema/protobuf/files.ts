@@ -1,6 +1,6 @@
 /**
- * A schema with all files that it imports. They come from references, and Protobuf's own from the library. A schema is text,
- * or a file's descriptor in base64: some clients register that.
+ * A schema with all files that it imports. They come from references, and Protobuf's own from the library. A
+ * schema is text, or a file's descriptor in base64: some clients register that.
  */
 import { limits, SchemaError, type SchemaProblem, type SchemaReference } from '../schema.ts';
 import { check } from './check.ts';

@@ -1,6 +1,6 @@
 /**
- * All that Eddy uses of the Protobuf library, which turns bytes into messages by descriptors and makes no code of them. Only
- * this file imports it.
+ * All that Eddy uses of the Protobuf library, which turns bytes into messages by descriptors and makes no
+ * code of them. Only this file imports it.
  */
 export {
   create,

@@ -1,6 +1,6 @@
 /**
- * Finds the type that each field names, as protoc does: from the innermost message outwards, in the file itself, in what it
- * imports, and in what those import publicly.
+ * Finds the type that each field names, as protoc does: from the innermost message outwards, in the file
+ * itself, in what it imports, and in what those import publicly.
  */
 import type { SchemaProblem } from '../schema.ts';
 import {
@@ -68,7 +68,10 @@ export function link(
   return problems;
 }
 
-/** How a type is written in a scope: one of the file itself as short as it may be, one of another file with its package. */
+/**
+ * How a type is written in a scope: one of the file itself as short as it may be, one of another file with
+ * its package.
+ */
 export function shortNames(file: FileDescriptorProto): (scope: string, fullName: string) => string {
   const names = namesIn(new Set([file]));
   const own = new Set(names.types.keys());
@@ -133,7 +136,8 @@ function findType({ types, packages }: Names, scope: string, name: string): stri
   for (let at = scope; ; at = outside(at)) {
     const full = `${at}.${name}`;
     if (types.has(full)) return full;
-    // The innermost thing that has the first part's name hides those further out, even if the rest is not in it.
+    // The innermost thing that has the first part's name hides those further out, even if the rest is not in
+    // it.
     const hides = first !== name && (types.has(`${at}.${first}`) || packages.has(`${at}.${first}`));
     if (hides || at === '') return undefined;
   }

@@ -1,7 +1,8 @@
 /**
- * Confluent's frames name a message by its place in the file: `[1, 0]` is the first message inside the second one. Clients
- * count differently: one that reads a descriptor also counts the entries of each `map<…>`, which no one has written, and one
- * that reads the text does not. Confluent's JavaScript client counts no entries at all.
+ * Confluent's frames name a message by its place in the file: `[1, 0]` is the first message inside the second
+ * one. Clients count differently: one that reads a descriptor also counts the entries of each `map<…>`, which
+ * no one has written, and one that reads the text does not. Confluent's JavaScript client counts no entries
+ * at all.
  */
 import type { DescriptorProto } from './library.ts';
 import type { ProtoFile } from './readFile.ts';

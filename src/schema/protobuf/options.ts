@@ -1,6 +1,6 @@
 /**
- * Options of a `.proto` text. Those that Protobuf itself has become fields of the descriptor's options; those that a file
- * has defined stay as they are written, since nothing here reads them.
+ * Options of a `.proto` text. Those that Protobuf itself has become fields of the descriptor's options; those
+ * that a file has defined stay as they are written, since nothing here reads them.
  */
 import { limits } from '../schema.ts';
 import {

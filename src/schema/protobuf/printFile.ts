@@ -1,5 +1,6 @@
 /**
- * A file's descriptor → `.proto` text. Comments are not in descriptors, and options of one's own only where a text had them.
+ * A file's descriptor → `.proto` text. Comments are not in descriptors, and options of one's own only where a
+ * text had them.
  */
 import {
   type DescriptorProto,
@@ -17,8 +18,8 @@ import { jsonNameOf, scalarTypes } from './readField.ts';
 import { maxFieldNumber } from './reading.ts';
 
 /**
- * `registry`: as registries write it, where the entries of a `map<…>` are messages, so that those after them keep their
- * place, and the names of types are full. `reader`: as a person writes it.
+ * `registry`: as registries write it, where the entries of a `map<…>` are messages, so that those after them
+ * keep their place, and the names of types are full. `reader`: as a person writes it.
  */
 export type ProtoStyle = 'registry' | 'reader';
 

@@ -21,7 +21,8 @@ export interface ProtobufSchema extends Schema {
   /** The same file for another of its messages. @throws {SchemaError} when it has none of that name */
   of(message: string): ProtobufSchema;
   /**
-   * The message that a frame names by its indexes: the one that these bytes fit. @throws {SchemaError} when none is there
+   * The message that a frame names by its indexes: the one that these bytes fit.
+   * @throws {SchemaError} when none is there
    */
   at(indexes: readonly number[], body: Uint8Array): ProtobufSchema;
 }
@@ -122,8 +123,8 @@ class MessageSchema implements ProtobufSchema {
 }
 
 /**
- * The library prepares a message by calls within calls, one for each message that it leads to. Three times as many still fit
- * the stack.
+ * The library prepares a message by calls within calls, one for each message that it leads to. Three times as
+ * many still fit the stack.
  */
 const maxChain = 1000;
 

@@ -32,7 +32,10 @@ export const protobuf: Kind = {
     readSchemaText(text, '').descriptor.dependency.filter((path) => !isBuiltIn(path)),
 };
 
-/** A descriptor becomes text in which each message keeps its index; text stays as it is. @throws {SchemaError} */
+/**
+ * A descriptor becomes text in which each message keeps its index; text stays as it is.
+ * @throws {SchemaError}
+ */
 export function protobufText(source: SchemaSource): string {
   return isDescriptor(source.text) ? protobuf.canonicalText(source) : source.text;
 }

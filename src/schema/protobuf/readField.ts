@@ -1,4 +1,7 @@
-/** A field of a `.proto` text → its descriptor; with it the message of a group, or of the entries of a `map<…>`. */
+/**
+ * A field of a `.proto` text → its descriptor; with it the message of a group, or of the entries of a
+ * `map<…>`.
+ */
 import {
   create,
   type DescriptorProto,

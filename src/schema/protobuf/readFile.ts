@@ -1,6 +1,6 @@
 /**
- * Text of a `.proto` file → its descriptor, as protoc makes it, but for the names of types: those stay as they are written
- * until `link.ts` has found them. Reads proto2, proto3 and editions.
+ * Text of a `.proto` file → its descriptor, as protoc makes it, but for the names of types: those stay as
+ * they are written until `link.ts` has found them. Reads proto2, proto3 and editions.
  */
 import {
   create,

@@ -91,7 +91,10 @@ function readOneof(reading: Reading, message: DescriptorProto, depth: number): v
   set(oneof, 'options', optionsOf(OneofOptionsSchema, options, tokens));
 }
 
-/** A field of proto3 with the word `optional` is the only one of a oneof that no one has written. Those stand last. */
+/**
+ * A field of proto3 with the word `optional` is the only one of a oneof that no one has written. Those stand
+ * last.
+ */
 function addSyntheticOneofs(message: DescriptorProto): void {
   const taken = new Set([...message.field, ...message.oneofDecl].map(({ name }) => name));
   for (const field of message.field) {

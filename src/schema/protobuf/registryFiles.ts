@@ -1,6 +1,6 @@
 /**
- * Files that registries have built in: a schema imports them, and no reference brings them. Names and numbers of their
- * fields are what the bytes and the JSON need; options are left out.
+ * Files that registries have built in: a schema imports them, and no reference brings them. Names and numbers
+ * of their fields are what the bytes and the JSON need; options are left out.
  */
 const googleTypes: Readonly<Record<string, string>> = {
   calendar_period: `enum CalendarPeriod {

@@ -13,8 +13,8 @@ export function scalarNode(type: ScalarType, value: Scalar): JsonNode {
 const maxFloat = (2 - 2 ** -23) * 2 ** 127;
 
 /**
- * Fewest digits that still give the same 32 bits: 0.1, not 0.10000000149011612. The largest number keeps all of its digits:
- * rounded up, other readers refuse it.
+ * Fewest digits that still give the same 32 bits: 0.1, not 0.10000000149011612. The largest number keeps all
+ * of its digits: rounded up, other readers refuse it.
  */
 function shortestFloat(value: number): number {
   if (!Number.isFinite(value) || value === 0) return value;

@@ -1,4 +1,7 @@
-/** The words of a `.proto` text with their places, and the one way in which its reader stops: a problem at a place. */
+/**
+ * The words of a `.proto` text with their places, and the one way in which its reader stops: a problem at a
+ * place.
+ */
 import { limits, SchemaError, type SchemaProblem } from '../schema.ts';
 
 export interface Place {

@@ -1,6 +1,6 @@
 /**
- * A message → ProtoJSON. Fields stand in the order of the schema, also those that have no presence and are empty. What the
- * schema does not know is counted, and bytes in an `Any` of an unknown type stay as they are.
+ * A message → ProtoJSON. Fields stand in the order of the schema, also those that have no presence and are
+ * empty. What the schema does not know is counted, and bytes in an `Any` of an unknown type stay as they are.
  */
 import { arrayNode, type JsonMember, type JsonNode, nodeOf, objectNode, stringNode } from '../exactJson.ts';
 import { limits, SchemaError } from '../schema.ts';

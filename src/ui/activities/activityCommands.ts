@@ -1,4 +1,7 @@
-/** Stops what goes on: from its row in the tree, or from the list that the status bar and the Command Palette open. */
+/**
+ * Stops what goes on: from its row in the tree, or from the list that the status bar and the Command Palette
+ * open.
+ */
 
 import * as vscode from 'vscode';
 import type { Activities } from '../../clusters/live/activities.ts';

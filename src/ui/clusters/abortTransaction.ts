@@ -1,4 +1,7 @@
-/** Abort Transaction: of the row that was chosen or the one that is picked, after a question that says what follows. */
+/**
+ * Abort Transaction: of the row that was chosen or the one that is picked, after a question that says what
+ * follows.
+ */
 
 import * as vscode from 'vscode';
 import type { OpenTransaction } from '../../client/adminService.ts';

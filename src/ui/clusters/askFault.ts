@@ -1,4 +1,7 @@
-/** Inject Fault as native steps: which requests, what happens to them, how often. It only asks: the caller injects. */
+/**
+ * Inject Fault as native steps: which requests, what happens to them, how often. It only asks: the caller
+ * injects.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';

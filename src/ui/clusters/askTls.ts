@@ -34,7 +34,10 @@ function hasTls({ saved }: ClusterDraft): boolean {
   return usesTls(saved);
 }
 
-/** Brokers behind a tunnel or a proxy have a certificate for another name than the address they are reached by. */
+/**
+ * Brokers behind a tunnel or a proxy have a certificate for another name than the address they are reached
+ * by.
+ */
 function nameStep(isNeeded: (draft: ClusterDraft) => boolean, words: Localizer): ClusterStep {
   const choices = [
     { label: words.t('Broker address'), value: 'address' },

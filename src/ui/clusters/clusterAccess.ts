@@ -33,7 +33,10 @@ export interface ClusterAccess {
   };
   /** The embedded cluster, while it runs and is the one that is worked with. */
   readonly own: OwnCluster | undefined;
-  /** A connection to any of the choices, for one task beside what is selected; undefined when the embedded cluster does not run. */
+  /**
+   * A connection to any of the choices, for one task beside what is selected; undefined when the embedded
+   * cluster does not run.
+   */
   borrow(id: string): Promise<BorrowedService | undefined>;
   /** Works with another cluster: `embedded`, or the id of an added one. */
   select(id: string): Promise<void>;

@@ -1,4 +1,6 @@
-/** What a person is told when the embedded cluster does not start, ends without being asked to, or is back. */
+/**
+ * What a person is told when the embedded cluster does not start, ends without being asked to, or is back.
+ */
 
 import * as vscode from 'vscode';
 import { runCommand } from '../commands/runCommand.ts';

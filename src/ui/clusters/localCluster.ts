@@ -1,6 +1,6 @@
 /**
- * The lifecycle of this window's local cluster. It starts and stops the embedded cluster, or attaches to a cluster
- * that another window or process runs, and prompts the user when a start fails.
+ * The lifecycle of this window's local cluster. It starts and stops the embedded cluster, or attaches to a
+ * cluster that another window or process runs, and prompts the user when a start fails.
  */
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';

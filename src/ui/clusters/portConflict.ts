@@ -1,6 +1,6 @@
 /**
- * A port of the cluster is taken: says by whom, where that can be known, and asks what to do. A cluster of Eddy on this machine is
- * joined without a question: that is what a second window is for.
+ * A port of the cluster is taken: says by whom, where that can be known, and asks what to do. A cluster of
+ * Eddy on this machine is joined without a question: that is what a second window is for.
  */
 import * as vscode from 'vscode';
 import { isEddyCluster } from '../../client/connection/metadata.ts';

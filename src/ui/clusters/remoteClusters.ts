@@ -1,6 +1,7 @@
 /**
- * The clusters that the user has added: what is open about them in the editor's memory, their secrets in its secret storage and
- * nowhere else. Of VS Code it knows the types only, so that tests see what is stored where.
+ * The clusters that the user has added: what is open about them in the editor's memory, their secrets in its
+ * secret storage and nowhere else. Of VS Code it knows the types only, so that tests see what is stored
+ * where.
  */
 
 import { readFile } from 'node:fs/promises';

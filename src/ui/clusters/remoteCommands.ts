@@ -67,7 +67,10 @@ async function add(clusters: Clusters, remotes: RemoteClusters, examine: Examine
   await saveNew(clusters, remotes, await askUntilItWorks(start, true, examine));
 }
 
-/** A file knows neither a name nor whether one may write; what else it leaves open is asked as of any new cluster. */
+/**
+ * A file knows neither a name nor whether one may write; what else it leaves open is asked as of any new
+ * cluster.
+ */
 async function importOne(
   clusters: Clusters,
   remotes: RemoteClusters,

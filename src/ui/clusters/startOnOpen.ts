@@ -1,4 +1,7 @@
-/** Starts the embedded cluster by itself when a window first needs it, if the user has said so: most windows never do. */
+/**
+ * Starts the embedded cluster by itself when a window first needs it, if the user has said so: most windows
+ * never do.
+ */
 import * as vscode from 'vscode';
 import { languageId } from '../common/blocks.ts';
 import { startsOnOpen } from './settings.ts';
@@ -8,7 +11,10 @@ export interface VisibleView {
   readonly onDidChangeVisibility: vscode.Event<unknown>;
 }
 
-/** When the view, the panel or a `.kafka` file is first seen. Whoever stops the cluster afterwards is not contradicted. */
+/**
+ * When the view, the panel or a `.kafka` file is first seen. Whoever stops the cluster afterwards is not
+ * contradicted.
+ */
 export function startOnOpen(view: VisibleView, start: () => Promise<void>): vscode.Disposable {
   const look = (): void => {
     if (!view.isVisible && !showsKafkaFile() && !showsPanel()) return;

@@ -1,4 +1,7 @@
-/** "Delete Stored Data…": what embedded clusters have left of this workspace goes, for good, while no cluster uses it. */
+/**
+ * "Delete Stored Data…": what embedded clusters have left of this workspace goes, for good, while no cluster
+ * uses it.
+ */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';

@@ -1,6 +1,6 @@
 /**
- * What of its stored data a cluster could not use when it started. A person who has pressed Start hears of it in one message, with the
- * way back where there is one; the output channel has every line.
+ * What of its stored data a cluster could not use when it started. A person who has pressed Start hears of it
+ * in one message, with the way back where there is one; the output channel has every line.
  */
 import * as vscode from 'vscode';
 import type { StorageLoss } from '../../server/control.ts';

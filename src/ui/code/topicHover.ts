@@ -1,6 +1,6 @@
 /**
- * How the name under the pointer was found, and what the cluster knows of the topic, with ways to see it: where links are shown,
- * for they ask.
+ * How the name under the pointer was found, and what the cluster knows of the topic, with ways to see it:
+ * where links are shown, for they ask.
  */
 
 import * as vscode from 'vscode';

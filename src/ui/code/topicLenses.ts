@@ -1,6 +1,6 @@
 /**
- * Links above the topic names of source files: who reads the topic and how far behind, or that the cluster has no such
- * topic. `.kafka` files have links of their own, and documentation is left in peace.
+ * Links above the topic names of source files: who reads the topic and how far behind, or that the cluster
+ * has no such topic. `.kafka` files have links of their own, and documentation is left in peace.
  */
 
 import * as vscode from 'vscode';

@@ -1,6 +1,6 @@
 /**
- * What the connected cluster knows of the topics that are on the screen. It never creates a topic, and asks nothing while no source
- * file that names one is visible.
+ * What the connected cluster knows of the topics that are on the screen. It never creates a topic, and asks
+ * nothing while no source file that names one is visible.
  */
 
 import * as vscode from 'vscode';

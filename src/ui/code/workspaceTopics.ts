@@ -1,6 +1,6 @@
 /**
- * The view Topics in This Workspace. It shows what the linter knows, and is there only where the workspace names topics: somebody
- * who opens the Eddy view wants to know, so that the workspace is looked through then.
+ * The view Topics in This Workspace. It shows what the linter knows, and is there only where the workspace
+ * names topics: somebody who opens the Eddy view wants to know, so that the workspace is looked through then.
  */
 
 import * as vscode from 'vscode';

@@ -1,4 +1,7 @@
-/** Says that a cluster is read-only before anything is asked, and leads to where that is changed. The service would refuse anyway. */
+/**
+ * Says that a cluster is read-only before anything is asked, and leads to where that is changed. The service
+ * would refuse anyway.
+ */
 
 import * as vscode from 'vscode';
 import type { ClusterProfile } from '../../client/model.ts';

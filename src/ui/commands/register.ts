@@ -1,4 +1,7 @@
-/** Registers every command of the table. One wrapper checks read-only, resolves the target, shows errors and refreshes. */
+/**
+ * Registers every command of the table. One wrapper checks read-only, resolves the target, shows errors and
+ * refreshes.
+ */
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
 import { wordsFor } from '../../base/words.ts';
@@ -17,7 +20,9 @@ import {
   type TargetOf,
 } from './targets.ts';
 
-/** The handlers of one feature. A handler receives its target, if it has one, and then the caller's arguments. */
+/**
+ * The handlers of one feature. A handler receives its target, if it has one, and then the caller's arguments.
+ */
 export type Handlers = {
   readonly [Id in CommandId]?: (typeof commandTable)[Id] extends { target: infer Type extends TargetType }
     ? (target: TargetOf<Type>, ...args: readonly unknown[]) => unknown

@@ -1,6 +1,6 @@
 /**
- * Calls back for every open document that somebody cares for: when it opens, a typing pause after it changes, when it
- * closes, and for all of them on request.
+ * Calls back for every open document that somebody cares for: when it opens, a typing pause after it changes,
+ * when it closes, and for all of them on request.
  */
 
 import * as vscode from 'vscode';

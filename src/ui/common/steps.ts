@@ -1,4 +1,7 @@
-/** Questions one after the other in the editor's own input: each can be gone back from, and nothing happens before the last one. */
+/**
+ * Questions one after the other in the editor's own input: each can be gone back from, and nothing happens
+ * before the last one.
+ */
 import * as vscode from 'vscode';
 
 export type Answer<Value> =
@@ -57,11 +60,17 @@ export interface InputQuestion {
   readonly placeholder?: string;
   /** Hides the text, and keeps its leading and trailing spaces. */
   readonly password?: boolean;
-  /** The first part of a text that still has to be typed over: it is selected, and there is no going on before. */
+  /**
+   * The first part of a text that still has to be typed over: it is selected, and there is no going on
+   * before.
+   */
   gap?(text: string): { readonly start: number; readonly end: number } | undefined;
   /** What is wrong with it, as a sentence; undefined when it will do. */
   problem?(text: string): string | undefined;
-  /** Asked when there is no such problem: why somebody else, such as the cluster, refuses it. Then the text stays in the field. */
+  /**
+   * Asked when there is no such problem: why somebody else, such as the cluster, refuses it. Then the text
+   * stays in the field.
+   */
   refusal?(text: string): Promise<string | undefined>;
 }
 

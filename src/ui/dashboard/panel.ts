@@ -166,8 +166,8 @@ class OpenPanel {
 
   #receive(message: unknown): void {
     void this.#session.receive(message);
-    // A webview that was hidden starts anew and says so; the messages before that would have been lost. What the
-    // page before still said may arrive once it is hidden: nobody hears a wish then.
+    // A webview that was hidden starts anew and says so; the messages before that would have been lost. What
+    // the page before still said may arrive once it is hidden: nobody hears a wish then.
     if (this.panel.visible) {
       this.#ready = true;
       this.#flush();

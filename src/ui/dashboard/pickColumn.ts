@@ -1,4 +1,6 @@
-/** Asks for a column of the Messages view: a field that its messages have, or any expression that is typed. */
+/**
+ * Asks for a column of the Messages view: a field that its messages have, or any expression that is typed.
+ */
 import * as vscode from 'vscode';
 import { compilePart } from '../../messages/expression.ts';
 

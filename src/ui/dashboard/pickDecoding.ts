@@ -1,4 +1,7 @@
-/** "Decode as…": asks for the schema of a topic's keys or values, among the files of the workspace and the registry's subjects. */
+/**
+ * "Decode as…": asks for the schema of a topic's keys or values, among the files of the workspace and the
+ * registry's subjects.
+ */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { isProtobuf } from '../../client/schemas/frameBody.ts';

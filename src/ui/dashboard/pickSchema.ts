@@ -1,4 +1,7 @@
-/** Asks which schema the form is to use: a subject and its version, or a file; of a `.proto`, also which message. */
+/**
+ * Asks which schema the form is to use: a subject and its version, or a file; of a `.proto`, also which
+ * message.
+ */
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { RegistryError, type RegistryService } from '../../client/schemas/registryService.ts';

@@ -1,4 +1,7 @@
-/** "Send Back to Original Topic" as a person sees it: where messages go, how far it is, and what became of them. */
+/**
+ * "Send Back to Original Topic" as a person sees it: where messages go, how far it is, and what became of
+ * them.
+ */
 import * as vscode from 'vscode';
 import { wordsFor } from '../../base/words.ts';
 import type {

@@ -1,4 +1,7 @@
-/** Where the Messages view gets its schemas in VS Code. A person's choice is remembered for the workspace, and wins over the team's. */
+/**
+ * Where the Messages view gets its schemas in VS Code. A person's choice is remembered for the workspace, and
+ * wins over the team's.
+ */
 
 import * as vscode from 'vscode';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';

@@ -178,7 +178,10 @@ export class Consumers implements vscode.Disposable {
     }
   }
 
-  /** Says that the topic is missing, and goes on when it is there; undefined when the consumer was stopped meanwhile. */
+  /**
+   * Says that the topic is missing, and goes on when it is there; undefined when the consumer was stopped
+   * meanwhile.
+   */
   async #awaitTopic(starting: Running, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
     const { reference, connection, output, topic: name } = starting;
     const waiting: Running = { ...starting, state: 'running' };
@@ -219,7 +222,9 @@ export class Consumers implements vscode.Disposable {
     void this.#failures.show(failure, running.topic, () => void this.start(reference));
   }
 
-  /** One document per group or topic, kept after the consumer has stopped; a second one of a name is numbered. */
+  /**
+   * One document per group or topic, kept after the consumer has stopped; a second one of a name is numbered.
+   */
   #output(plan: ConsumerPlan): ConsumerOutput {
     const name =
       plan.group === undefined

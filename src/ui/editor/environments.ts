@@ -1,6 +1,6 @@
 /**
- * The variables of the selected cluster in the editor. A secret is asked for when a block first needs it, and is stored for that
- * environments file and that cluster alone.
+ * The variables of the selected cluster in the editor. A secret is asked for when a block first needs it, and
+ * is stored for that environments file and that cluster alone.
  */
 
 import * as vscode from 'vscode';
@@ -71,8 +71,9 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   }
 
   /**
-   * The variables for a run of a whole file, or of one block, which sees the results of the blocks run before.
-   * undefined when a secret was not entered, or the environments file has a mistake, which has been shown.
+   * The variables for a run of a whole file, or of one block, which sees the results of the blocks run
+   * before. undefined when a secret was not entered, or the environments file has a mistake, which has been
+   * shown.
    */
   async variables(
     document: vscode.TextDocument,

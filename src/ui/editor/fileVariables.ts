@@ -1,4 +1,7 @@
-/** The variables that hold for a whole file, as the lens above it and its list show them. Pure; it never has the value of a secret. */
+/**
+ * The variables that hold for a whole file, as the lens above it and its list show them. Pure; it never has
+ * the value of a secret.
+ */
 import type { Localizer } from '../../base/localizer.ts';
 import { type KafkaFile, type Span, shortened } from '../../kafkaFile/syntax.ts';
 import { definitionsAt } from '../../kafkaFile/variables/definitions.ts';

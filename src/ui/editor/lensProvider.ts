@@ -1,4 +1,6 @@
-/** Hands the lenses of a `.kafka` file to the editor, and asks it to draw them anew when their state changes. */
+/**
+ * Hands the lenses of a `.kafka` file to the editor, and asks it to draw them anew when their state changes.
+ */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -17,7 +19,9 @@ import { blocksAround, mostBlocks } from './lensWindow.ts';
 import type { Producers } from './producers.ts';
 import type { OtherFiles } from './variableChecks.ts';
 
-/** A file that was open before activation draws no lenses until it is told to: a little after registration. */
+/**
+ * A file that was open before activation draws no lenses until it is told to: a little after registration.
+ */
 const settleMilliseconds = 500;
 const scrollPause = 150;
 

@@ -1,9 +1,15 @@
-/** Which blocks of a large file get links: to draw those of thousands would stop the editor at every keystroke. Pure. */
+/**
+ * Which blocks of a large file get links: to draw those of thousands would stop the editor at every
+ * keystroke. Pure.
+ */
 import type { PlacedBlock } from '../../kafkaFile/syntax.ts';
 
 /** Of files with more blocks only those about what is on the screen have links. */
 export const mostBlocks = 500;
-/** So many have them then: more than the tallest screen shows, since the editor draws all anew at every pause of scrolling. */
+/**
+ * So many have them then: more than the tallest screen shows, since the editor draws all anew at every pause
+ * of scrolling.
+ */
 export const blocksInSight = 200;
 
 /** The blocks about each of the offsets, in their order. */

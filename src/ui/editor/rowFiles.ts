@@ -1,4 +1,7 @@
-/** What lenses and checks say of the files that `-- @messages:` names. A file is read again only when it has changed. */
+/**
+ * What lenses and checks say of the files that `-- @messages:` names. A file is read again only when it has
+ * changed.
+ */
 
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';

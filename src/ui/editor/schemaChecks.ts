@@ -1,6 +1,6 @@
 /**
- * Checks keys and values of `.kafka` files against their schemas while one types, with quick fixes and links to the schemas.
- * Its diagnostics are apart from the others, which never wait for a registry.
+ * Checks keys and values of `.kafka` files against their schemas while one types, with quick fixes and links
+ * to the schemas. Its diagnostics are apart from the others, which never wait for a registry.
  */
 
 import { resolve } from 'node:path';
@@ -104,7 +104,10 @@ export class SchemaChecks
     return found.flatMap((one) => [...registerActions(one), ...exampleActions(document, one, offset)]);
   }
 
-  /** Where a link leads is found at the click: that changes with the registry, and links are made only when the text changes. */
+  /**
+   * Where a link leads is found at the click: that changes with the registry, and links are made only when
+   * the text changes.
+   */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
     return this.#blocks(document).flatMap(({ block, start }) =>
       schemaUses(block).map(({ place, side }) => {
@@ -178,7 +181,10 @@ export class SchemaChecks
     return { at, use, failure: loaded.failure, encoder: loaded.failure ? loaded.local : loaded.encoder };
   }
 
-  /** A consumer does with a file, or with the schema that each message names. A cluster that is not connected may have a registry. */
+  /**
+   * A consumer does with a file, or with the schema that each message names. A cluster that is not connected
+   * may have a registry.
+   */
   #matters(document: vscode.TextDocument, { at, use, failure, encoder }: Found): boolean {
     const { origin } = use.format;
     const isOfMessages = origin.type === 'subject' && origin.subject === undefined;

@@ -1,4 +1,6 @@
-/** What a block has published, listed as received messages are, and where the Messages view finds it. Pure. */
+/**
+ * What a block has published, listed as received messages are, and where the Messages view finds it. Pure.
+ */
 
 import type { Localizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';

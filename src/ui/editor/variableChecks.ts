@@ -1,4 +1,7 @@
-/** The problems of a `.kafka` file that depend on other files: variables that its environment lacks, and rows that cannot be read. */
+/**
+ * The problems of a `.kafka` file that depend on other files: variables that its environment lacks, and rows
+ * that cannot be read.
+ */
 import * as vscode from 'vscode';
 import { type KafkaFile, type Problem, placed, problem } from '../../kafkaFile/syntax.ts';
 import { undefinedVariables, unknownColumns } from '../../kafkaFile/variables/problems.ts';

@@ -1,4 +1,7 @@
-/** The commands that list the variables of a `.kafka` file, change a secret, and open or create `.eddy/environments.json`. */
+/**
+ * The commands that list the variables of a `.kafka` file, change a secret, and open or create
+ * `.eddy/environments.json`.
+ */
 
 import { join } from 'node:path';
 import * as vscode from 'vscode';

@@ -1,4 +1,7 @@
-/** Edit Configs of a broker, or of all of them: those that are set for all hold wherever a broker has none of its own. */
+/**
+ * Edit Configs of a broker, or of all of them: those that are set for all hold wherever a broker has none of
+ * its own.
+ */
 
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';

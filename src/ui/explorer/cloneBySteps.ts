@@ -1,4 +1,7 @@
-/** Clone a topic with its messages: to which cluster, under which name, and then the copying with its progress. */
+/**
+ * Clone a topic with its messages: to which cluster, under which name, and then the copying with its
+ * progress.
+ */
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
@@ -13,7 +16,10 @@ interface Source {
   readonly words: Words;
 }
 
-/** @throws {KafkaError} what keeps the topic from being created, read or written; what was copied until then stays */
+/**
+ * @throws {KafkaError} what keeps the topic from being created, read or written; what was copied until then
+ * stays
+ */
 export async function cloneBySteps(clusters: ClusterAccess, source: Source): Promise<void> {
   const { words, topic } = source;
   const id = await askCluster(clusters, source);

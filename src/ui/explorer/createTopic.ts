@@ -1,6 +1,6 @@
 /**
- * Create Topic as native steps: name, partitions, replication factor, configs. Each can be gone back from; nothing is
- * created before the last one. It only asks: the caller creates.
+ * Create Topic as native steps: name, partitions, replication factor, configs. Each can be gone back from;
+ * nothing is created before the last one. It only asks: the caller creates.
  */
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';
@@ -79,7 +79,10 @@ function replicasStep(brokers: number, words: Words): Step<NewTopic> {
   };
 }
 
-/** The cluster knows best which configs there are and what they take: what it refuses stays in the field, with its reason. */
+/**
+ * The cluster knows best which configs there are and what they take: what it refuses stays in the field, with
+ * its reason.
+ */
 function configsStep({ words, refusal }: CreateTopicOptions): Step<NewTopic> {
   return {
     ask: async (topic, place) => {
@@ -103,7 +106,10 @@ function configsStep({ words, refusal }: CreateTopicOptions): Step<NewTopic> {
 
 type ChoiceItem = vscode.QuickPickItem & { readonly choice: NameChoice };
 
-/** A name with a part that only the person knows is completed in a field of its own, where that part is selected. */
+/**
+ * A name with a part that only the person knows is completed in a field of its own, where that part is
+ * selected.
+ */
 async function askName(
   start: string,
   options: CreateTopicOptions,

@@ -1,4 +1,7 @@
-/** The configs of a topic or of brokers as a list: what each is, whether it was changed from its default, and a field to change it. */
+/**
+ * The configs of a topic or of brokers as a list: what each is, whether it was changed from its default, and
+ * a field to change it.
+ */
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';

@@ -1,6 +1,7 @@
 /**
- * The views of the side bar: watches the cluster while one of them is visible. What their rows show is decided by `clusterTree` and
- * `groupsTree`; what can be done with them by the topic, group and cluster commands.
+ * The views of the side bar: watches the cluster while one of them is visible. What their rows show is
+ * decided by `clusterTree` and `groupsTree`; what can be done with them by the topic, group and cluster
+ * commands.
  */
 
 import * as vscode from 'vscode';
@@ -129,7 +130,10 @@ export class Explorer implements vscode.Disposable {
     if (this.isVisible) await this.#revealTopic(topic);
   }
 
-  /** Brings the view to the front with this topic selected; whatever filter hides the topic gives way to its name. */
+  /**
+   * Brings the view to the front with this topic selected; whatever filter hides the topic gives way to its
+   * name.
+   */
   async showTopic(topic: string): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
     await this.refresh();
@@ -184,7 +188,10 @@ export class Explorer implements vscode.Disposable {
     await this.#live.now();
   }
 
-  /** Configs are many and change seldom: they are read when somebody opens the row, and when the view is refreshed. */
+  /**
+   * Configs are many and change seldom: they are read when somebody opens the row, and when the view is
+   * refreshed.
+   */
   async #readConfigs({ id, topic, broker }: Handle): Promise<void> {
     const { current } = this.#clusters;
     const owner = topic === undefined ? brokerOwner(broker ?? -1) : topicOwner(topic);

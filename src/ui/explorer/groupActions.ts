@@ -1,4 +1,7 @@
-/** What can be done to a consumer group: reset its offsets, after a look at what changes; delete those of a topic; remove a member; delete it. */
+/**
+ * What can be done to a consumer group: reset its offsets, after a look at what changes; delete those of a
+ * topic; remove a member; delete it.
+ */
 
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';

@@ -1,4 +1,7 @@
-/** "Publish Messages from a File…": choose a file, see what is in it, send it. Nothing is sent from a file that cannot be read whole. */
+/**
+ * "Publish Messages from a File…": choose a file, see what is in it, send it. Nothing is sent from a file
+ * that cannot be read whole.
+ */
 
 import { basename } from 'node:path';
 import * as vscode from 'vscode';

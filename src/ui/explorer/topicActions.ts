@@ -1,4 +1,7 @@
-/** Commands for the configs, partitions, leaders and messages of a topic, and for copying its definition as code. */
+/**
+ * Commands for the configs, partitions, leaders and messages of a topic, and for copying its definition as
+ * code.
+ */
 
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';

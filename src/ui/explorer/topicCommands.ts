@@ -1,4 +1,6 @@
-/** Commands that arrange the tree, create, delete and copy topics, and open the dashboard on a topic or group. */
+/**
+ * Commands that arrange the tree, create, delete and copy topics, and open the dashboard on a topic or group.
+ */
 
 import * as vscode from 'vscode';
 import { type Words, wordsFor } from '../../base/words.ts';

@@ -1,4 +1,7 @@
-/** One view of the side bar: draws rows that are plain data, and of the next ones only what differs. What they say is the caller's. */
+/**
+ * One view of the side bar: draws rows that are plain data, and of the next ones only what differs. What they
+ * say is the caller's.
+ */
 import * as vscode from 'vscode';
 import { changesBetween, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
 
@@ -17,7 +20,10 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
   #parents: ReadonlyMap<string, string> = new Map();
 
   readonly onDidChangeTreeData = this.#changed.event;
-  /** The children of a row are drawn, so it is open. The view's own event can miss a row that opens while it is drawn again. */
+  /**
+   * The children of a row are drawn, so it is open. The view's own event can miss a row that opens while it
+   * is drawn again.
+   */
   readonly onDidList = this.#listed.event;
 
   constructor(viewId: string) {

@@ -1,6 +1,6 @@
 /**
- * Begins with the convention in a workspace that has names already: writes `.eddy/naming.json`, which says what holds, and
- * which names were there before and stay as they are.
+ * Begins with the convention in a workspace that has names already: writes `.eddy/naming.json`, which says
+ * what holds, and which names were there before and stay as they are.
  */
 import * as vscode from 'vscode';
 import {

@@ -1,6 +1,6 @@
 /**
- * "Audit Topic Names": every topic of the cluster that is worked with, as a report in the editor that can be saved and
- * copied. The editor never waits: the judging is done in slices.
+ * "Audit Topic Names": every topic of the cluster that is worked with, as a report in the editor that can be
+ * saved and copied. The editor never waits: the judging is done in slices.
  */
 
 import { setImmediate as turn } from 'node:timers/promises';

@@ -1,4 +1,7 @@
-/** A suggested name that is not complete: what only the person knows is selected in the field, one part after the other. */
+/**
+ * A suggested name that is not complete: what only the person knows is selected in the field, one part after
+ * the other.
+ */
 import * as vscode from 'vscode';
 import { gapIn } from '../../naming/legality.ts';
 import { type Answer, askText, type StepPlace } from '../common/steps.ts';

@@ -1,6 +1,7 @@
 /**
- * Which convention holds where: the settings, and above them what the team has committed in `.eddy/naming.json`. A file
- * that cannot be used is a diagnostic on the file, and the last good one stays in force.
+ * Which convention holds where: the settings, and above them what the team has committed in
+ * `.eddy/naming.json`. A file that cannot be used is a diagnostic on the file, and the last good one stays in
+ * force.
  */
 
 import * as vscode from 'vscode';
@@ -131,8 +132,8 @@ export class Conventions implements vscode.Disposable {
   }
 
   /**
-   * Why a topic of this name may not be created, as a sentence; undefined when it may. Illegal names and collisions are
-   * always refused, as Kafka would; the convention only when it is enforced.
+   * Why a topic of this name may not be created, as a sentence; undefined when it may. Illegal names and
+   * collisions are always refused, as Kafka would; the convention only when it is enforced.
    */
   refusalOf(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
     const enforced = this.isEnforced(resource);

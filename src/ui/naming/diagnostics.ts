@@ -1,4 +1,7 @@
-/** What the linter says, in the editor and in Problems: every finding where its segment stands. It decides nothing. */
+/**
+ * What the linter says, in the editor and in Problems: every finding where its segment stands. It decides
+ * nothing.
+ */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -67,7 +70,9 @@ function diagnosticsOf(place: NamedPlace): readonly vscode.Diagnostic[] {
   });
 }
 
-/** The finding's segment; the whole of a name that is put together from parts, or that has no such segment. */
+/**
+ * The finding's segment; the whole of a name that is put together from parts, or that has no such segment.
+ */
 function partOf({ range, isVerbatim }: NamedPlace, { start, end }: Finding): vscode.Range {
   if (!isVerbatim || start === end) return range;
   return new vscode.Range(range.start.translate(0, start), range.start.translate(0, end));

@@ -1,4 +1,6 @@
-/** Shows in the status bar that the search for topic names failed or left files out. It is hidden otherwise. */
+/**
+ * Shows in the status bar that the search for topic names failed or left files out. It is hidden otherwise.
+ */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';

@@ -1,6 +1,6 @@
 /**
- * The topic names of the connected cluster: collisions, near-duplicates, unknown topics and pick lists are answered from here. It
- * never creates a topic, and asks only when somebody wants to know.
+ * The topic names of the connected cluster: collisions, near-duplicates, unknown topics and pick lists are
+ * answered from here. It never creates a topic, and asks only when somebody wants to know.
  */
 
 import * as vscode from 'vscode';

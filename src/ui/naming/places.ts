@@ -1,6 +1,7 @@
 /**
- * Topic names in documents and what is said of them, wherever they come from: `.kafka` files are read here and judged
- * beside the topics of the connected cluster, all others by the linter's thread beside the names of the workspace.
+ * Topic names in documents and what is said of them, wherever they come from: `.kafka` files are read here
+ * and judged beside the topics of the connected cluster, all others by the linter's thread beside the names
+ * of the workspace.
  */
 import * as vscode from 'vscode';
 import { placed } from '../../kafkaFile/syntax.ts';

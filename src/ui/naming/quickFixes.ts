@@ -81,7 +81,10 @@ function commandAction(title: string, command: CommandId, given: unknown[]): vsc
   return action;
 }
 
-/** Selects each placeholder for editing. The brackets stay, so that an unedited placeholder cannot pass as a valid segment. */
+/**
+ * Selects each placeholder for editing. The brackets stay, so that an unedited placeholder cannot pass as a
+ * valid segment.
+ */
 function snippetOf(suggestion: string): vscode.SnippetString {
   const snippet = new vscode.SnippetString();
   for (const part of suggestion.split(/(<[^>]*>)/)) {

@@ -1,4 +1,7 @@
-/** The topic-name linter in the editor: registers its diagnostics, quick fixes and commands. It holds no behaviour. */
+/**
+ * The topic-name linter in the editor: registers its diagnostics, quick fixes and commands. It holds no
+ * behaviour.
+ */
 
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';

@@ -1,4 +1,7 @@
-/** Renames a topic wherever the workspace names it: asks for the new name, and shows every change before it is made. */
+/**
+ * Renames a topic wherever the workspace names it: asks for the new name, and shows every change before it is
+ * made.
+ */
 import * as vscode from 'vscode';
 import { gapIn } from '../../naming/legality.ts';
 import { type NamedPlace, type NameSources, placesInSource } from './places.ts';
@@ -6,7 +9,10 @@ import { openAsSaved } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 
-/** Commands may be called by anybody with anything. Without a name, the one at the cursor is meant, or it is asked for. */
+/**
+ * Commands may be called by anybody with anything. Without a name, the one at the cursor is meant, or it is
+ * asked for.
+ */
 export async function renameEverywhere(
   sources: NameSources,
   name: unknown,

@@ -1,4 +1,7 @@
-/** Text files of the workspace that the linter's commands read and change, through the editor where it has them. */
+/**
+ * Text files of the workspace that the linter's commands read and change, through the editor where it has
+ * them.
+ */
 import * as vscode from 'vscode';
 import { type DecodedText, decodeText } from '../../base/decodeText.ts';
 
@@ -8,8 +11,8 @@ export async function textOf(file: vscode.Uri): Promise<string | undefined> {
 }
 
 /**
- * The file in the editor, which keeps its byte order mark and line ends when it saves. Left alone, the editor would take one
- * in EUC-KR for UTF-8, and save it without its letters. Undefined when there is no such file.
+ * The file in the editor, which keeps its byte order mark and line ends when it saves. Left alone, the editor
+ * would take one in EUC-KR for UTF-8, and save it without its letters. Undefined when there is no such file.
  */
 export async function openAsSaved(file: vscode.Uri): Promise<vscode.TextDocument | undefined> {
   const open = openDocument(file);

@@ -1,6 +1,6 @@
 /**
- * The settings `eddy.naming.*` as a convention, and the sentences of findings in the user's language. Whether a team's file
- * stands above them is `conventions.ts`'s matter.
+ * The settings `eddy.naming.*` as a convention, and the sentences of findings in the user's language. Whether
+ * a team's file stands above them is `conventions.ts`'s matter.
  */
 import * as vscode from 'vscode';
 import { type Convention, defaultConvention, type Finding } from '../../naming/convention.ts';
@@ -8,7 +8,10 @@ import { shapeOf } from '../../naming/shape.ts';
 
 export const namingSection = 'eddy.naming';
 
-/** The convention that holds for a resource; one whose template cannot be read falls back to the default template. */
+/**
+ * The convention that holds for a resource; one whose template cannot be read falls back to the default
+ * template.
+ */
 export function readConvention(resource?: vscode.Uri): Convention {
   const section = vscode.workspace.getConfiguration(namingSection, resource);
   const convention: Convention = {

@@ -1,4 +1,7 @@
-/** Says in the status of the language, where one looks who misses a warning, that the file in front is not looked through. */
+/**
+ * Says in the status of the language, where one looks who misses a warning, that the file in front is not
+ * looked through.
+ */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';

@@ -1,6 +1,7 @@
 /**
- * The topic names of the workspace: what the linter's thread finds in open documents as they are typed, and in all other
- * files. A folder is looked through once something in it names a topic, a team config says so, or somebody asks.
+ * The topic names of the workspace: what the linter's thread finds in open documents as they are typed, and
+ * in all other files. A folder is looked through once something in it names a topic, a team config says so,
+ * or somebody asks.
  */
 
 import * as vscode from 'vscode';
@@ -56,7 +57,10 @@ interface KnownFolder {
   /** Open documents that were not looked at, by their URI, and why. */
   readonly unchecked: Map<string, TextNames['passedBy']>;
   readonly report: ScanReport;
-  /** Knows the names of the last scan; one that is being typed is judged beside them, and not remembered half-typed. */
+  /**
+   * Knows the names of the last scan; one that is being typed is judged beside them, and not remembered
+   * half-typed.
+   */
   judge: Judge | undefined;
   /** It has been looked through. */
   isScanned: boolean;
@@ -197,7 +201,10 @@ export class WorkspaceNames implements vscode.Disposable {
     void this.#thread.close();
   }
 
-  /** Looks at who publishes and who reads, once all folders are known. @returns the files of which something else is to be said */
+  /**
+   * Looks at who publishes and who reads, once all folders are known.
+   * @returns the files of which something else is to be said
+   */
   #compareUses(): readonly vscode.Uri[] {
     const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#knownOf(folder));
     const isWhole = folders.every(({ isScanned }) => isScanned);
@@ -390,7 +397,10 @@ function found(
   });
 }
 
-/** Documents that are not what is on disk: unsaved ones, and those whose letters the editor may have read in its own way. */
+/**
+ * Documents that are not what is on disk: unsaved ones, and those whose letters the editor may have read in
+ * its own way.
+ */
 function shownOtherwise(files: ReadonlyMap<string, NamedFile>): ReadonlySet<string> {
   const shown = vscode.workspace.textDocuments.filter(
     ({ isDirty, uri }) => isDirty || files.get(uri.toString())?.encoding !== undefined,

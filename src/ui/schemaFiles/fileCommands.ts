@@ -1,4 +1,7 @@
-/** Check Schema File and Register Schema File. Both save the file, and ask for what their arguments leave open. */
+/**
+ * Check Schema File and Register Schema File. Both save the file, and ask for what their arguments leave
+ * open.
+ */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { linkSource, registerSource } from '../../client/schemas/registerSource.ts';

@@ -1,4 +1,6 @@
-/** Connects schema files to the editor: when they are looked at, their links and problems, and their commands. */
+/**
+ * Connects schema files to the editor: when they are looked at, their links and problems, and their commands.
+ */
 
 import * as vscode from 'vscode';
 import { topicOfSubject } from '../../client/schemas/schemaNames.ts';

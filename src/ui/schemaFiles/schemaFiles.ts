@@ -1,6 +1,6 @@
 /**
- * What is known of the schema files that are shown. A file's own problems follow the typing; the registry is asked only about
- * saved text.
+ * What is known of the schema files that are shown. A file's own problems follow the typing; the registry is
+ * asked only about saved text.
  */
 
 import * as vscode from 'vscode';

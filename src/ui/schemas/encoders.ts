@@ -21,7 +21,10 @@ import { openSchema } from './openSchema.ts';
 /** `register`, after which `.kafka` files are checked anew. */
 export const registerCommand = 'eddy.kafkaFile.registerSchema';
 
-/** @param document paths are relative to it; without one, or while it is not saved, to the first folder of the workspace */
+/**
+ * @param document paths are relative to it; without one, or while it is not saved, to the first folder of the
+ * workspace
+ */
 export async function workspaceEncoder(
   request: EncoderRequest,
   registry: RegistryService | undefined,

@@ -26,7 +26,10 @@ export async function findSchema(registry: RegistryAdmin, place: SchemaPlace): P
   return found;
 }
 
-/** Without a version the latest; of a subject that is deleted softly, its last. @throws {Error} when there is none */
+/**
+ * Without a version the latest; of a subject that is deleted softly, its last.
+ * @throws {Error} when there is none
+ */
 export async function findVersion(registry: RegistryAdmin, place: SubjectPlace): Promise<SubjectVersion> {
   const { subject } = place;
   const present = await registry.version(subject, place.version ?? 'latest');

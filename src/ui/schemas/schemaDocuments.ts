@@ -1,4 +1,7 @@
-/** Registered schemas as read-only documents, alone or side by side. An address names its registry: ids mean nothing in another. */
+/**
+ * Registered schemas as read-only documents, alone or side by side. An address names its registry: ids mean
+ * nothing in another.
+ */
 import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { fileNameOf } from '../../client/schemas/schemaNames.ts';
@@ -36,7 +39,10 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
     await vscode.window.showTextDocument(await this.#load(registry, place));
   }
 
-  /** A version, or the latest, with the one before it or one that the user selects. The older one is on the left. */
+  /**
+   * A version, or the latest, with the one before it or one that the user selects. The older one is on the
+   * left.
+   */
   async compare(registry: RegistryAdmin, place: SubjectPlace, other: 'previous' | 'selected'): Promise<void> {
     const { subject } = place;
     const all = (await registry.versions(subject)).toSorted((one, next) => next - one);

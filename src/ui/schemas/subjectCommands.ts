@@ -1,4 +1,7 @@
-/** The commands about what is in the selected cluster's schema registry. Each works from a row of the tree, most also without one. */
+/**
+ * The commands about what is in the selected cluster's schema registry. Each works from a row of the tree,
+ * most also without one.
+ */
 
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';

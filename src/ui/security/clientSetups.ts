@@ -1,4 +1,6 @@
-/** The lines with which an application connects to the embedded cluster, as documents that nobody has to save. */
+/**
+ * The lines with which an application connects to the embedded cluster, as documents that nobody has to save.
+ */
 import * as vscode from 'vscode';
 import {
   accessOf,

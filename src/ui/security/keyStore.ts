@@ -1,6 +1,7 @@
 /**
- * What the embedded cluster's security is made of, and stays over restarts: passwords in the editor's secret storage, certificates in
- * files that applications read. All workspaces share them. Whatever is missing is made. Of VS Code it knows the types only.
+ * What the embedded cluster's security is made of, and stays over restarts: passwords in the editor's secret
+ * storage, certificates in files that applications read. All workspaces share them. Whatever is missing is
+ * made. Of VS Code it knows the types only.
  */
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';

@@ -1,4 +1,6 @@
-/** Security of the embedded cluster in the editor: its commands, and the question that a changed setting asks. */
+/**
+ * Security of the embedded cluster in the editor: its commands, and the question that a changed setting asks.
+ */
 
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';

@@ -1,4 +1,7 @@
-/** `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the same for any file. */
+/**
+ * `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the
+ * same for any file.
+ */
 
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';

@@ -1,4 +1,7 @@
-/** Runs what the Test Explorer asks for on the selected cluster. One file runs at a time: files share topics and brokers. */
+/**
+ * Runs what the Test Explorer asks for on the selected cluster. One file runs at a time: files share topics
+ * and brokers.
+ */
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
@@ -65,7 +68,10 @@ export class TestRuns {
     run.end();
   }
 
-  /** Run All Tests may be meant for the project's unit tests, while a production cluster happens to be selected. */
+  /**
+   * Run All Tests may be meant for the project's unit tests, while a production cluster happens to be
+   * selected.
+   */
   async #mayRunOn(connection: ClusterConnection): Promise<boolean> {
     const { clusters } = this.#dependencies;
     if (clusters.choices.selected === 'embedded' || this.#allowed.has(connection)) return true;
@@ -138,7 +144,9 @@ export class TestRuns {
   }
 }
 
-/** @param tests the items that may get a state; an error elsewhere stops the run, so it is shown on the file */
+/**
+ * @param tests the items that may get a state; an error elsewhere stops the run, so it is shown on the file
+ */
 function report(
   run: vscode.TestRun,
   file: vscode.TestItem,

@@ -1,4 +1,7 @@
-/** The items of the Test Explorer: each `.kafka` file that has expectations, and below it the blocks that have them. */
+/**
+ * The items of the Test Explorer: each `.kafka` file that has expectations, and below it the blocks that have
+ * them.
+ */
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';

@@ -1,4 +1,6 @@
-/** The product's client while brokers die: nothing acknowledged is lost or doubled, and views keep their data. */
+/**
+ * The product's client while brokers die: nothing acknowledged is lost or doubled, and views keep their data.
+ */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startPracticeConsumer } from '../../../src/client/consume/practiceConsumer.ts';

@@ -1,4 +1,7 @@
-/** What the product's client asks as an administrator: configs, partitions, records, offsets, and what lies below. */
+/**
+ * What the product's client asks as an administrator: configs, partitions, records, offsets, and what lies
+ * below.
+ */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';

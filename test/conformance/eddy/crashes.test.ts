@@ -1,4 +1,7 @@
-/** The process that holds the cluster is killed again and again while clients write: nothing that was acknowledged is lost. */
+/**
+ * The process that holds the cluster is killed again and again while clients write: nothing that was
+ * acknowledged is lost.
+ */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -74,7 +77,8 @@ describe('a cluster on disk whose process is killed', function () {
     const cluster = await KeptCluster.start(clean, '--topic', 'kept:1', '--flush', 'always');
     const producer = await stubbornProducer(clean, 'kept', () => cluster.servers);
     for (let value = 0; value < 20; value++) await producer.send(`${value}`);
-    // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so the disk sets the pace.
+    // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so the disk
+    // sets the pace.
     const commit = async () => (await commitOffset(clean, cluster, 7, 'kept')) || undefined;
     await eventually('a commit', commit, 120_000);
     await cluster.end('SIGTERM');

@@ -1,6 +1,6 @@
 /**
- * One broker is cut off from the others while clients still reach it: what all acknowledged survives, what it took alone
- * does not, and the explorer follows those who have a majority.
+ * One broker is cut off from the others while clients still reach it: what all acknowledged survives, what it
+ * took alone does not, and the explorer follows those who have a majority.
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';

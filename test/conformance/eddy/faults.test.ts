@@ -1,4 +1,7 @@
-/** Faults that somebody injects, as an application meets them: KafkaJS retries what Kafka says may be retried, and nothing is written twice. */
+/**
+ * Faults that somebody injects, as an application meets them: KafkaJS retries what Kafka says may be retried,
+ * and nothing is written twice.
+ */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { bootstrapServers, healAll, injectFault, isOurs } from '../cluster.ts';

@@ -1,4 +1,7 @@
-/** Our own process with a data directory, beside the cluster that all share: a test may kill it as often as it likes. */
+/**
+ * Our own process with a data directory, beside the cluster that all share: a test may kill it as often as it
+ * likes.
+ */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';

@@ -1,4 +1,7 @@
-/** An enforced naming convention as an application meets it: KafkaJS is told what is wrong with the name, and does not try again. */
+/**
+ * An enforced naming convention as an application meets it: KafkaJS is told what is wrong with the name, and
+ * does not try again.
+ */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';

@@ -1,4 +1,7 @@
-/** Practice consumers are real members: the seed's three cases, a crash, a farewell, and company of other clients. */
+/**
+ * Practice consumers are real members: the seed's three cases, a crash, a farewell, and company of other
+ * clients.
+ */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
@@ -42,7 +45,9 @@ describe('practice consumers', function () {
     );
   }
 
-  /** Waits until the group is stable with so many members, and gives how many partitions each has, in order. */
+  /**
+   * Waits until the group is stable with so many members, and gives how many partitions each has, in order.
+   */
   async function shares(
     client: ClusterService,
     groupId: string,

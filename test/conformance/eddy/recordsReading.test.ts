@@ -1,4 +1,7 @@
-/** What the Messages view finds in real logs: with one busy partition of many, compacted, and written by clocks that differ. */
+/**
+ * What the Messages view finds in real logs: with one busy partition of many, compacted, and written by
+ * clocks that differ.
+ */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';

@@ -1,4 +1,7 @@
-/** ACLs over sockets: KafkaJS as a user with few rights, the explorer's list of them, and a restart that keeps them. */
+/**
+ * ACLs over sockets: KafkaJS as a user with few rights, the explorer's list of them, and a restart that keeps
+ * them.
+ */
 import assert from 'node:assert/strict';
 import kafkajs, { type AclOperationTypes, type AclResourceTypes, Kafka, logLevel } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';

@@ -1,4 +1,7 @@
-/** Users that an administrator gives a password while the cluster runs: they log in by SCRAM, after a restart as well. */
+/**
+ * Users that an administrator gives a password while the cluster runs: they log in by SCRAM, after a restart
+ * as well.
+ */
 import assert from 'node:assert/strict';
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import { Kafka, logLevel } from 'kafkajs';

@@ -1,4 +1,7 @@
-/** TLS and logins over sockets: KafkaJS and the product's own client, with what is right and with what is wrong. */
+/**
+ * TLS and logins over sockets: KafkaJS and the product's own client, with what is right and with what is
+ * wrong.
+ */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** A share group as the explorer sees it: start offsets and no committed ones, which an administrator sets and removes. */
+/**
+ * A share group as the explorer sees it: start offsets and no committed ones, which an administrator sets and
+ * removes.
+ */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Wire } from '../../../src/client/connection/wire.ts';

@@ -1,4 +1,7 @@
-/** `read --format json | publish` copies a topic, byte for byte. What is compared is in the logs, not what `read` says of them. */
+/**
+ * `read --format json | publish` copies a topic, byte for byte. What is compared is in the logs, not what
+ * `read` says of them.
+ */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import fc from 'fast-check';

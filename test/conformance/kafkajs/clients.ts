@@ -59,7 +59,8 @@ export async function createTopic(clean: CleanUp, partitions = 1): Promise<strin
   const admin = await connectAdmin(clean);
   const topics = [{ topic, numPartitions: partitions, replicationFactor: 3 }];
   await admin.createTopics({ topics, waitForLeaders: false });
-  // Apache Kafka's brokers learn of it one by one: KafkaJS gives up when it asks one that has not heard of it yet.
+  // Apache Kafka's brokers learn of it one by one: KafkaJS gives up when it asks one that has not heard of it
+  // yet.
   await eventually(`the leaders of ${topic}`, async () => {
     const described = await admin.fetchTopicMetadata({ topics: [topic] });
     return described.topics[0]?.partitions.every(({ leader }) => leader >= 0) || undefined;

@@ -1,4 +1,7 @@
-/** Compacted topics: what is left of them, where it stands, when tombstones go, and what readers and producers notice. */
+/**
+ * Compacted topics: what is left of them, where it stands, when tombstones go, and what readers and producers
+ * notice.
+ */
 import assert from 'node:assert/strict';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import {

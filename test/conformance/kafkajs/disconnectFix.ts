@@ -1,7 +1,7 @@
 /**
- * Works around an endless loop in KafkaJS 2.2.4. When the list of brokers changes, a consumer stops its fetchers and creates new
- * ones. If it disconnects in between, nothing stops the new fetchers. They spin on resolved promises and block the event loop, so
- * even mocha's timeout never fires.
+ * Works around an endless loop in KafkaJS 2.2.4. When the list of brokers changes, a consumer stops its
+ * fetchers and creates new ones. If it disconnects in between, nothing stops the new fetchers. They spin on
+ * resolved promises and block the event loop, so even mocha's timeout never fires.
  */
 import { createRequire } from 'node:module';
 

@@ -1,4 +1,7 @@
-/** KafkaJS in transactions: all of one is seen or nothing, offsets count with it, and a new producer ends what the old one has left. */
+/**
+ * KafkaJS in transactions: all of one is seen or nothing, offsets count with it, and a new producer ends what
+ * the old one has left.
+ */
 import assert from 'node:assert/strict';
 import type { Producer } from 'kafkajs';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';

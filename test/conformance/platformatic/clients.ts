@@ -49,7 +49,9 @@ export function openConsumer(clean: CleanUp, groupId: string, options: ReaderOpt
   return consumer;
 }
 
-/** Reads from the beginning, or from the commits when `mode` says so; the array grows while records arrive. */
+/**
+ * Reads from the beginning, or from the commits when `mode` says so; the array grows while records arrive.
+ */
 export async function collect(
   consumer: BytesConsumer,
   topic: string,

@@ -1,4 +1,7 @@
-/** Configs are altered: what each operation comes to, where values come from then, what is refused and with which words. */
+/**
+ * Configs are altered: what each operation comes to, where values come from then, what is refused and with
+ * which words.
+ */
 import assert from 'node:assert/strict';
 import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';

@@ -1,4 +1,7 @@
-/** ApiVersions and its traps: the first thing every client says, before anything is known about the other side. */
+/**
+ * ApiVersions and its traps: the first thing every client says, before anything is known about the other
+ * side.
+ */
 import assert from 'node:assert/strict';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';

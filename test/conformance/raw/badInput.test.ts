@@ -134,7 +134,9 @@ describe('connections that do nothing', function () {
     await serves(clean);
   });
 
-  /** Apache Kafka makes room for a whole frame when it is announced: with its small heap here it would die. */
+  /**
+   * Apache Kafka makes room for a whole frame when it is announced: with its small heap here it would die.
+   */
   it('announced sizes cost nothing until the bytes come', async function () {
     if (!isOurs()) this.skip();
     const before = residentBytes();

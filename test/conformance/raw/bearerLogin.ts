@@ -1,4 +1,7 @@
-/** OAUTHBEARER frame by frame: what a broker answers to good and bad tokens. The same against Eddy and Apache Kafka. */
+/**
+ * OAUTHBEARER frame by frame: what a broker answers to good and bad tokens. The same against Eddy and Apache
+ * Kafka.
+ */
 import assert from 'node:assert/strict';
 import { signToken } from '../../../src/client/auth/signToken.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';

@@ -1,6 +1,6 @@
 /**
- * Metrics of clients (KIP-714) where no broker has a plug-in that takes them: ApiVersions does not name these APIs, and who uses them
- * all the same is told what the subscriptions say.
+ * Metrics of clients (KIP-714) where no broker has a plug-in that takes them: ApiVersions does not name these
+ * APIs, and who uses them all the same is told what the subscriptions say.
  */
 import assert from 'node:assert/strict';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';

@@ -37,7 +37,9 @@ export async function describeResource(
   return results[0];
 }
 
-/** Waits until the broker that is asked shows a config as expected: what is decided reaches it a moment later. */
+/**
+ * Waits until the broker that is asked shows a config as expected: what is decided reaches it a moment later.
+ */
 export async function shows(
   connection: RawConnection,
   resource: Resource,

@@ -1,6 +1,6 @@
 /**
- * Which configs there are, with type, default, and whether they may change: what Apache Kafka 4.4 shows stands in
- * kafkaConfigs.json, and is compared with the cluster in both directions.
+ * Which configs there are, with type, default, and whether they may change: what Apache Kafka 4.4 shows
+ * stands in kafkaConfigs.json, and is compared with the cluster in both directions.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Configs of what is neither a topic nor a broker: groups, subscriptions to the metrics of clients, and a broker's loggers. */
+/**
+ * Configs of what is neither a topic nor a broker: groups, subscriptions to the metrics of clients, and a
+ * broker's loggers.
+ */
 import assert from 'node:assert/strict';
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
 import { listConfigResourcesApi } from '../../../src/protocol/messages/listConfigResources.ts';

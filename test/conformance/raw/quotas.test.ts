@@ -1,4 +1,7 @@
-/** Quotas are obeyed: how long a client waits stands in the answers, and what it may not have yet it does not get. */
+/**
+ * Quotas are obeyed: how long a client waits stands in the answers, and what it may not have yet it does not
+ * get.
+ */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { alterClientQuotasApi } from '../../../src/protocol/messages/alterClientQuotas.ts';

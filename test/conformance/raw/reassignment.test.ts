@@ -1,4 +1,7 @@
-/** Partitions move between brokers and leaders are elected on request, in every version of these APIs (KIP-455, KIP-460). */
+/**
+ * Partitions move between brokers and leaders are elected on request, in every version of these APIs
+ * (KIP-455, KIP-460).
+ */
 import assert from 'node:assert/strict';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
@@ -155,7 +158,9 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     return [result.errorCode, result.errorMessage];
   }
 
-  /** Now and then the controller is first, since it looks for such partitions itself: then with another topic. */
+  /**
+   * Now and then the controller is first, since it looks for such partitions itself: then with another topic.
+   */
   async function electPreferred(version: number, attempts = 3): Promise<Elected> {
     const topic = await topicOn([1, 2, 3]);
     await move(topic, [2, 1, 3]);

@@ -1,4 +1,7 @@
-/** A member of a share group (KIP-932), by raw frames: one connection to its coordinator, one to the leader of the topic's first partition. */
+/**
+ * A member of a share group (KIP-932), by raw frames: one connection to its coordinator, one to the leader of
+ * the topic's first partition.
+ */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { joinRuns } from '../../../src/broker/share/offsetRuns.ts';

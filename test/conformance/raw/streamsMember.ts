@@ -1,4 +1,6 @@
-/** Members of a group of Kafka Streams by raw frames: each is one thread of an application that counts words. */
+/**
+ * Members of a group of Kafka Streams by raw frames: each is one thread of an application that counts words.
+ */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';

@@ -1,6 +1,7 @@
 /**
  * An idempotent producer that sends the same batch again, to whoever leads then, until it is acknowledged by
- * all replicas in sync: what the Java client does when a leader dies. It gives up nothing and reorders nothing.
+ * all replicas in sync: what the Java client does when a leader dies. It gives up nothing and reorders
+ * nothing.
  */
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { bootstrapServers } from '../cluster.ts';

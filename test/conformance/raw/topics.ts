@@ -128,7 +128,9 @@ export function valuesIn(records: Buffer | null | undefined): readonly string[] 
   return values;
 }
 
-/** Produces to the first partition, in the newest version that names topics; gives its part of the response. */
+/**
+ * Produces to the first partition, in the newest version that names topics; gives its part of the response.
+ */
 export async function produce(
   connection: RawConnection,
   topic: Pick<RawTopic, 'name' | 'id'>,

@@ -1,4 +1,7 @@
-/** UpdateFeatures: levels of the cluster's features go up and down, all that a request names or none (KIP-584, KIP-1022). */
+/**
+ * UpdateFeatures: levels of the cluster's features go up and down, all that a request names or none (KIP-584,
+ * KIP-1022).
+ */
 import assert from 'node:assert/strict';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';

@@ -1,4 +1,7 @@
-/** Every version of the APIs of the new consumer protocol (KIP-848): a member joins, is described, commits and leaves. */
+/**
+ * Every version of the APIs of the new consumer protocol (KIP-848): a member joins, is described, commits and
+ * leaves.
+ */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { consumerGroupDescribeApi } from '../../../src/protocol/messages/consumerGroupDescribe.ts';

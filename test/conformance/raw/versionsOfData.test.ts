@@ -1,4 +1,6 @@
-/** Every version of the APIs that move records: well-formed in, fully decoded out, with the expected content. */
+/**
+ * Every version of the APIs that move records: well-formed in, fully decoded out, with the expected content.
+ */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';

@@ -1,4 +1,7 @@
-/** Every version of the APIs that look into logs and cut them: DeleteRecords, DescribeLogDirs, AlterReplicaLogDirs, DescribeProducers. */
+/**
+ * Every version of the APIs that look into logs and cut them: DeleteRecords, DescribeLogDirs,
+ * AlterReplicaLogDirs, DescribeProducers.
+ */
 import assert from 'node:assert/strict';
 import { alterReplicaLogDirsApi } from '../../../src/protocol/messages/alterReplicaLogDirs.ts';
 import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';

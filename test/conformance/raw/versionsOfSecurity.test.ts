@@ -1,4 +1,7 @@
-/** ACLs in every version, where the brokers have no authorizer (with one, see `eddy/rights.test.ts`), users with passwords, quotas, delegation tokens. */
+/**
+ * ACLs in every version, where the brokers have no authorizer (with one, see `eddy/rights.test.ts`), users
+ * with passwords, quotas, delegation tokens.
+ */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import { alterClientQuotasApi } from '../../../src/protocol/messages/alterClientQuotas.ts';

@@ -1,4 +1,7 @@
-/** Every version of what administrators and brokers ask of share groups (KIP-932), and what other kinds of group hear of one. */
+/**
+ * Every version of what administrators and brokers ask of share groups (KIP-932), and what other kinds of
+ * group hear of one.
+ */
 import assert from 'node:assert/strict';
 import { alterShareGroupOffsetsApi } from '../../../src/protocol/messages/alterShareGroupOffsets.ts';
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';

@@ -1,4 +1,7 @@
-/** Every version of the transactions' APIs: a transaction that writes and commits offsets, and what is told of it. */
+/**
+ * Every version of the transactions' APIs: a transaction that writes and commits offsets, and what is told of
+ * it.
+ */
 import assert from 'node:assert/strict';
 import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
 import { addPartitionsToTxnApi } from '../../../src/protocol/messages/addPartitionsToTxn.ts';

@@ -1,6 +1,7 @@
 /**
- * Every public method of Java's `Admin`, with clients of three ages: each call ends as it does with Apache Kafka 4.4, which is written
- * down in adminMethods.txt. `EDDY_CLUSTER=apache-kafka EDDY_REWRITE=1` writes that anew.
+ * Every public method of Java's `Admin`, with clients of three ages: each call ends as it does with Apache
+ * Kafka 4.4, which is written down in adminMethods.txt. `EDDY_CLUSTER=apache-kafka EDDY_REWRITE=1` writes
+ * that anew.
  */
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';

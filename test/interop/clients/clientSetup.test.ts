@@ -1,6 +1,6 @@
 /**
- * The lines that Eddy shows for an application, as they are: the clients of Java, Spring Boot, Node.js and Python get in with them,
- * whatever the embedded cluster's security is.
+ * The lines that Eddy shows for an application, as they are: the clients of Java, Spring Boot, Node.js and
+ * Python get in with them, whatever the embedded cluster's security is.
  */
 import assert from 'node:assert/strict';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';

@@ -1,6 +1,6 @@
 /**
- * The table of clients in docs/clients.md, made of results.json: what each client has shown to work with our cluster. The tests write
- * both, and nobody else does.
+ * The table of clients in docs/clients.md, made of results.json: what each client has shown to work with our
+ * cluster. The tests write both, and nobody else does.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

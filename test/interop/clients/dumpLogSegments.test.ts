@@ -1,4 +1,6 @@
-/** Kafka's DumpLogSegments reads the files that our brokers leave behind, and finds nothing to complain about. */
+/**
+ * Kafka's DumpLogSegments reads the files that our brokers leave behind, and finds nothing to complain about.
+ */
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';

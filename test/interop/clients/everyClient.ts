@@ -1,6 +1,6 @@
 /**
- * What every client has to do, whatever its language: the same scenarios for all of them. A client is a small program that obeys a few
- * actions and prints what it saw as `name=value`.
+ * What every client has to do, whatever its language: the same scenarios for all of them. A client is a small
+ * program that obeys a few actions and prints what it saw as `name=value`.
  */
 import assert from 'node:assert/strict';
 import { listGroupsApi } from '../../../src/protocol/messages/listGroups.ts';
@@ -12,9 +12,12 @@ import { type Witness, witness } from './witness.ts';
 
 /**
  * - `version`
- * - `produce TOPIC CODEC COUNT`: keys key0 to key9 in turn, values value0 and up, whose number is also in the header `index`
- * - `consume TOPIC GROUP COUNT PROTOCOL`: as a member that begins with the first record, reads committed ones and commits
- * - `transform FROM TO GROUP COUNT`: copies records in transactions, offsets included, some aborted at first; then another producer takes over
+ * - `produce TOPIC CODEC COUNT`: keys key0 to key9 in turn, values value0 and up, whose number is also in the
+ *   header `index`
+ * - `consume TOPIC GROUP COUNT PROTOCOL`: as a member that begins with the first record, reads committed ones
+ *   and commits
+ * - `transform FROM TO GROUP COUNT`: copies records in transactions, offsets included, some aborted at first;
+ *   then another producer takes over
  */
 export type Action = 'version' | 'produce' | 'consume' | 'transform';
 

@@ -1,4 +1,7 @@
-/** KafkaJS, which is no longer maintained, and still in many applications. Its conformance tests ask for much more. */
+/**
+ * KafkaJS, which is no longer maintained, and still in many applications. Its conformance tests ask for much
+ * more.
+ */
 import { createRequire } from 'node:module';
 import kafkajs, { type EachBatchPayload, type Message } from 'kafkajs';
 import { connectConsumer, connectProducer } from '../../conformance/kafkajs/clients.ts';

@@ -1,4 +1,7 @@
-/** Spring Boot with Spring for Apache Kafka: listeners on several threads, topics for retries and dead letters, and transactions. */
+/**
+ * Spring Boot with Spring for Apache Kafka: listeners on several threads, topics for retries and dead
+ * letters, and transactions.
+ */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { connectProducer, createTopic, readAll, texts } from '../../conformance/kafkajs/clients.ts';

@@ -1,6 +1,6 @@
 /**
- * Kafka Streams with `group.protocol=streams` (KIP-1071), and in a classic group: two instances count words; one of them is killed, and
- * starts again.
+ * Kafka Streams with `group.protocol=streams` (KIP-1071), and in a classic group: two instances count words;
+ * one of them is killed, and starts again.
  */
 import assert from 'node:assert/strict';
 import {
@@ -17,7 +17,10 @@ import { WordCount } from './wordCount.ts';
 
 const words = ['red', 'green', 'blue', 'white'];
 const rounds = 50;
-/** The coordinator misses a killed instance after `group.streams.session.timeout.ms`, and hears of another every 5 s. */
+/**
+ * The coordinator misses a killed instance after `group.streams.session.timeout.ms`, and hears of another
+ * every 5 s.
+ */
 const takeOverMs = 240_000;
 
 describe('Kafka Streams', function () {

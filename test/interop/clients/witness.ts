@@ -1,6 +1,6 @@
 /**
- * Compares what a client has shown to work with our cluster with the table in the manual. A run that sees anything else fails; with
- * `EDDY_REWRITE=1` it writes down what it has seen.
+ * Compares what a client has shown to work with our cluster with the table in the manual. A run that sees
+ * anything else fails; with `EDDY_REWRITE=1` it writes down what it has seen.
  */
 import assert from 'node:assert/strict';
 import type { Suite } from 'mocha';

@@ -1,4 +1,7 @@
-/** The product's client reads what Kafka's own Java producer has compressed: its frames are not those of other libraries. */
+/**
+ * The product's client reads what Kafka's own Java producer has compressed: its frames are not those of other
+ * libraries.
+ */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
 import { newTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';

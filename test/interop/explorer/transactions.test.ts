@@ -1,4 +1,7 @@
-/** What the Messages view and consumers in `.kafka` files read of a topic with transactions: Apache Kafka keeps them, KafkaJS writes them. */
+/**
+ * What the Messages view and consumers in `.kafka` files read of a topic with transactions: Apache Kafka
+ * keeps them, KafkaJS writes them.
+ */
 import assert from 'node:assert/strict';
 import type { Transaction } from 'kafkajs';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';

@@ -1,4 +1,7 @@
-/** What `lint --format sarif` writes, before the validator of Microsoft's own tool: the 2.1.0 schema, and its rules beyond it. */
+/**
+ * What `lint --format sarif` writes, before the validator of Microsoft's own tool: the 2.1.0 schema, and its
+ * rules beyond it.
+ */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';

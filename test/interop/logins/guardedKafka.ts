@@ -1,6 +1,6 @@
 /**
- * One broker of Apache Kafka 4.4 that wants a login and looks at everybody's rights, shared by all tests of a run. On its plain
- * listener, which the tests use to prepare things, everything is allowed.
+ * One broker of Apache Kafka 4.4 that wants a login and looks at everybody's rights, shared by all tests of a
+ * run. On its plain listener, which the tests use to prepare things, everything is allowed.
  */
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import {

@@ -1,4 +1,6 @@
-/** The two registry clients of JavaScript, for registryClients.test.ts, which describes the lines in and out. */
+/**
+ * The two registry clients of JavaScript, for registryClients.test.ts, which describes the lines in and out.
+ */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

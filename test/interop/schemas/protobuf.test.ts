@@ -91,8 +91,8 @@ describe("Protobuf before Google's own", function () {
 });
 
 /**
- * Without what is known to differ: options of one's own, which protoc turns into fields; two options in braces, which only
- * Protobuf's own files have; and the order of messages, which printing changes.
+ * Without what is known to differ: options of one's own, which protoc turns into fields; two options in
+ * braces, which only Protobuf's own files have; and the order of messages, which printing changes.
  */
 function comparable(file: FileDescriptorProto, without: readonly string[]): unknown {
   const ignored = ['uninterpretedOption', 'editionDefaults', 'featureSupport', ...without];

@@ -1,4 +1,6 @@
-/** Pairs of Avro schemas as a reader and a writer have them: the reader's is the writer's with a few changes. */
+/**
+ * Pairs of Avro schemas as a reader and a writer have them: the reader's is the writer's with a few changes.
+ */
 import fc, { type GeneratorValue } from 'fast-check';
 
 type Json = string | readonly Json[] | { readonly [name: string]: unknown };

@@ -1,7 +1,8 @@
 /**
- * Serializers of Python, Java and JavaScript with the embedded registry, with Eddy's `read` and `publish`, and with each other.
- * Each program gets `write|read URL FOLDER`, and lines of form, topic and text with tabs between. `write` prints the bytes of
- * each JSON text in hex, followed by those of a header if there is one; `read` does the reverse.
+ * Serializers of Python, Java and JavaScript with the embedded registry, with Eddy's `read` and `publish`,
+ * and with each other. Each program gets `write|read URL FOLDER`, and lines of form, topic and text with tabs
+ * between. `write` prints the bytes of each JSON text in hex, followed by those of a header if there is one;
+ * `read` does the reverse.
  */
 import assert from 'node:assert/strict';
 import { copyFile, cp, mkdtemp, readFile, rm } from 'node:fs/promises';
@@ -42,8 +43,8 @@ const clients: Readonly<Record<string, Client>> = {
 };
 
 /**
- * What the other clients cannot read, with any registry. KafkaJS writes no message indexes, and Confluent's JavaScript client does not
- * count the entries of maps in them.
+ * What the other clients cannot read, with any registry. KafkaJS writes no message indexes, and Confluent's
+ * JavaScript client does not count the entries of maps in them.
  */
 const deviant = new Set(['kafkajs-protobuf', 'confluentjs-nested']);
 
@@ -113,7 +114,10 @@ describe('clients of the embedded schema registry', function () {
     return run(process.execPath, [cli, ...args, ...where], { input: JSON.stringify(input) ?? '' });
   }
 
-  /** Eddy shows the client's message, and publishes the same value with the client's schema. @returns Eddy's message */
+  /**
+   * Eddy shows the client's message, and publishes the same value with the client's schema.
+   * @returns Eddy's message
+   */
   async function throughEddy({ form, topic, text }: Line): Promise<Line> {
     const [value, ...headers] = text
       .split(' ')

@@ -1,6 +1,6 @@
 /**
- * What checkers see of a cluster: what lies on the nodes' disks, and the newest metadata that any node has replayed.
- * It looks at state from outside and asks the cluster to decide nothing.
+ * What checkers see of a cluster: what lies on the nodes' disks, and the newest metadata that any node has
+ * replayed. It looks at state from outside and asks the cluster to decide nothing.
  */
 import type { Cluster } from '../../../src/broker/cluster.ts';
 import {
@@ -51,7 +51,10 @@ export class ClusterEye {
     return this.image?.topicsByName.get(topic)?.partitions[partition];
   }
 
-  /** The in-sync replicas that may lead next: one whose power was cut must register first, and is not in sync then. */
+  /**
+   * The in-sync replicas that may lead next: one whose power was cut must register first, and is not in sync
+   * then.
+   */
   inSync(registration: PartitionRegistration | undefined): readonly number[] {
     const { unregistered } = this.powerCuts;
     const isr = registration?.isr ?? [];
@@ -65,7 +68,9 @@ export class ClusterEye {
     return found && this.cluster.broker(leader)?.replicas.find(found.id, partition);
   }
 
-  /** Of its logs only the last record of each key is promised, and no two replicas need have the same bytes. */
+  /**
+   * Of its logs only the last record of each key is promised, and no two replicas need have the same bytes.
+   */
   isCompacted(topic: string): boolean {
     const policy = this.image?.configsOf(topicResource, topic).get('cleanup.policy');
     return policy?.includes('compact') === true;
@@ -137,8 +142,8 @@ export function* recordsIn(buffers: readonly Buffer[]): Generator<DecodedRecord>
 }
 
 /**
- * What a consumer of committed messages reads, in the order of the log, once no transaction is open: all but what was aborted. Compaction
- * may have removed the marker of a commit.
+ * What a consumer of committed messages reads, in the order of the log, once no transaction is open: all but
+ * what was aborted. Compaction may have removed the marker of a commit.
  */
 export function committedIn(bytes: Buffer): readonly DecodedRecord[] {
   const open = new Map<number, DecodedRecord[]>();

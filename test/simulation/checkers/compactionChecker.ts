@@ -1,6 +1,7 @@
 /**
- * Compacted topics: whoever reads one from its start finds, for each key, what was acknowledged last or something newer.
- * At the end all replicas say the same of every key, and what they still have stands at the same offsets.
+ * Compacted topics: whoever reads one from its start finds, for each key, what was acknowledged last or
+ * something newer. At the end all replicas say the same of every key, and what they still have stands at the
+ * same offsets.
  */
 import type { Log } from '../../../src/broker/log/log.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
@@ -20,7 +21,10 @@ interface Acknowledged {
 
 export interface Expectation {
   readonly numbers: ReadonlyMap<string, number>;
-  /** After the last of them, and after all that compaction may have gone by: a new leader may not tell as much yet. */
+  /**
+   * After the last of them, and after all that compaction may have gone by: a new leader may not tell as much
+   * yet.
+   */
   readonly endOffset: number;
 }
 
@@ -71,7 +75,10 @@ export class CompactionChecker implements ReplicaObserver {
       this.#acknowledged.set(key, { partition, offset, number });
   }
 
-  /** What a replay that begins now must find at least: the last acknowledged record of each of a partition's keys. */
+  /**
+   * What a replay that begins now must find at least: the last acknowledged record of each of a partition's
+   * keys.
+   */
   acknowledgedSoFar(partition: number): Expectation {
     const own = [...this.#acknowledged].filter(([, acknowledged]) => acknowledged.partition === partition);
     return {

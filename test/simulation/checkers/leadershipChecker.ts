@@ -1,6 +1,7 @@
 /**
- * Leadership, seen from outside after every step: one leader per partition and leader epoch, one controller per
- * epoch, epochs that only grow, and in-sync replicas that hold everything that any leader has called committed.
+ * Leadership, seen from outside after every step: one leader per partition and leader epoch, one controller
+ * per epoch, epochs that only grow, and in-sync replicas that hold everything that any leader has called
+ * committed.
  */
 import type { Partition } from '../../../src/broker/replica/partition.ts';
 import type { ClusterEye } from './clusterEye.ts';
@@ -46,8 +47,8 @@ export class LeadershipChecker implements ReplicaObserver {
   }
 
   /**
-   * A node's files have been damaged while no node ran. It may forget an epoch that nobody else has heard of, and so none in which
-   * somebody was elected.
+   * A node's files have been damaged while no node ran. It may forget an epoch that nobody else has heard of,
+   * and so none in which somebody was elected.
    */
   damage(nodeId: number): void {
     this.#damaged.add(nodeId);
@@ -101,8 +102,8 @@ export class LeadershipChecker implements ReplicaObserver {
   }
 
   /**
-   * What a leader has called committed lies on every replica that the newest metadata calls in sync: whichever of them
-   * leads next, and however soon, has it.
+   * What a leader has called committed lies on every replica that the newest metadata calls in sync:
+   * whichever of them leads next, and however soon, has it.
    */
   #inSyncHold({ key, role, highWatermark, topic, index }: Partition): void {
     const before = this.#committed.get(key) ?? 0;

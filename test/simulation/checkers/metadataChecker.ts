@@ -1,6 +1,6 @@
 /**
- * Metadata: whoever has replayed the log up to the same offset knows the same, partitions' epochs only grow, and who
- * leads, is in sync or may lead is so in keeping with each other (KIP-966).
+ * Metadata: whoever has replayed the log up to the same offset knows the same, partitions' epochs only grow,
+ * and who leads, is in sync or may lead is so in keeping with each other (KIP-966).
  */
 import type {
   MetadataImage,

@@ -1,6 +1,6 @@
 /**
- * How far groups have come: committed offsets never go back, neither in the log nor in what the present coordinator tells, and what is
- * before them was processed.
+ * How far groups have come: committed offsets never go back, neither in the log nor in what the present
+ * coordinator tells, and what is before them was processed.
  */
 import { decodeRecord } from '../../../src/broker/group/records.ts';
 import { type ClusterEye, committedIn } from './clusterEye.ts';

@@ -1,6 +1,7 @@
 /**
- * A partition has one owner at a time in a group, whichever protocol its members speak: in one generation, as far as members are told, and
- * at one moment, as far as the coordinator knows them. Who has lost a partition commits nothing for it.
+ * A partition has one owner at a time in a group, whichever protocol its members speak: in one generation, as
+ * far as members are told, and at one moment, as far as the coordinator knows them. Who has lost a partition
+ * commits nothing for it.
  */
 import { check } from './violation.ts';
 
@@ -22,14 +23,17 @@ export class OwnerChecker {
     return new Set([...this.#owners.keys()].map((key) => key.split(' ').slice(0, -1).join(' '))).size;
   }
 
-  /** The group changes its protocol when it is empty, and counts from the start then, in Kafka too: its generations tell nothing. */
+  /**
+   * The group changes its protocol when it is empty, and counts from the start then, in Kafka too: its
+   * generations tell nothing.
+   */
   changesProtocol(group: string): void {
     this.#changing.add(group);
   }
 
   /**
-   * A member was given its partitions. Only such generations count: one that was announced and not yet stored is
-   * announced again by the next coordinator, in Kafka too.
+   * A member was given its partitions. Only such generations count: one that was announced and not yet stored
+   * is announced again by the next coordinator, in Kafka too.
    */
   assigned(group: string, memberId: string, generation: number, partitions: readonly string[]): void {
     if (this.#changing.has(group)) return;
@@ -56,8 +60,9 @@ export class OwnerChecker {
   }
 
   /**
-   * The present coordinator has taken a heartbeat from a member that still read these partitions. Who was taken out of the group may
-   * go on for a while, and is not answered like this: so no two may be that read the same.
+   * The present coordinator has taken a heartbeat from a member that still read these partitions. Who was
+   * taken out of the group may go on for a while, and is not answered like this: so no two may be that read
+   * the same.
    */
   stillReads(
     group: string,

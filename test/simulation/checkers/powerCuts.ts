@@ -1,7 +1,8 @@
 /**
- * What checkers must know of power cuts. A node that lost what it had not synced stands in the metadata as it was until it
- * registers again: up to then nothing is promised of it, and from then on all that is promised of any other. And records that a
- * replica has lost were there when they were acknowledged, which clients may hear only later.
+ * What checkers must know of power cuts. A node that lost what it had not synced stands in the metadata as it
+ * was until it registers again: up to then nothing is promised of it, and from then on all that is promised
+ * of any other. And records that a replica has lost were there when they were acknowledged, which clients may
+ * hear only later.
  */
 import type { Cluster } from '../../../src/broker/cluster.ts';
 import type { MetadataImage } from '../../../src/broker/controller/metadataImage.ts';
@@ -21,7 +22,10 @@ export class PowerCuts {
   #unregistered: number | undefined;
   #atStake: number | undefined;
   #count = 0;
-  /** Nodes whose files were damaged while they were down: what they alone had, which nobody was promised, may be gone. */
+  /**
+   * Nodes whose files were damaged while they were down: what they alone had, which nobody was promised, may
+   * be gone.
+   */
   readonly #damaged = new Set<number>();
   /** By node, topic id and partition. */
   readonly #lost = new Map<string, LostRange[]>();
@@ -44,8 +48,8 @@ export class PowerCuts {
   }
 
   /**
-   * The node that lost something and would lead if others crashed now: until it has registered, and after that where it led
-   * last and nobody leads yet (`lastKnownElr`). Kafka, too, loses records then.
+   * The node that lost something and would lead if others crashed now: until it has registered, and after
+   * that where it led last and nobody leads yet (`lastKnownElr`). Kafka, too, loses records then.
    */
   get atStake(): number | undefined {
     const nodeId = this.#atStake;
@@ -55,8 +59,9 @@ export class PowerCuts {
   }
 
   /**
-   * Whether replication covers what a node might lose: nobody else is at stake, and wherever the node is in sync there are
-   * others that are, all of them up and believed. A crash before made those that are not themselves incredible.
+   * Whether replication covers what a node might lose: nobody else is at stake, and wherever the node is in
+   * sync there are others that are, all of them up and believed. A crash before made those that are not
+   * themselves incredible.
    */
   isCovered(nodeId: number): boolean {
     if (this.atStake !== undefined || !this.#isRegistered(nodeId)) return false;
@@ -79,7 +84,10 @@ export class PowerCuts {
     this.#count += 1;
   }
 
-  /** The files of a node have been damaged. What is committed must be there all the same: that is looked after elsewhere. */
+  /**
+   * The files of a node have been damaged. What is committed must be there all the same: that is looked after
+   * elsewhere.
+   */
   damage(nodeId: number): void {
     this.#damaged.add(nodeId);
   }
@@ -89,7 +97,10 @@ export class PowerCuts {
     return this.#damaged.has(nodeId);
   }
 
-  /** A node starts with what its disk has; a crash of its process alone loses nothing. @param before what that had */
+  /**
+   * A node starts with what its disk has; a crash of its process alone loses nothing.
+   * @param before what that had
+   */
   reopened(nodeId: number, before: Disk, after: Disk): void {
     for (const topic of this.#image()?.topicsById.values() ?? []) {
       for (const index of topic.partitions.keys()) {
@@ -126,7 +137,10 @@ export class PowerCuts {
   }
 }
 
-/** Not where the log ends, as in Kafka, when it was cut within a batch: the whole batch went, and only what is on disk comes back. */
+/**
+ * Not where the log ends, as in Kafka, when it was cut within a batch: the whole batch went, and only what is
+ * on disk comes back.
+ */
 function endOfRecords(log: Log | undefined, from: number): number {
   if (log === undefined || log.logEndOffset <= from) return from;
   const { records } = log.read(Math.max(from, log.logStartOffset), 2 ** 30, log.logEndOffset, true);

@@ -1,7 +1,7 @@
 /**
- * Records: what was acknowledged with acks=all or read by a consumer is there for good, at its offset, on every
- * in-sync replica; nothing of an idempotent producer is there twice or out of order; replicas are byte-identical.
- * Compacted topics have a checker of their own.
+ * Records: what was acknowledged with acks=all or read by a consumer is there for good, at its offset, on
+ * every in-sync replica; nothing of an idempotent producer is there twice or out of order; replicas are
+ * byte-identical. Compacted topics have a checker of their own.
  */
 import { batchPositions, readBaseOffset, readLastOffset } from '../../../src/protocol/recordBatch.ts';
 import type { ClusterEye } from './clusterEye.ts';
@@ -176,7 +176,10 @@ export class RecordsChecker {
     return this.#eye.powerCuts.hasLost(nodeId, topicId, partition, last);
   }
 
-  /** Whether a reassignment has taken a replica away: it may have been one of those that had what clients hear of only now. */
+  /**
+   * Whether a reassignment has taken a replica away: it may have been one of those that had what clients hear
+   * of only now.
+   */
   #hasLeft(nodeId: number, topic: string, partition: number): boolean {
     const replicas = this.#eye.registration(topic, partition)?.replicas ?? [];
     return !replicas.includes(nodeId) && this.#eye.log(nodeId, topic, partition) === undefined;

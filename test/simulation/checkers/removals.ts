@@ -1,6 +1,6 @@
 /**
- * What may be missing at the start of a log, and why: somebody asked for it to be deleted, or, in a cluster with a cap on
- * memory, the cap removed it. Nothing else may be gone.
+ * What may be missing at the start of a log, and why: somebody asked for it to be deleted, or, in a cluster
+ * with a cap on memory, the cap removed it. Nothing else may be gone.
  */
 import type { ClusterEye } from './clusterEye.ts';
 import { check } from './violation.ts';
@@ -39,7 +39,8 @@ export class Removals {
   deleted(topic: string, partition: number, offset: number, lowWatermark: number): void {
     const name = `${topic}-${partition}`;
     check(lowWatermark >= offset, `${name} is deleted before ${offset}, and begins at ${lowWatermark}`);
-    // As in Kafka it waits for who is alive: one that is eligible and away may lead again, and knows nothing of it.
+    // As in Kafka it waits for who is alive: one that is eligible and away may lead again, and knows nothing
+    // of it.
     if ((this.#eye.registration(topic, partition)?.elr ?? []).length > 0) return;
     const deletion = this.#of(topic, partition);
     deletion.acknowledged = Math.max(deletion.acknowledged, offset);
@@ -58,7 +59,8 @@ export class Removals {
 
   /** Once all is quiet: what was acknowledged as deleted has not come back. */
   endsWell(): void {
-    // Where a log begins is written down now and then, in Kafka as here: a power cut may take that, and records come back.
+    // Where a log begins is written down now and then, in Kafka as here: a power cut may take that, and
+    // records come back.
     if (this.#eye.powerCuts.count > 0) return;
     for (const { topic, partition, acknowledged } of this.#deletions.values()) {
       for (const nodeId of this.#eye.registration(topic, partition)?.replicas ?? []) {

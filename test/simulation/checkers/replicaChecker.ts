@@ -1,7 +1,7 @@
 /**
- * Each replica by itself and against the others, after every step: its offsets are in order, its high watermark never
- * goes back in an epoch, and below it every replica has the bytes that the first one had there. What compaction rewrites is
- * left to its own checker.
+ * Each replica by itself and against the others, after every step: its offsets are in order, its high
+ * watermark never goes back in an epoch, and below it every replica has the bytes that the first one had
+ * there. What compaction rewrites is left to its own checker.
  */
 import type { Log } from '../../../src/broker/log/log.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
@@ -47,8 +47,8 @@ export class ReplicaChecker implements ReplicaObserver {
   }
 
   /**
-   * Where compaction has removed all that an epoch held, a leader does not know that epoch any more. A follower that knows it is
-   * told to cut off what it has of it, and fetches again what is left, as in Kafka.
+   * Where compaction has removed all that an epoch held, a leader does not know that epoch any more. A
+   * follower that knows it is told to cut off what it has of it, and fetches again what is left, as in Kafka.
    */
   #fetchesAgain({ topic, role, log, highWatermark }: Partition, before: ReplicaState): boolean {
     const isCut = log.logEndOffset === highWatermark && highWatermark < before.logEndOffset;

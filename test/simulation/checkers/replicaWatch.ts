@@ -1,6 +1,6 @@
 /**
- * Which replicas have changed since the last look, so that checkers may look after every step of a history and still
- * cost little: most steps change one replica or none.
+ * Which replicas have changed since the last look, so that checkers may look after every step of a history
+ * and still cost little: most steps change one replica or none.
  */
 import type { Broker } from '../../../src/broker/broker.ts';
 import type { Partition, Role } from '../../../src/broker/replica/partition.ts';

@@ -1,4 +1,7 @@
-/** Exactly once: a reader of committed messages sees one result of each committed message of another topic, in their order. */
+/**
+ * Exactly once: a reader of committed messages sees one result of each committed message of another topic, in
+ * their order.
+ */
 import type { Log } from '../../../src/broker/log/log.ts';
 import { type ClusterEye, committedIn } from './clusterEye.ts';
 import { check } from './violation.ts';

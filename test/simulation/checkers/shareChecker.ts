@@ -1,6 +1,7 @@
 /**
- * Share groups: of two members whose word about a record was heard, one had it after the other, and nobody had it after it was
- * accepted. At the end every record that was acknowledged to its producer has been processed.
+ * Share groups: of two members whose word about a record was heard, one had it after the other, and nobody
+ * had it after it was accepted. At the end every record that was acknowledged to its producer has been
+ * processed.
  */
 import { check } from './violation.ts';
 

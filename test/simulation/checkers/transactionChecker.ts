@@ -1,6 +1,7 @@
 /**
- * A transaction is whole or absent: what was committed is in every partition, once, and all else in none. One whose end nobody was told may
- * be either, and is the same everywhere. The offset that was committed last is the last transaction's.
+ * A transaction is whole or absent: what was committed is in every partition, once, and all else in none. One
+ * whose end nobody was told may be either, and is the same everywhere. The offset that was committed last is
+ * the last transaction's.
  */
 import { type ClusterEye, committedIn } from './clusterEye.ts';
 import { type TransactionLedger, transactionIn } from './transactionLedger.ts';
@@ -24,7 +25,10 @@ export class TransactionChecker {
     return this.#transactions.filter((each) => this.#ledger.fateOf(each) === 'committed').length;
   }
 
-  /** The transaction writes a record to every partition of the topic, and its own number as the group's offset. */
+  /**
+   * The transaction writes a record to every partition of the topic, and its own number as the group's
+   * offset.
+   */
   begins(transaction: number): void {
     this.#transactions.push(transaction);
   }

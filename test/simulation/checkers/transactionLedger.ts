@@ -1,6 +1,6 @@
 /**
- * What became of every transaction, as far as clients know. Whoever reads committed messages or committed offsets is shown nothing of one
- * that nobody has asked to commit: it is open, or aborted.
+ * What became of every transaction, as far as clients know. Whoever reads committed messages or committed
+ * offsets is shown nothing of one that nobody has asked to commit: it is open, or aborted.
  */
 import type { DecodedRecord } from '../../../src/protocol/records.ts';
 import { textOf } from './clusterEye.ts';

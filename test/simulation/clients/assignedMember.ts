@@ -1,7 +1,7 @@
 /**
- * A member of a group whose partitions the coordinator assigns, a consumer (KIP-848) or a thread of Kafka Streams (KIP-1071): beats, and
- * with each answer is told what it has. It reads a partition until it hears that it is no longer its own, and says so with the next
- * heartbeat.
+ * A member of a group whose partitions the coordinator assigns, a consumer (KIP-848) or a thread of Kafka
+ * Streams (KIP-1071): beats, and with each answer is told what it has. It reads a partition until it hears
+ * that it is no longer its own, and says so with the next heartbeat.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -30,7 +30,10 @@ export interface AssignedMemberOptions {
   readonly work?: Work;
 }
 
-/** Offsets are committed in member epochs from the one on, and one request asks for several coordinators from the other. */
+/**
+ * Offsets are committed in member epochs from the one on, and one request asks for several coordinators from
+ * the other.
+ */
 const versions: ReadonlyMap<number, number> = new Map([
   [offsetCommitApi.key, 9],
   [findCoordinatorApi.key, 6],

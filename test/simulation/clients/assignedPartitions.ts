@@ -1,4 +1,7 @@
-/** What a member does with its partitions in one generation: reads them from the committed offsets on, and commits. */
+/**
+ * What a member does with its partitions in one generation: reads them from the committed offsets on, and
+ * commits.
+ */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';

@@ -20,11 +20,20 @@ export interface ClientHost {
   random(): number;
   /** For the trace. */
   note(event: string): void;
-  /** The epoch in which this node leads a partition; undefined when another does, of whom it may not have heard. */
+  /**
+   * The epoch in which this node leads a partition; undefined when another does, of whom it may not have
+   * heard.
+   */
   leaderEpoch(nodeId: number, topic: string, partition: number): number | undefined;
-  /** Whether compaction may have removed a batch of a producer from a node's log: later ones are there, and this one is not. */
+  /**
+   * Whether compaction may have removed a batch of a producer from a node's log: later ones are there, and
+   * this one is not.
+   */
   isCompactedAway(place: ReplicaPlace, producerId: number, baseSequence: number): boolean;
-  /** The leader epoch in which this node coordinates a group; undefined when another does: old news may come from it. */
+  /**
+   * The leader epoch in which this node coordinates a group; undefined when another does: old news may come
+   * from it.
+   */
   coordinatorEpoch(nodeId: number, groupId: string): number | undefined;
 }
 
@@ -34,7 +43,9 @@ export const requestTimeoutMs = 3_000;
 export const backoffMs = 40;
 const longestBackoffMs = 500;
 
-/** Longer after each failure in a row, as Kafka's clients wait: a history is about more than being refused. */
+/**
+ * Longer after each failure in a row, as Kafka's clients wait: a history is about more than being refused.
+ */
 export function backoffAfter(failures: number): number {
   return Math.min(longestBackoffMs, backoffMs * 2 ** failures);
 }

@@ -26,7 +26,9 @@ export interface ClientSocket {
 }
 
 const longestDelay = 2;
-/** What a chunk is overwritten with as soon as the host may use it again: whoever still reads it is found out. */
+/**
+ * What a chunk is overwritten with as soon as the host may use it again: whoever still reads it is found out.
+ */
 const spent = 0xdb;
 
 export class ClientNetwork {
@@ -60,7 +62,10 @@ export class ClientNetwork {
     }
   }
 
-  /** Between some clients and a node nothing moves for a while. @param share of its connections, from 0 to 1 */
+  /**
+   * Between some clients and a node nothing moves for a while.
+   * @param share of its connections, from 0 to 1
+   */
   stall(nodeId: number, until: number, share: number): void {
     if (share === 1) this.#stalledUntil.set(nodeId, until);
     else {

@@ -1,6 +1,6 @@
 /**
- * What one client knows of the cluster from Metadata: leaders, their epochs, topic ids. Old news never replaces
- * newer news of the same topic (KIP-320).
+ * What one client knows of the cluster from Metadata: leaders, their epochs, topic ids. Old news never
+ * replaces newer news of the same topic (KIP-320).
  */
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';

@@ -1,4 +1,7 @@
-/** Reads committed records, as consumers with `isolation.level=read_committed` do: up to the first open transaction, without aborted ones. */
+/**
+ * Reads committed records, as consumers with `isolation.level=read_committed` do: up to the first open
+ * transaction, without aborted ones.
+ */
 import { transactionReader } from '../../../src/client/consume/transactionReader.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';

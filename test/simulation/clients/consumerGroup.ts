@@ -1,6 +1,7 @@
 /**
- * A group whose members come and go, fall silent and come back in a simulated cluster: they speak the classic protocol, the new one
- * (KIP-848), or some this and some that, as while an application goes over. Or they are threads of Kafka Streams (KIP-1071).
+ * A group whose members come and go, fall silent and come back in a simulated cluster: they speak the classic
+ * protocol, the new one (KIP-848), or some this and some that, as while an application goes over. Or they are
+ * threads of Kafka Streams (KIP-1071).
  */
 import { check } from '../checkers/violation.ts';
 import { AssignedMember } from './assignedMember.ts';

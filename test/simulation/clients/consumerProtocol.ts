@@ -1,4 +1,6 @@
-/** What members of a group tell each other through the coordinator: subscriptions and assignments, version 0. */
+/**
+ * What members of a group tell each other through the coordinator: subscriptions and assignments, version 0.
+ */
 import { Reader } from '../../../src/protocol/bytes.ts';
 import {
   consumerProtocolAssignment,

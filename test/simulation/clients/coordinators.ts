@@ -1,4 +1,7 @@
-/** The coordinators of a group and of a transactional id, as one client knows them: found, asked, and looked for again when they have moved. */
+/**
+ * The coordinators of a group and of a transactional id, as one client knows them: found, asked, and looked
+ * for again when they have moved.
+ */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
 import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
@@ -46,8 +49,8 @@ export class Coordinators {
   }
 
   /**
-   * In which leader epoch the group's coordinator leads, as far as this client knows who that is; undefined when it does not, or another
-   * does by now.
+   * In which leader epoch the group's coordinator leads, as far as this client knows who that is; undefined
+   * when it does not, or another does by now.
    */
   get groupEpoch(): number | undefined {
     const known = this.#found.get(coordinatorOf.group);

@@ -1,6 +1,6 @@
 /**
- * A member of a classic consumer group: joins, takes or makes the assignment, beats, reads its partitions from the
- * committed offsets, commits how far it has come, and starts over whenever the coordinator says so.
+ * A member of a classic consumer group: joins, takes or makes the assignment, beats, reads its partitions
+ * from the committed offsets, commits how far it has come, and starts over whenever the coordinator says so.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -37,7 +37,9 @@ const lookElsewhere: ReadonlySet<number> = new Set([
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
   errorCodes.REQUEST_TIMED_OUT,
 ]);
-/** Answers after which the member joins again, under its id or, when that is not known any more, a new one. */
+/**
+ * Answers after which the member joins again, under its id or, when that is not known any more, a new one.
+ */
 const joinAgain: ReadonlySet<number> = new Set([
   errorCodes.REBALANCE_IN_PROGRESS,
   errorCodes.ILLEGAL_GENERATION,

@@ -1,4 +1,6 @@
-/** Records of few keys, some of them tombstones: what a compacted topic is for. A key belongs to one producer. */
+/**
+ * Records of few keys, some of them tombstones: what a compacted topic is for. A key belongs to one producer.
+ */
 import type { CompactionChecker } from '../checkers/compactionChecker.ts';
 import { below, type ClientHost } from './clientHost.ts';
 import type { ProducerContent } from './producer.ts';

@@ -1,6 +1,7 @@
 /**
- * What members of a group do with their partitions where results and offsets are to be exactly once: each assignment has a transactional
- * id of its own, so that nothing but the membership keeps an old owner from committing (KIP-447).
+ * What members of a group do with their partitions where results and offsets are to be exactly once: each
+ * assignment has a transactional id of its own, so that nothing but the membership keeps an old owner from
+ * committing (KIP-447).
  */
 import type { NewTopic } from './admin.ts';
 import type { AssignedPartitionsOptions, AssignedWork, Work } from './assignedPartitions.ts';

@@ -1,4 +1,7 @@
-/** Moves partitions between brokers, calls moves off, and gives preferred leaders their partitions back, while things go wrong. */
+/**
+ * Moves partitions between brokers, calls moves off, and gives preferred leaders their partitions back, while
+ * things go wrong.
+ */
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { electLeadersApi } from '../../../src/protocol/messages/electLeaders.ts';
 import { after, below, type ClientHost } from './clientHost.ts';

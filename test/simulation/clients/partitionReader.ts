@@ -1,6 +1,6 @@
 /**
- * Reads one partition from an offset on, as consumers do: fetch from the leader, look for the new one when it has
- * moved. Checks that offsets come without gaps and that what is read is committed for good.
+ * Reads one partition from an offset on, as consumers do: fetch from the leader, look for the new one when it
+ * has moved. Checks that offsets come without gaps and that what is read is committed for good.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
@@ -126,7 +126,10 @@ export class PartitionReader {
     this.#fetch();
   }
 
-  /** What it was to read may have been removed: it goes on where the log begins (`auto.offset.reset=earliest`). */
+  /**
+   * What it was to read may have been removed: it goes on where the log begins
+   * (`auto.offset.reset=earliest`).
+   */
   #findStart({ nodeId, epoch }: { readonly nodeId: number; readonly epoch: number }): void {
     const { client, topic, partition } = this.#options;
     const partitions = [{ partitionIndex: partition, currentLeaderEpoch: epoch, timestamp: earliest }];

@@ -1,4 +1,7 @@
-/** One step of a read-process-write chain: somebody processes each message of a topic, and a reader of committed messages sees the results. */
+/**
+ * One step of a read-process-write chain: somebody processes each message of a topic, and a reader of
+ * committed messages sees the results.
+ */
 import type { ClusterEye } from '../checkers/clusterEye.ts';
 import { textOf } from '../checkers/clusterEye.ts';
 import { ResultChecker } from '../checkers/resultChecker.ts';

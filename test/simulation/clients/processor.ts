@@ -1,6 +1,7 @@
 /**
- * Reads committed messages from partitions of one topic, writes a result for each to the same partition of another, and commits the group's
- * offset in the same transaction. Whoever was replaced, or has lost its partitions, goes on until it is refused, since nobody has told it.
+ * Reads committed messages from partitions of one topic, writes a result for each to the same partition of
+ * another, and commits the group's offset in the same transaction. Whoever was replaced, or has lost its
+ * partitions, goes on until it is refused, since nobody has told it.
  */
 import { after, backoffMs, below, type ClientHost } from './clientHost.ts';
 import { CommittedReader } from './committedReader.ts';
@@ -19,7 +20,10 @@ export interface ProcessorOptions extends TransactionalProducerOptions {
   standStill?(ms: number): void;
 }
 
-/** How long a process may stand still in the middle of a transaction: longer than a session, and than a transaction may last. */
+/**
+ * How long a process may stand still in the middle of a transaction: longer than a session, and than a
+ * transaction may last.
+ */
 const longestPauseMs = 3_000;
 
 export class Processor {

@@ -1,6 +1,6 @@
 /**
- * An idempotent producer with acks=all, as Kafka's clients are: sequences per partition, several batches in flight,
- * retries with the same sequence until an answer says that the records are written.
+ * An idempotent producer with acks=all, as Kafka's clients are: sequences per partition, several batches in
+ * flight, retries with the same sequence until an answer says that the records are written.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
@@ -43,8 +43,8 @@ interface Batch {
   readonly records: Buffer;
   inFlight: boolean;
   /**
-   * The leader epoch in which its sequence must be taken: nothing before it was in doubt when it was sent. Undefined
-   * when something was, or when it was sent to a leader that has been deposed and does not know it.
+   * The leader epoch in which its sequence must be taken: nothing before it was in doubt when it was sent.
+   * Undefined when something was, or when it was sent to a leader that has been deposed and does not know it.
    */
   fitsIn: number | undefined;
 }
@@ -62,7 +62,9 @@ interface PartitionState {
   waiting: boolean;
   /** In a row. */
   failures: number;
-  /** Until its first batch is acknowledged no replica knows the producer, and would take any sequence from it. */
+  /**
+   * Until its first batch is acknowledged no replica knows the producer, and would take any sequence from it.
+   */
   known: boolean;
   /** Of each batch that was, the offset behind it. */
   readonly acknowledged: { readonly baseSequence: number; readonly to: number }[];
@@ -247,8 +249,8 @@ export class Producer {
   }
 
   /**
-   * Whether it was written, which no answer said, and may have been deleted or compacted away since. As in Kafka, a broker that
-   * starts again then knows the producer by later batches only.
+   * Whether it was written, which no answer said, and may have been deleted or compacted away since. As in
+   * Kafka, a broker that starts again then knows the producer by later batches only.
    */
   #mayBeForgotten(partition: PartitionState, batch: Batch): boolean {
     const place = { nodeId: partition.sentTo, topic: this.#options.topic, partition: partition.index };

@@ -1,6 +1,7 @@
 /**
- * Reads a compacted partition from its start to its end, again and again, as a service does that keeps its state in a
- * topic. A replay in which the leader changed proves nothing: the next one may have removed a tombstone sooner.
+ * Reads a compacted partition from its start to its end, again and again, as a service does that keeps its
+ * state in a topic. A replay in which the leader changed proves nothing: the next one may have removed a
+ * tombstone sooner.
  */
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';

@@ -1,6 +1,7 @@
 /**
- * A member of a share group (KIP-932): beats, and takes records of any partition that it is told to read. It accepts most and releases
- * some, with the next fetch or as the last word of its session, and now and then is too slow.
+ * A member of a share group (KIP-932): beats, and takes records of any partition that it is told to read. It
+ * accepts most and releases some, with the next fetch or as the last word of its session, and now and then is
+ * too slow.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -158,7 +159,8 @@ export class ShareMember {
     this.#client.ask(nodeId, shareFetchApi, body, requestTimeoutMs, (response) => {
       const found = response?.responses.flatMap(({ partitions }) => partitions)[0];
       const error = response?.errorCode || found?.errorCode;
-      // Nothing is said of a partition of which there is nothing to say: neither records nor an acknowledgement.
+      // Nothing is said of a partition of which there is nothing to say: neither records nor an
+      // acknowledgement.
       if (response === undefined || error) {
         this.#note(`fetch of ${partition}`, error);
         this.#tryAgain();

@@ -1,7 +1,7 @@
 /**
- * Heartbeats of a thread of Kafka Streams (KIP-1071): its application keeps a state for each partition of a topic. What the thread is
- * told are tasks, to work on or to keep a copy of their state. It has each until it says that it has not; what has not changed it does not
- * say again, as Kafka's clients do not.
+ * Heartbeats of a thread of Kafka Streams (KIP-1071): its application keeps a state for each partition of a
+ * topic. What the thread is told are tasks, to work on or to keep a copy of their state. It has each until it
+ * says that it has not; what has not changed it does not say again, as Kafka's clients do not.
  */
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';

@@ -1,4 +1,7 @@
-/** Processes that take turns with one transactional id: whoever comes next fences the one before, which may be gone, or only seem so. */
+/**
+ * Processes that take turns with one transactional id: whoever comes next fences the one before, which may be
+ * gone, or only seem so.
+ */
 import { after, below, type ClientHost } from './clientHost.ts';
 import { Processor, type ProcessorOptions } from './processor.ts';
 

@@ -1,6 +1,6 @@
 /**
- * A producer with a transactional id that also commits a group's offsets. It speaks as Kafka's producers did before transaction version 2,
- * or as they do since.
+ * A producer with a transactional id that also commits a group's offsets. It speaks as Kafka's producers did
+ * before transaction version 2, or as they do since.
  */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../../src/protocol/messages/addOffsetsToTxn.ts';
@@ -122,7 +122,8 @@ export class TransactionalProducer {
     const { groupEpoch } = this.#coordinators;
     this.#coordinators.until(coordinatorOf.group, offsetFetchApi, body, codeIn, (code, response) => {
       if (code !== errorCodes.NONE) return done(undefined);
-      // Who was replaced and has not heard of it tells old offsets, in Kafka too: it asks nobody whether it still coordinates.
+      // Who was replaced and has not heard of it tells old offsets, in Kafka too: it asks nobody whether it
+      // still coordinates.
       if (groupEpoch !== this.#coordinators.groupEpoch || groupEpoch === undefined) {
         if (this.#coordinators.groupEpoch === undefined) this.#coordinators.forget(coordinatorOf.group);
         this.#coordinators.later(() => this.committedOffsets(partitionIndexes, done));

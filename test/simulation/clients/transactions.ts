@@ -1,6 +1,7 @@
 /**
- * Transactions in a simulated cluster: producers take turns with one transactional id, others work beside them, and what both have
- * committed is processed further, once by processes that take turns with a transactional id, once by the members of a group.
+ * Transactions in a simulated cluster: producers take turns with one transactional id, others work beside
+ * them, and what both have committed is processed further, once by processes that take turns with a
+ * transactional id, once by the members of a group.
  */
 import { zeroUuid } from '../../../src/protocol/schema.ts';
 import type { ClusterEye } from '../checkers/clusterEye.ts';

@@ -1,6 +1,7 @@
 /**
- * Writes the same value to every partition of a topic in one transaction, commits an offset with it, and then commits or aborts. When it
- * is told that it is fenced, or is in doubt, a new one with the same transactional id takes over.
+ * Writes the same value to every partition of a topic in one transaction, commits an offset with it, and then
+ * commits or aborts. When it is told that it is fenced, or is in doubt, a new one with the same transactional
+ * id takes over.
  */
 import type { TransactionChecker } from '../checkers/transactionChecker.ts';
 import { after, below, type ClientHost } from './clientHost.ts';

@@ -1,6 +1,6 @@
 /**
- * A client as the cluster sees it: requests as frames, one connection a node, answers matched by correlation id,
- * in versions that the seed chose. It knows frames and connections, not what they say.
+ * A client as the cluster sees it: requests as frames, one connection a node, answers matched by correlation
+ * id, in versions that the seed chose. It knows frames and connections, not what they say.
  */
 import type { Timer } from '../../../src/broker/timers.ts';
 import { Reader } from '../../../src/protocol/bytes.ts';
@@ -57,8 +57,9 @@ export class WireClient {
   }
 
   /**
-   * Asks a node; `reply` is called later, once, and not after `close`. Undefined when the node cannot be reached,
-   * the connection broke, or no answer came within `timeoutMs`, upon which the connection is given up.
+   * Asks a node; `reply` is called later, once, and not after `close`. Undefined when the node cannot be
+   * reached, the connection broke, or no answer came within `timeoutMs`, upon which the connection is given
+   * up.
    */
   ask<A extends Api>(
     nodeId: number,
@@ -105,7 +106,10 @@ export class WireClient {
     }
   }
 
-  /** Who names topics by their ids must hear of ids: an old client knows neither, a mixed one asks Metadata for them. */
+  /**
+   * Who names topics by their ids must hear of ids: an old client knows neither, a mixed one asks Metadata
+   * for them.
+   */
   #chooseVersion({ key, minVersion, maxVersion }: Api): number {
     if (this.#generation === 'new') return maxVersion;
     const firstWithIds = firstVersionWithIds.get(key) ?? Number.POSITIVE_INFINITY;

@@ -1,7 +1,7 @@
 /**
- * Who uses the simulated cluster: two topics and a compacted one with readers that replay it, idempotent producers that
- * now and then die, a careless one, a consumer outside of groups, a group whose members come and go, and people who make
- * and delete other topics, delete records, and move partitions.
+ * Who uses the simulated cluster: two topics and a compacted one with readers that replay it, idempotent
+ * producers that now and then die, a careless one, a consumer outside of groups, a group whose members come
+ * and go, and people who make and delete other topics, delete records, and move partitions.
  */
 import type { ClusterEye } from '../checkers/clusterEye.ts';
 import { check } from '../checkers/violation.ts';
@@ -55,7 +55,10 @@ export interface WorkloadExtras {
   readonly consumerGroup?: boolean;
   /** A share group reads, too. */
   readonly shareGroup?: boolean;
-  /** An application of Kafka Streams reads, too; with transactions another one processes messages exactly once. */
+  /**
+   * An application of Kafka Streams reads, too; with transactions another one processes messages exactly
+   * once.
+   */
   readonly streamsGroup?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Deliberate mistakes with groups whose members the coordinator assigns: only histories that have such groups find them. */
+/**
+ * Deliberate mistakes with groups whose members the coordinator assigns: only histories that have such groups
+ * find them.
+ */
 import type { Mutation } from './installMutation.ts';
 
 export const consumerGroupMutations: readonly Mutation[] = [

@@ -1,6 +1,6 @@
 /**
- * Makes a deliberate mistake in the sources that this thread is about to load; the files stay as they are. A mutation
- * whose text is no longer there, or there twice, is an error: it would prove nothing.
+ * Makes a deliberate mistake in the sources that this thread is about to load; the files stay as they are. A
+ * mutation whose text is no longer there, or there twice, is an error: it would prove nothing.
  */
 import { registerHooks } from 'node:module';
 import type { WorkloadExtras } from '../clients/workload.ts';

@@ -1,6 +1,7 @@
 /**
- * Deliberate mistakes, each of which the simulation must find: what a broker of Kafka's kind can get wrong. A mutation
- * replaces one piece of text, which must be there exactly once; `caught.txt` says which seed finds it.
+ * Deliberate mistakes, each of which the simulation must find: what a broker of Kafka's kind can get wrong. A
+ * mutation replaces one piece of text, which must be there exactly once; `caught.txt` says which seed finds
+ * it.
  */
 import { consumerGroupMutations, shareGroupMutations, streamsGroupMutations } from './groupMutations.ts';
 import type { Mutation } from './installMutation.ts';

@@ -6,7 +6,10 @@ import { leaderOf, standingOf } from './narrator.ts';
 import type { RunCommand, Scenario } from './scenario.ts';
 import { type Command, parseDuration, parsePartition } from './transcript.ts';
 
-/** `create orders replicas=1,2,3 [partitions=2] [config=value]`: every partition on these nodes, the first one leads. */
+/**
+ * `create orders replicas=1,2,3 [partitions=2] [config=value]`: every partition on these nodes, the first one
+ * leads.
+ */
 function create({ cluster }: Scenario, { words, options }: Command): readonly string[] {
   const [name = ''] = words;
   const brokerIds = (options.get('replicas') ?? '1').split(',').map(Number);
@@ -103,8 +106,9 @@ const leap: RunCommand = ({ cluster }, { words }) => {
 };
 
 /**
- * `until orders-0 leader=2`, `until orders-0 isr=1,2,3` or `isr=none`: time passes to the very moment at which the metadata says so.
- * `until orders-0 at=3 end=2`: to the moment at which that replica's log ends there.
+ * `until orders-0 leader=2`, `until orders-0 isr=1,2,3` or `isr=none`: time passes to the very moment at
+ * which the metadata says so. `until orders-0 at=3 end=2`: to the moment at which that replica's log ends
+ * there.
  */
 const until: RunCommand = ({ cluster }, { words, options }) => {
   const { topic, partition } = parsePartition(words[0]);

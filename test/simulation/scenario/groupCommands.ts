@@ -1,4 +1,7 @@
-/** Commands of scenarios about consumer groups: members that join together, beat and commit, and what a group is. */
+/**
+ * Commands of scenarios about consumer groups: members that join together, beat and commit, and what a group
+ * is.
+ */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -14,7 +17,9 @@ import { parseDuration, parsePartition } from './transcript.ts';
 const retryMs = 100;
 const mostTries = 600;
 
-/** `join billing orders alice bob [session=30s]`: they join together; the first one deals out the partitions. */
+/**
+ * `join billing orders alice bob [session=30s]`: they join together; the first one deals out the partitions.
+ */
 const join: RunCommand = (scenario, { words, options }) => {
   const [group = '', topic = '', ...names] = words;
   const { cluster } = scenario;

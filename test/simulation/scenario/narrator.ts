@@ -1,6 +1,6 @@
 /**
- * Tells what changes in a cluster, in the order and at the time it changes: who is controller, which brokers are fenced,
- * leaders, epochs and in-sync replicas, truncations and high watermarks.
+ * Tells what changes in a cluster, in the order and at the time it changes: who is controller, which brokers
+ * are fenced, leaders, epochs and in-sync replicas, truncations and high watermarks.
  */
 import type {
   BrokerRegistration,

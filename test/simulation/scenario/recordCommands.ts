@@ -11,8 +11,9 @@ import type { RunCommand, Scenario } from './scenario.ts';
 import { type Command, parseDuration, parsePartition } from './transcript.ts';
 
 /**
- * `produce orders-0 acks=all [at=1] [timeout=30s] a b`: one batch, to the leader or to a node that takes itself for it,
- * until the answer is there. `sequence=0` makes it a batch of the scenario's one idempotent producer.
+ * `produce orders-0 acks=all [at=1] [timeout=30s] a b`: one batch, to the leader or to a node that takes
+ * itself for it, until the answer is there. `sequence=0` makes it a batch of the scenario's one idempotent
+ * producer.
  */
 function produce(scenario: Scenario, command: Command): readonly string[] {
   const { node, body, values } = produceRequest(scenario, command);
@@ -91,7 +92,9 @@ function fetch(scenario: Scenario, { words, options }: Command): readonly string
   return [`${node} gives ${shown}, high watermark ${answer.highWatermark}`];
 }
 
-/** `log orders-0 [2]`: the records of each replica with their offsets, by the leader epoch that wrote them. */
+/**
+ * `log orders-0 [2]`: the records of each replica with their offsets, by the leader epoch that wrote them.
+ */
 const log: RunCommand = ({ cluster }, { words }) => {
   const { topic, partition } = parsePartition(words[0]);
   const all = cluster.eye.registration(topic, partition)?.replicas ?? [];

@@ -1,4 +1,7 @@
-/** Runs the commands of one transcript against one cluster. What each command means is in the tables of commands. */
+/**
+ * Runs the commands of one transcript against one cluster. What each command means is in the tables of
+ * commands.
+ */
 import { clusterCommands } from './clusterCommands.ts';
 import { groupCommands } from './groupCommands.ts';
 import { recordCommands } from './recordCommands.ts';
@@ -55,8 +58,8 @@ export function playTranscript(source: string): string {
 }
 
 /**
- * `cluster 3 [controller=1] [syncs=20s] [config=value]`: the first seed that elects the controller that is wanted. With
- * `syncs`, power can be cut: disks sync that often.
+ * `cluster 3 [controller=1] [syncs=20s] [config=value]`: the first seed that elects the controller that is
+ * wanted. With `syncs`, power can be cut: disks sync that often.
  */
 function begin({ words, options }: Command): Scenario {
   const nodes = Number(words[0]);

@@ -1,6 +1,6 @@
 /**
- * The cluster of a scenario in simulated time: a network in which every message takes one millisecond, Kafka's own
- * timeouts, and a client that asks any node. Everything that changes is noted as it happens.
+ * The cluster of a scenario in simulated time: a network in which every message takes one millisecond,
+ * Kafka's own timeouts, and a client that asks any node. Everything that changes is noted as it happens.
  */
 import { Cluster } from '../../../src/broker/cluster.ts';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
@@ -29,7 +29,10 @@ export interface ScenarioClusterOptions {
   readonly nodes: number;
   readonly configs: Readonly<Record<string, string>>;
   readonly seed: number;
-  /** Where committed records may be lost on purpose, as by an unclean election, checkers that forbid it stay out. */
+  /**
+   * Where committed records may be lost on purpose, as by an unclean election, checkers that forbid it stay
+   * out.
+   */
   readonly unclean: boolean;
   /** How often disks sync what was written, where some of it is to be lost; else nobody loses anything. */
   readonly syncIntervalMs: number | undefined;
@@ -112,7 +115,9 @@ export class ScenarioCluster {
     if (!done()) throw new Error(`${what}: not within ${patienceMs / 1000} s`);
   }
 
-  /** Asks a node as a client does, and lets time pass until it answers. Undefined when the connection is lost. */
+  /**
+   * Asks a node as a client does, and lets time pass until it answers. Undefined when the connection is lost.
+   */
   ask<A extends Api>(
     nodeId: number,
     api: A,

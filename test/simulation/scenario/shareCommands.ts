@@ -1,4 +1,6 @@
-/** Commands of scenarios about share groups: members take records of a partition, and say what became of them. */
+/**
+ * Commands of scenarios about share groups: members take records of a partition, and say what became of them.
+ */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { describeShareGroupOffsetsApi } from '../../../src/protocol/messages/describeShareGroupOffsets.ts';
 import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowledge.ts';
@@ -26,7 +28,9 @@ const share: RunCommand = (scenario, { words: [groupId = '', topic = '', ...name
     return `${name} reads [${partitions.map((each) => `${topic}-${each}`)}]`;
   });
 
-/** `take billing alice orders-0 [2]`: so many records at most, in whole batches; or nothing within a second. */
+/**
+ * `take billing alice orders-0 [2]`: so many records at most, in whole batches; or nothing within a second.
+ */
 const take: RunCommand = (scenario, { words: [groupId = '', name = '', where, most = '500'] }) => {
   const { topic, partition } = parsePartition(where);
   const session = sessionOf(scenario, groupId, name, topic, partition);

@@ -1,4 +1,7 @@
-/** Commands of scenarios about applications of Kafka Streams, each of which counts words: threads that start, beat and stop. */
+/**
+ * Commands of scenarios about applications of Kafka Streams, each of which counts words: threads that start,
+ * beat and stop.
+ */
 import { errorByCode, errorCodes } from '../../../src/protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../../src/protocol/messages/streamsGroupDescribe.ts';
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
@@ -17,7 +20,10 @@ export interface ScenarioThread {
 
 const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
 
-/** `thread counting words alice`: it joins the application `counting`, which reads `words`; alone in its process. */
+/**
+ * `thread counting words alice`: it joins the application `counting`, which reads `words`; alone in its
+ * process.
+ */
 const thread: RunCommand = (scenario, { words }) => {
   const [groupId = '', source = '', name = ''] = words;
   scenario.threads.set(`${groupId} ${name}`, { epoch: 0, tasks: noTasks });

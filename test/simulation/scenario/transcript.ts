@@ -1,6 +1,6 @@
 /**
- * The files of golden transcripts: comments, commands, and under each command, indented, what happened. It knows the
- * shape of a transcript, not what commands do.
+ * The files of golden transcripts: comments, commands, and under each command, indented, what happened. It
+ * knows the shape of a transcript, not what commands do.
  */
 
 export type Line =

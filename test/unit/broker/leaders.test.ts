@@ -1,4 +1,7 @@
-/** Who leads in a whole cluster: after clean stops and crashes, after moves, and when preferred leaders come back. */
+/**
+ * Who leads in a whole cluster: after clean stops and crashes, after moves, and when preferred leaders come
+ * back.
+ */
 import assert from 'node:assert/strict';
 import type { PartitionRegistration } from '../../../src/broker/controller/metadataImage.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';

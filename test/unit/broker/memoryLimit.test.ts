@@ -1,4 +1,6 @@
-/** The cap on memory: what goes, in which order, on which replicas, and who is refused when nothing may go. */
+/**
+ * The cap on memory: what goes, in which order, on which replicas, and who is refused when nothing may go.
+ */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';

@@ -1,4 +1,7 @@
-/** Metadata snapshots in a whole cluster: nodes that were away too long, restarts, and memory that stays bounded. */
+/**
+ * Metadata snapshots in a whole cluster: nodes that were away too long, restarts, and memory that stays
+ * bounded.
+ */
 import assert from 'node:assert/strict';
 import type { Disk } from '../../../src/broker/disk.ts';
 import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';

@@ -1,4 +1,6 @@
-/** The production network: nothing is lost, nothing overtakes, nothing arrives within the call that sent it. */
+/**
+ * The production network: nothing is lost, nothing overtakes, nothing arrives within the call that sent it.
+ */
 import assert from 'node:assert/strict';
 import { FifoNetwork } from '../../../src/broker/network.ts';
 

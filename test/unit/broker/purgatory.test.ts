@@ -1,4 +1,7 @@
-/** Requests that wait: answered once, at the latest at their deadline, also when answers touch what others watch. */
+/**
+ * Requests that wait: answered once, at the latest at their deadline, also when answers touch what others
+ * watch.
+ */
 import assert from 'node:assert/strict';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
 import { Timers } from '../../../src/broker/timers.ts';

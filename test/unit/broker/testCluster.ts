@@ -1,6 +1,6 @@
 /**
- * A cluster in a test's hands: lossless network, time that only the test moves, clients that speak the wire. What a
- * test asks is answered as soon as the cluster can; the test says how long it waits at most.
+ * A cluster in a test's hands: lossless network, time that only the test moves, clients that speak the wire.
+ * What a test asks is answered as soon as the cluster can; the test says how long it waits at most.
  */
 import assert from 'node:assert/strict';
 import { type ClientLink, Cluster } from '../../../src/broker/cluster.ts';

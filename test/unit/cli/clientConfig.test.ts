@@ -1,4 +1,6 @@
-/** `--config`: what a Java client's settings make of a connection, and what is said when they do not suffice. */
+/**
+ * `--config`: what a Java client's settings make of a connection, and what is said when they do not suffice.
+ */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

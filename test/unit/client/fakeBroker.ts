@@ -12,7 +12,10 @@ export interface Answering {
   answer(body: never, version: number): unknown;
 }
 
-/** @param highest the newest version that this broker serves @param answer undefined = it never answers; an error ends the connection */
+/**
+ * @param highest the newest version that this broker serves
+ * @param answer undefined = it never answers; an error ends the connection
+ */
 export function answers<A extends Api>(
   api: A,
   highest: number,

@@ -1,4 +1,7 @@
-/** Open transactions of brokers that cannot leave out those that have just begun, and of brokers that list none. */
+/**
+ * Open transactions of brokers that cannot leave out those that have just begun, and of brokers that list
+ * none.
+ */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { describeTransactionsApi } from '../../../src/protocol/messages/describeTransactions.ts';

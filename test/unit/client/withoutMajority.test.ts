@@ -1,4 +1,7 @@
-/** Publishing to the embedded cluster while two of its three brokers are dead, and giving up a send that waits. */
+/**
+ * Publishing to the embedded cluster while two of its three brokers are dead, and giving up a send that
+ * waits.
+ */
 import assert from 'node:assert/strict';
 import { EventEmitter, once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';

@@ -1,4 +1,6 @@
-/** Certificates as Node's TLS reads and believes them; Java's and librdkafka's are asked in the interop tests. */
+/**
+ * Certificates as Node's TLS reads and believes them; Java's and librdkafka's are asked in the interop tests.
+ */
 import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';

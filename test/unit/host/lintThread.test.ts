@@ -1,4 +1,7 @@
-/** The supervision of the linter's thread, against a worker that hangs on every file whose name starts with `hang`. */
+/**
+ * The supervision of the linter's thread, against a worker that hangs on every file whose name starts with
+ * `hang`.
+ */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { LintThread } from '../../../src/host/lintThread.ts';

@@ -1,4 +1,7 @@
-/** What people mistype in `.kafka` files is told, and mended by its fix; messages that are meant as they are stay in peace. */
+/**
+ * What people mistype in `.kafka` files is told, and mended by its fix; messages that are meant as they are
+ * stay in peace.
+ */
 import assert from 'node:assert/strict';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';

@@ -1,4 +1,7 @@
-/** What lessons say when something else was done, or not enough. That their buttons lead to the end is shown on a live cluster. */
+/**
+ * What lessons say when something else was done, or not enough. That their buttons lead to the end is shown
+ * on a live cluster.
+ */
 
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../src/base/localizer.ts';

@@ -1,4 +1,7 @@
-/** Facts as a cluster of three brokers gives them, for the checks of lessons. Each test says only what matters to it. */
+/**
+ * Facts as a cluster of three brokers gives them, for the checks of lessons. Each test says only what matters
+ * to it.
+ */
 import type { GroupDetail } from '../../../src/client/model.ts';
 import { type Facts, type Lesson, learnGroup, learnTopic, type Run } from '../../../src/learn/lesson.ts';
 import type { ClusterEvent, NodeState } from '../../../src/server/control.ts';

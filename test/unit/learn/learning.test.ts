@@ -1,4 +1,7 @@
-/** Lessons begin and end one after the other, however fast somebody chooses, and leave nothing running that no lesson shows. */
+/**
+ * Lessons begin and end one after the other, however fast somebody chooses, and leave nothing running that no
+ * lesson shows.
+ */
 
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../src/base/localizer.ts';

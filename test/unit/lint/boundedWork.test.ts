@@ -1,4 +1,7 @@
-/** The work of a scan is linear in the size of the project, and a limit keeps what was found. Work is counted in steps, not in time. */
+/**
+ * The work of a scan is linear in the size of the project, and a limit keeps what was found. Work is counted
+ * in steps, not in time.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { defaultLimits, type ScanLimits } from '../../../src/lint/folderAnalysis.ts';

@@ -1,6 +1,7 @@
 /**
- * How well names are found: each project of `test/corpus` is looked through as a folder, and what is found is held against what it
- * says itself. Reports recall and precision for each kind of file. `EDDY_CORPUS=DIR` reads another corpus.
+ * How well names are found: each project of `test/corpus` is looked through as a folder, and what is found is
+ * held against what it says itself. Reports recall and precision for each kind of file. `EDDY_CORPUS=DIR`
+ * reads another corpus.
  */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';

@@ -1,6 +1,7 @@
 /**
- * Writes projects whose modules refer to each other in cycles. Each module has a constant that is one of two other modules'
- * constants, a function that calls two others for its result, and a wrapper that passes its parameter to another wrapper.
+ * Writes projects whose modules refer to each other in cycles. Each module has a constant that is one of two
+ * other modules' constants, a function that calls two others for its result, and a wrapper that passes its
+ * parameter to another wrapper.
  */
 
 /** The two modules that a module refers to. */
@@ -14,7 +15,10 @@ interface Module {
   readonly imported: readonly number[];
 }
 
-/** The client call of each language. Module 0 makes it with this literal, and every module with its own values. */
+/**
+ * The client call of each language. Module 0 makes it with this literal, and every module with its own
+ * values.
+ */
 export const plantedTopic = 'planted';
 
 const literal = ({ id }: Module, send: (topic: string) => string): string =>

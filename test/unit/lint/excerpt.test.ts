@@ -1,4 +1,7 @@
-/** A long Java or Scala file is parsed only in part. It must yield the same names, at the same places, as the whole file. */
+/**
+ * A long Java or Scala file is parsed only in part. It must yield the same names, at the same places, as the
+ * whole file.
+ */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { minExcerptedLength } from '../../../src/scan/code/codeRecogniser.ts';

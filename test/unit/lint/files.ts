@@ -36,8 +36,8 @@ export class TestFolder {
 const nobody = 65_534;
 
 /**
- * Does something while nobody may read what lies at the path. Root may read everything whatever its mode is, and so is an
- * ordinary user meanwhile.
+ * Does something while nobody may read what lies at the path. Root may read everything whatever its mode is,
+ * and so is an ordinary user meanwhile.
  */
 export async function whileClosed<T>(path: string, work: () => Promise<T>): Promise<T> {
   const isRoot = process.geteuid?.() === 0;

@@ -1,4 +1,6 @@
-/** The names of a folder: what is found, what is read again, and what is said of files that cannot be read. */
+/**
+ * The names of a folder: what is found, what is read again, and what is said of files that cannot be read.
+ */
 import assert from 'node:assert/strict';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** What the corpus's lines do not tell of the less common forms: the exact place of a name, and texts that are cut off or huge. */
+/**
+ * What the corpus's lines do not tell of the less common forms: the exact place of a name, and texts that are
+ * cut off or huge.
+ */
 import assert from 'node:assert/strict';
 import { namesInFile } from '../../../src/lint/namesInFile.ts';
 import { projects } from '../../corpus/projects.ts';

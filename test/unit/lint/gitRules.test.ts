@@ -1,4 +1,7 @@
-/** The files that Git leaves are those that a linter looks at: Git itself is asked, in small repositories made for it. */
+/**
+ * The files that Git leaves are those that a linter looks at: Git itself is asked, in small repositories made
+ * for it.
+ */
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { renameSync } from 'node:fs';

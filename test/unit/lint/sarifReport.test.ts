@@ -1,4 +1,7 @@
-/** The report as SARIF: what the standard asks for, places that editors find, and fixes that may be carried out. */
+/**
+ * The report as SARIF: what the standard asks for, places that editors find, and fixes that may be carried
+ * out.
+ */
 import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,7 @@
-/** A scan that uses the cache on disk has the same result as one that does not, and repeats only what a change affects. */
+/**
+ * A scan that uses the cache on disk has the same result as one that does not, and repeats only what a change
+ * affects.
+ */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

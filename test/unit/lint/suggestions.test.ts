@@ -1,4 +1,7 @@
-/** Suggested names for whole projects: the service comes from the publishing module, and derived names are not renamed. */
+/**
+ * Suggested names for whole projects: the service comes from the publishing module, and derived names are not
+ * renamed.
+ */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** A message in the Publish form and in a `.kafka` block: as a person would write it, and byte for byte the same. */
+/**
+ * A message in the Publish form and in a `.kafka` block: as a person would write it, and byte for byte the
+ * same.
+ */
 import assert from 'node:assert/strict';
 import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';

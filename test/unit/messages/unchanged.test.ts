@@ -1,4 +1,7 @@
-/** Nothing changes on the way: a message that is written in any form and read again has the same key, value and headers. */
+/**
+ * Nothing changes on the way: a message that is written in any form and read again has the same key, value
+ * and headers.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeText } from '../../../src/base/decodeText.ts';

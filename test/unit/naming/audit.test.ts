@@ -1,4 +1,7 @@
-/** A whole cluster's names at once: the verdicts are those of `check` with all names beside each, and companions are found. */
+/**
+ * A whole cluster's names at once: the verdicts are those of `check` with all names beside each, and
+ * companions are found.
+ */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { type Audit, auditing } from '../../../src/naming/audit.ts';

@@ -1,4 +1,7 @@
-/** A config for each kind of problem: `readTeamConfig` must point at it, and the schema must see it in the editor. */
+/**
+ * A config for each kind of problem: `readTeamConfig` must point at it, and the schema must see it in the
+ * editor.
+ */
 
 interface BrokenConfig {
   readonly what: string;

@@ -1,4 +1,7 @@
-/** `media/naming.schema.json` says of a file what `readTeamConfig` says, and has a word on every key for hovers. */
+/**
+ * `media/naming.schema.json` says of a file what `readTeamConfig` says, and has a word on every key for
+ * hovers.
+ */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

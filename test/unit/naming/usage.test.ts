@@ -1,4 +1,6 @@
-/** Topics that nothing reads or publishes to, and defaults that differ: said only where the files tell all. */
+/**
+ * Topics that nothing reads or publishes to, and defaults that differ: said only where the files tell all.
+ */
 import assert from 'node:assert/strict';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { Judge } from '../../../src/naming/judge.ts';

@@ -148,7 +148,8 @@ describe('compression', () => {
   });
 
   it('reads lz4 frames with linked blocks, content size and checksums', () => {
-    // Flags 0x5c: linked blocks with checksums, content size and content checksum; the header checksum is not verified.
+    // Flags 0x5c: linked blocks with checksums, content size and content checksum; the header checksum is not
+    // verified.
     const size = Buffer.alloc(8);
     size.writeUInt32LE(11);
     const first = Buffer.concat([Buffer.from([6 << 4]), Buffer.from('hello ')]);

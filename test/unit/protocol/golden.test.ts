@@ -1,4 +1,7 @@
-/** Frames written by hand from the protocol's specification, so that reader and writer cannot be wrong together. */
+/**
+ * Frames written by hand from the protocol's specification, so that reader and writer cannot be wrong
+ * together.
+ */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { encodeRequestFrame, encodeResponseFrame } from '../../../src/protocol/frames.ts';

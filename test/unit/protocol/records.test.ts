@@ -15,14 +15,20 @@ import {
   type NewRecord,
 } from '../../../src/protocol/records.ts';
 
-/** Written by the Java client 4.4: three records, producer 77, epoch 3, sequence 9, transactional, leader epoch 5. */
+/**
+ * Written by the Java client 4.4: three records, producer 77, epoch 3, sequence 9, transactional, leader
+ * epoch 5.
+ */
 const byJava = Buffer.from(
   '000000000000002a0000008600000005029a3fccfa0010000000020000018bcfe568000000018bcfed0920000000000000004d0003' +
     '000000090000000330000000046b310a68656c6c6f04026802760ac3bc6ec3af016000cf0f02015268656c6c6f2068656c6c6f2068' +
     '656c6c6f2068656c6c6f2068656c6c6f2068656c6c6f2068656c6c6f001400c0843d04046b330100',
   'hex',
 );
-/** A commit marker at offset 100 by the Java client: producer 77, epoch 3, coordinator epoch 12, leader epoch 7. */
+/**
+ * A commit marker at offset 100 by the Java client: producer 77, epoch 3, coordinator epoch 12, leader epoch
+ * 7.
+ */
 const markerByJava = Buffer.from(
   '00000000000000640000004200000007021c029d760030000000000000018bcfe568000000018bcfe56800000000000000004d0003' +
     'ffffffff000000012000000008000000010c00000000000c00',

@@ -1,4 +1,7 @@
-/** Every declared message, in every version: what is written is what is read, and damage is an error or a value. */
+/**
+ * Every declared message, in every version: what is written is what is read, and damage is an error or a
+ * value.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ProtocolError, zeroUuid } from '../../../src/protocol/bytes.ts';

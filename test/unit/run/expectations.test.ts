@@ -1,4 +1,7 @@
-/** Expectations without a cluster: what is counted, what a failure says, and that a reading with a gap never passes. */
+/**
+ * Expectations without a cluster: what is counted, what a failure says, and that a reading with a gap never
+ * passes.
+ */
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../src/base/localizer.ts';
 import type { ClusterService, ReadHandlers } from '../../../src/client/clusterService.ts';

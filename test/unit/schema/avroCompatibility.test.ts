@@ -1,4 +1,7 @@
-/** Changes of an Avro schema, and what a reader makes of them. Random pairs meet Apache Avro's verdicts in `test/interop/schemas`. */
+/**
+ * Changes of an Avro schema, and what a reader makes of them. Random pairs meet Apache Avro's verdicts in
+ * `test/interop/schemas`.
+ */
 import assert from 'node:assert/strict';
 import { findAvroIncompatibilities } from '../../../src/schema/avro/compatibility.ts';
 import { parseAvroSchema } from '../../../src/schema/avro/parseSchema.ts';

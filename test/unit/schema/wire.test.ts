@@ -1,4 +1,7 @@
-/** Frames as serializers write them. The GUID and the nested message's value are from confluent-kafka for Python. */
+/**
+ * Frames as serializers write them. The GUID and the nested message's value are from confluent-kafka for
+ * Python.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { subjectOf } from '../../../src/schema/subjects.ts';

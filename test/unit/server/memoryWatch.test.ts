@@ -1,4 +1,6 @@
-/** What a user is told of the memory: a line when something begins or ends, figures when they have changed. */
+/**
+ * What a user is told of the memory: a line when something begins or ends, figures when they have changed.
+ */
 import assert from 'node:assert/strict';
 import type { MemoryUse } from '../../../src/broker/memoryLimit.ts';
 import { MemoryWatch } from '../../../src/server/memoryWatch.ts';

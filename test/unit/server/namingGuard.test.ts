@@ -1,4 +1,7 @@
-/** The convention as the cluster enforces it: the same verdict and the same sentence as in Create Topic, changed while it runs. */
+/**
+ * The convention as the cluster enforces it: the same verdict and the same sentence as in Create Topic,
+ * changed while it runs.
+ */
 
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../src/base/localizer.ts';

@@ -1,4 +1,7 @@
-/** Data directories on real files: those of earlier releases open whole, and what was promised is there after a crash. */
+/**
+ * Data directories on real files: those of earlier releases open whole, and what was promised is there after
+ * a crash.
+ */
 import assert from 'node:assert/strict';
 import { cpSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';

@@ -1,6 +1,7 @@
 /**
- * A small fake of the `vscode` module. It records commands, messages and prompts, and everything else is a stub
- * that does nothing. Importing this file installs it; load the code under test afterwards, with `await import()`.
+ * A small fake of the `vscode` module. It records commands, messages and prompts, and everything else is a
+ * stub that does nothing. Importing this file installs it; load the code under test afterwards, with
+ * `await import()`.
  */
 import assert from 'node:assert/strict';
 import { registerHooks } from 'node:module';
@@ -19,7 +20,9 @@ export const user = {
   /** For example `error: No such topic.` */
   messages: [] as string[],
   quickPicks: [] as (readonly PickItem[])[],
-  /** The label to select in a quick pick, or the button to select in a message. Without one, the user cancels. */
+  /**
+   * The label to select in a quick pick, or the button to select in a message. Without one, the user cancels.
+   */
   selects: undefined as string | undefined,
   /** The text to enter in an input box. Without one, the user cancels. */
   types: undefined as string | undefined,

@@ -1,4 +1,7 @@
-/** Where logs are kept, and how they are flushed, rolled, cleaned and checked. What topics take their defaults from stands with the topics' own. */
+/**
+ * Where logs are kept, and how they are flushed, rolled, cleaned and checked. What topics take their defaults
+ * from stands with the topics' own.
+ */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const logs: readonly ConfigDefinition[] = [

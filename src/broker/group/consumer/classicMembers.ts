@@ -1,6 +1,6 @@
 /**
- * Members that speak the classic protocol in a group of the new one: the coordinator assigns, and they hear of it through JoinGroup
- * and SyncGroup. Nobody waits for the others.
+ * Members that speak the classic protocol in a group of the new one: the coordinator assigns, and they hear
+ * of it through JoinGroup and SyncGroup. Nobody waits for the others.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -113,7 +113,10 @@ export function syncAsClassic(
   });
 }
 
-/** REBALANCE_IN_PROGRESS when there is something to hear by joining again: what to give up, or what has become free. */
+/**
+ * REBALANCE_IN_PROGRESS when there is something to hear by joining again: what to give up, or what has become
+ * free.
+ */
 export function heartbeatAsClassic(
   shard: ShardState,
   group: ConsumerGroup,
@@ -129,7 +132,10 @@ export function heartbeatAsClassic(
   return errorCodes.REBALANCE_IN_PROGRESS;
 }
 
-/** Members of the classic protocol leave like this. An administrator removes a static member of either by its instance id alone. */
+/**
+ * Members of the classic protocol leave like this. An administrator removes a static member of either by its
+ * instance id alone.
+ */
 export function leaveAsClassic(
   shard: ShardState,
   group: ConsumerGroup,

@@ -1,4 +1,7 @@
-/** What members of the classic protocol put into JoinGroup and SyncGroup, which is opaque to a classic group and read by this one. */
+/**
+ * What members of the classic protocol put into JoinGroup and SyncGroup, which is opaque to a classic group
+ * and read by this one.
+ */
 import { ProtocolError, Reader } from '../../../protocol/bytes.ts';
 import {
   consumerProtocolAssignment,

@@ -1,6 +1,6 @@
 /**
- * The state of one consumer group of the new protocol (KIP-848), as its records tell it: who is in it, what each member has and
- * what each shall have. Only records change it.
+ * The state of one consumer group of the new protocol (KIP-848), as its records tell it: who is in it, what
+ * each member has and what each shall have. Only records change it.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
@@ -29,7 +29,10 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
   readonly #targets: Map<string, ReadonlySet<string>>;
   /** What the members' regular expressions stand for. */
   readonly patterns: Map<string, ResolvedPattern>;
-  /** How many partitions of each topic members shall have, by topic id; undefined when it must be counted again. */
+  /**
+   * How many partitions of each topic members shall have, by topic id; undefined when it must be counted
+   * again.
+   */
   #targetCounts: ReadonlyMap<string, number> | undefined;
 
   constructor(groupId: string, before?: ConsumerGroup) {

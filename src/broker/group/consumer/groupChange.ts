@@ -1,4 +1,7 @@
-/** One step of a consumer group of the new protocol, and what it means for the shard that the group has taken it. */
+/**
+ * One step of a consumer group of the new protocol, and what it means for the shard that the group has taken
+ * it.
+ */
 
 import { errorCodes } from '../../../protocol/errors.ts';
 import { joinGroupError, syncGroupError } from '../errorResponses.ts';

@@ -1,6 +1,7 @@
 /**
- * ConsumerGroupHeartbeat, versions 0 and 1: with it a member joins, tells what it reads and what it has, is told what it shall have,
- * and leaves. The coordinator makes the assignment, and members do not wait for each other's answers (KIP-848).
+ * ConsumerGroupHeartbeat, versions 0 and 1: with it a member joins, tells what it reads and what it has, is
+ * told what it shall have, and leaves. The coordinator makes the assignment, and members do not wait for each
+ * other's answers (KIP-848).
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { consumerGroupHeartbeatApi } from '../../../protocol/messages/consumerGroupHeartbeat.ts';

@@ -1,4 +1,6 @@
-/** A member says that it goes: for good, or, as a static member, for a while; then its partitions wait for it. */
+/**
+ * A member says that it goes: for good, or, as a static member, for a while; then its partitions wait for it.
+ */
 import { coordinatorError } from '../errorResponses.ts';
 import { awayEpoch, checkInstance, unknownMember } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';

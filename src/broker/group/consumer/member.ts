@@ -1,4 +1,7 @@
-/** A member of a consumer group of the new protocol. It is never changed: what changes is which one stands in the group. */
+/**
+ * A member of a consumer group of the new protocol. It is never changed: what changes is which one stands in
+ * the group.
+ */
 import type { consumerGroupMemberMetadataValue } from '../../../protocol/messages/consumerGroupRecords.ts';
 import type { Decoded } from '../../../protocol/schema.ts';
 
@@ -14,8 +17,8 @@ export interface MemberAssignment {
   /** A member whose answer was lost still comes with this one. */
   readonly previousEpoch: number;
   /**
-   * `stable`: it has what it shall have. `unrevoked`: it must give partitions up first. `unreleased`: others must give up
-   * what it waits for.
+   * `stable`: it has what it shall have. `unrevoked`: it must give partitions up first. `unreleased`: others
+   * must give up what it waits for.
    */
   readonly state: 'stable' | 'unrevoked' | 'unreleased';
   readonly held: HeldPartitions;

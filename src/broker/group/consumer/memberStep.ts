@@ -1,4 +1,6 @@
-/** What becomes of a group when a member says what it reads and what it has, in whichever protocol it says so. */
+/**
+ * What becomes of a group when a member says what it reads and what it has, in whichever protocol it says so.
+ */
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import type { GroupChange } from './groupChange.ts';
@@ -17,7 +19,8 @@ interface Said {
 }
 
 /**
- * Takes down what a member says of itself, makes new targets when they are due, and brings the member nearer to its own.
+ * Takes down what a member says of itself, makes new targets when they are due, and brings the member nearer
+ * to its own.
  * @returns the member as it is then
  * @throws Refusal with INVALID_REGULAR_EXPRESSION
  */

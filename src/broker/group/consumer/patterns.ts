@@ -1,6 +1,6 @@
 /**
- * Subscriptions by regular expression, which the coordinator matches with the names of topics (RE2, as in Kafka). What an expression
- * stands for is kept with the group, and looked at again now and then.
+ * Subscriptions by regular expression, which the coordinator matches with the names of topics (RE2, as in
+ * Kafka). What an expression stands for is kept with the group, and looked at again now and then.
  */
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../../protocol/errors.ts';

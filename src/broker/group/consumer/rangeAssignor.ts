@@ -1,6 +1,6 @@
 /**
- * Kafka's assignor `range`: the partitions of each topic are shared out for themselves, in ranges, so that members who read several
- * topics have partitions of the same numbers.
+ * Kafka's assignor `range`: the partitions of each topic are shared out for themselves, in ranges, so that
+ * members who read several topics have partitions of the same numbers.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type AssignableTopic, type Assignor, readersByTopic, type Subscriber } from './assignor.ts';

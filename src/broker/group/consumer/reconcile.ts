@@ -1,6 +1,6 @@
 /**
- * How a member comes to what it shall have: it first gives up what is no longer its own, and is given what others have given up.
- * So a partition never has two owners, and who keeps its partitions is not disturbed.
+ * How a member comes to what it shall have: it first gives up what is no longer its own, and is given what
+ * others have given up. So a partition never has two owners, and who keeps its partitions is not disturbed.
  */
 import { type ConsumerMember, type HeldPartitions, nothingAssigned } from './member.ts';
 

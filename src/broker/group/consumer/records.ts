@@ -1,4 +1,7 @@
-/** The records of `__consumer_offsets` that a consumer group of the new protocol lives in, in Kafka's own encoding. */
+/**
+ * The records of `__consumer_offsets` that a consumer group of the new protocol lives in, in Kafka's own
+ * encoding.
+ */
 import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/consumerGroupRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';

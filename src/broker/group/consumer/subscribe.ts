@@ -1,4 +1,7 @@
-/** Whose heartbeat it is: the group, which a joining member may open, and the member, which may be new or back. */
+/**
+ * Whose heartbeat it is: the group, which a joining member may open, and the member, which may be new or
+ * back.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
@@ -79,7 +82,10 @@ function hasOnlyItsOwn({ held }: ConsumerMember, { topicPartitions }: ComingCons
   return topicPartitions !== null && [...partitionSet(topicPartitions)].every((key) => held.has(key));
 }
 
-/** A process that comes back under its instance id has the place of the one before, once that has said that it goes. */
+/**
+ * A process that comes back under its instance id has the place of the one before, once that has said that it
+ * goes.
+ */
 function replaceStaticMember(
   change: GroupChange,
   known: ConsumerMember,

@@ -26,8 +26,8 @@ export function assignorName({ members }: ConsumerGroup): string {
 }
 
 /**
- * Whether the targets are all of the partitions that the members read, and no others: not so when partitions were added, or a topic
- * came or went.
+ * Whether the targets are all of the partitions that the members read, and no others: not so when partitions
+ * were added, or a topic came or went.
  */
 export function areTargetsWhole(group: ConsumerGroup, topics: TopicDirectory): boolean {
   const names = new Set([...group.members.values()].flatMap((member) => [...group.topicsOf(member)]));
@@ -39,7 +39,10 @@ export function areTargetsWhole(group: ConsumerGroup, topics: TopicDirectory): b
   );
 }
 
-/** Whether targets are out of date, and may be made anew: `consumer.assignment.interval.ms` has passed since the last ones. */
+/**
+ * Whether targets are out of date, and may be made anew: `consumer.assignment.interval.ms` has passed since
+ * the last ones.
+ */
 export function areTargetsDue({ configs, timers }: ShardState, group: ConsumerGroup): boolean {
   const { epoch, targetEpoch, targetsMadeAt, groupId } = group;
   const intervalMs = groupNumber(configs, groupId, 'consumer.assignment.interval.ms');

@@ -1,4 +1,6 @@
-/** By when members of a consumer group are expected to be heard of, to give up partitions, and to join again. */
+/**
+ * By when members of a consumer group are expected to be heard of, to give up partitions, and to join again.
+ */
 import { groupNumber } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
@@ -39,7 +41,10 @@ export function startConsumerGroups(shard: ShardState): void {
   for (const group of shard.consumerGroups.values()) expectMembers(shard, group);
 }
 
-/** Expects a member of the classic protocol, which was told to join again, to do so within its rebalance timeout. */
+/**
+ * Expects a member of the classic protocol, which was told to join again, to do so within its rebalance
+ * timeout.
+ */
 export function expectRejoin(
   shard: ShardState,
   groupId: string,
@@ -59,7 +64,9 @@ export function expectRevocation(shard: ShardState, groupId: string, member: Con
   else consumerTimers.expectRevocation(shard, groupId, member, metadata.rebalanceTimeoutMs);
 }
 
-/** The group without some members, in a new epoch: the others share their partitions with the next heartbeats. */
+/**
+ * The group without some members, in a new epoch: the others share their partitions with the next heartbeats.
+ */
 export function withoutMembers(group: ConsumerGroup, memberIds: Iterable<string>): GroupChange {
   const change = new GroupChange(group);
   for (const memberId of memberIds) forgetMember(change, memberId);

@@ -1,6 +1,6 @@
 /**
- * Kafka's assignor `uniform`, the default: everybody has about as many partitions as the others, whatever the topics, and as few as
- * possible move.
+ * Kafka's assignor `uniform`, the default: everybody has about as many partitions as the others, whatever the
+ * topics, and as few as possible move.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type Assignor, readersByTopic, type Subscriber } from './assignor.ts';

@@ -1,6 +1,6 @@
 /**
- * A classic group whose first member comes with the new protocol: the group goes over with all its members, who keep their partitions
- * and go on in the classic protocol. So an application changes process by process.
+ * A classic group whose first member comes with the new protocol: the group goes over with all its members,
+ * who keep their partitions and go on in the classic protocol. So an application changes process by process.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';

@@ -1,4 +1,7 @@
-/** The state of one share group (KIP-932), as its records tell it. Several members may read the same partition. */
+/**
+ * The state of one share group (KIP-932), as its records tell it. Several members may read the same
+ * partition.
+ */
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
 import type { RecordedGroup } from '../recordedGroup.ts';
 import {

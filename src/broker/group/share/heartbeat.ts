@@ -1,6 +1,6 @@
 /**
- * ShareGroupHeartbeat, version 1: with it a member joins, tells what it reads, is told which partitions it shall read, and leaves
- * (KIP-932). Members share partitions, so that nobody has to give one up first.
+ * ShareGroupHeartbeat, version 1: with it a member joins, tells what it reads, is told which partitions it
+ * shall read, and leaves (KIP-932). Members share partitions, so that nobody has to give one up first.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { shareGroupHeartbeatApi } from '../../../protocol/messages/shareGroupHeartbeat.ts';
@@ -95,7 +95,8 @@ function stay(
   const told = known ?? before;
   carryOut(shard, change, (error) => {
     const code = coordinatorError(error);
-    // A partition is assigned once it is known how far the group is there. The member need not ask again to hear of it.
+    // A partition is assigned once it is known how far the group is there. The member need not ask again to
+    // hear of it.
     const goOn = (): void =>
       attempt(respond, () => {
         const isHere = shard.shareGroups.has(groupId);

@@ -1,6 +1,6 @@
 /**
- * Where a share group has a state of how far it is: each partition has one at a coordinator of its own (`broker/share/state/`), and the
- * group's coordinator knows which there are.
+ * Where a share group has a state of how far it is: each partition has one at a coordinator of its own
+ * (`broker/share/state/`), and the group's coordinator knows which there are.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { gather } from '../../gather.ts';
@@ -42,7 +42,9 @@ export function initializeStates(shard: ShardState, groupId: string, done: () =>
   return true;
 }
 
-/** The group reads from some offsets on. `done` is called once that is written down, for what could be begun. */
+/**
+ * The group reads from some offsets on. `done` is called once that is written down, for what could be begun.
+ */
 export function beginStates(
   shard: ShardState,
   group: ShareGroup,
@@ -69,7 +71,10 @@ export function beginStates(
   );
 }
 
-/** The group forgets how far it was in topics, which are marked until all of it is gone: a coordinator that dies meanwhile leaves none behind. */
+/**
+ * The group forgets how far it was in topics, which are marked until all of it is gone: a coordinator that
+ * dies meanwhile leaves none behind.
+ */
 export function deleteStates(
   shard: ShardState,
   group: ShareGroup,

@@ -1,4 +1,7 @@
-/** AlterShareGroupOffsets and DeleteShareGroupOffsets: an administrator moves a share group that has no members, or makes it forget topics. */
+/**
+ * AlterShareGroupOffsets and DeleteShareGroupOffsets: an administrator moves a share group that has no
+ * members, or makes it forget topics.
+ */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
 import type { alterShareGroupOffsetsApi } from '../../../protocol/messages/alterShareGroupOffsets.ts';
 import type { deleteShareGroupOffsetsApi } from '../../../protocol/messages/deleteShareGroupOffsets.ts';
@@ -99,7 +102,10 @@ export function deleteShareOffsets(
   }
 }
 
-/** Before a share group without members is deleted, all that is known of how far it was. @param done gets NONE, or why the group stays */
+/**
+ * Before a share group without members is deleted, all that is known of how far it was.
+ * @param done gets NONE, or why the group stays
+ */
 export function forgetShareGroup(
   shard: ShardState,
   groupId: string,

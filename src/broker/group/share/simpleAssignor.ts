@@ -1,6 +1,6 @@
 /**
- * Kafka's assignor `simple`, the only one of share groups: every partition is read by somebody, and every member reads something. Where
- * there are more members than partitions, they share. As few as possible move.
+ * Kafka's assignor `simple`, the only one of share groups: every partition is read by somebody, and every
+ * member reads something. Where there are more members than partitions, they share. As few as possible move.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type Assignor, readersByTopic, type Subscriber } from '../consumer/assignor.ts';

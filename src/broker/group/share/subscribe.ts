@@ -1,4 +1,7 @@
-/** What becomes of a share group when a member says what it reads: whose heartbeat it is, and what the members shall have. */
+/**
+ * What becomes of a share group when a member says what it reads: whose heartbeat it is, and what the members
+ * shall have.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup } from '../anyGroup.ts';
@@ -43,7 +46,10 @@ export function findShareMember(
   return known;
 }
 
-/** Takes down what a member says of itself, and gives it what it shall have. @returns the member as it is then */
+/**
+ * Takes down what a member says of itself, and gives it what it shall have.
+ * @returns the member as it is then
+ */
 export function takeStep(
   shard: ShardState,
   change: ShareGroupChange,

@@ -1,4 +1,7 @@
-/** By when members of a share group are expected to be heard of. What late ones have of records they lose at the partitions' leaders. */
+/**
+ * By when members of a share group are expected to be heard of. What late ones have of records they lose at
+ * the partitions' leaders.
+ */
 import { groupNumber } from '../groupConfigs.ts';
 import { MemberTimers } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';

@@ -1,4 +1,7 @@
-/** What a heartbeat is answered: the member's tasks when they have changed, what keeps the group from working, and who has what. */
+/**
+ * What a heartbeat is answered: the member's tasks when they have changed, what keeps the group from working,
+ * and who has what.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { groupNumber } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
@@ -11,7 +14,10 @@ import { areSame, hasAll, named } from './tasks.ts';
 import { statusCodes } from './topicProblem.ts';
 import { rackTagsOf } from './topology.ts';
 
-/** Kafka's internal configs `group.streams.task.offset.interval.ms` and `group.streams.acceptable.recovery.lag`. */
+/**
+ * Kafka's internal configs `group.streams.task.offset.interval.ms` and
+ * `group.streams.acceptable.recovery.lag`.
+ */
 const taskOffsetIntervalMs = 60_000;
 const acceptableRecoveryLag = 10_000;
 

@@ -1,11 +1,16 @@
-/** A topology beside the topics that there are: how many tasks each subtopology has, and which topics are still to be created. */
+/**
+ * A topology beside the topics that there are: how many tasks each subtopology has, and which topics are
+ * still to be created.
+ */
 import type { TopicDirectory } from '../shardState.ts';
 import { type CountOf, decidePartitionCounts, sourcesOf } from './partitionCounts.ts';
 import type { Topology } from './records.ts';
 import { TopicProblem } from './topicProblem.ts';
 
 type Subtopology = Topology['subtopologies'][number];
-/** A repartition topic or a changelog, its partitions counted; 0 replicas: as many as topics have by default. */
+/**
+ * A repartition topic or a changelog, its partitions counted; 0 replicas: as many as topics have by default.
+ */
 export type InternalTopic = Subtopology['stateChangelogTopics'][number];
 
 export interface ConfiguredSubtopology extends Subtopology {

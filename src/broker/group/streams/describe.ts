@@ -1,4 +1,7 @@
-/** StreamsGroupDescribe, versions 0 and 1: the topology, what each member has, and what it shall have. Reads only. */
+/**
+ * StreamsGroupDescribe, versions 0 and 1: the topology, what each member has, and what it shall have. Reads
+ * only.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupDescribeApi } from '../../../protocol/messages/streamsGroupDescribe.ts';
 import type { Encodable } from '../../../protocol/schema.ts';
@@ -59,7 +62,9 @@ export function streamsGroupError(
   return { errorCode, errorMessage, groupId, groupState: '', groupEpoch: 0, assignmentEpoch: 0, members: [] };
 }
 
-/** As it is configured, with the numbers of partitions; as the application told it while topics are missing. */
+/**
+ * As it is configured, with the numbers of partitions; as the application told it while topics are missing.
+ */
 function describeTopology(topology: Topology, topics: TopicDirectory): DescribedTopology {
   const { problem, subtopologies } = configureTopology(topology, topics);
   const told = problem === undefined ? [...(subtopologies?.values() ?? [])] : topology.subtopologies;

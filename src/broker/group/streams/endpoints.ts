@@ -1,4 +1,7 @@
-/** Which instance answers interactive queries about which partitions: told to all members, whenever it changes. */
+/**
+ * Which instance answers interactive queries about which partitions: told to all members, whenever it
+ * changes.
+ */
 import type { TopicDirectory } from '../shardState.ts';
 import type { ConfiguredTopology } from './configuredTopology.ts';
 import type { StreamsGroup } from './group.ts';

@@ -1,6 +1,7 @@
 /**
- * The state of one group of Kafka Streams (KIP-1071), as its records tell it: what the application consists of, who is in the group, what
- * each member has and what each shall have. Only records change it, but for `live`.
+ * The state of one group of Kafka Streams (KIP-1071), as its records tell it: what the application consists
+ * of, who is in the group, what each member has and what each shall have. Only records change it, but for
+ * `live`.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';

@@ -1,7 +1,7 @@
 /**
- * StreamsGroupHeartbeat, versions 0 and 1: with it a thread of Kafka Streams joins, tells what the application consists of and what it
- * works on, is told what it shall work on, and leaves. The coordinator assigns the tasks, and has the topics created that lie between
- * them (KIP-1071).
+ * StreamsGroupHeartbeat, versions 0 and 1: with it a thread of Kafka Streams joins, tells what the
+ * application consists of and what it works on, is told what it shall work on, and leaves. The coordinator
+ * assigns the tasks, and has the topics created that lie between them (KIP-1071).
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupHeartbeatApi } from '../../../protocol/messages/streamsGroupHeartbeat.ts';

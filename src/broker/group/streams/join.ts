@@ -1,4 +1,7 @@
-/** Whose heartbeat it is: the group, which a joining member may open, and the member, which may be new or back. */
+/**
+ * Whose heartbeat it is: the group, which a joining member may open, and the member, which may be new or
+ * back.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
@@ -73,7 +76,10 @@ function hasOnlyItsOwn({ held }: StreamsMember, owned: Tasks | null): boolean {
   );
 }
 
-/** A process that comes back under its instance id has the place of the one before, once that has said that it goes. */
+/**
+ * A process that comes back under its instance id has the place of the one before, once that has said that it
+ * goes.
+ */
 function replaceStaticMember(change: GroupChange, known: StreamsMember, coming: Coming): StreamsMember {
   if (known.epoch !== awayEpoch) throw unreleasedInstance(known, coming);
   const { memberId } = coming;

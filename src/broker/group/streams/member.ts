@@ -1,4 +1,7 @@
-/** A member of a streams group: one thread of an instance of Kafka Streams. It is never changed: what changes is which one stands in the group. */
+/**
+ * A member of a streams group: one thread of an instance of Kafka Streams. It is never changed: what changes
+ * is which one stands in the group.
+ */
 import type { streamsGroupMemberMetadataValue } from '../../../protocol/messages/streamsGroupRecords.ts';
 import type { Decoded } from '../../../protocol/schema.ts';
 import { type HeldTasks, nothingHeld } from './tasks.ts';
@@ -12,8 +15,8 @@ export interface MemberAssignment {
   /** A member whose answer was lost still comes with this one. */
   readonly previousEpoch: number;
   /**
-   * `stable`: it has what it shall have. `unrevoked`: it must give tasks up first. `unreleased`: others must give up what it
-   * waits for.
+   * `stable`: it has what it shall have. `unrevoked`: it must give tasks up first. `unreleased`: others must
+   * give up what it waits for.
    */
   readonly state: 'stable' | 'unrevoked' | 'unreleased';
   readonly held: HeldTasks;

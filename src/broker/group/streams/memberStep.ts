@@ -24,7 +24,8 @@ export interface Step {
 }
 
 /**
- * Takes down what a member says, makes new targets when they are due, and brings the member nearer to its own.
+ * Takes down what a member says, makes new targets when they are due, and brings the member nearer to its
+ * own.
  * @throws Refusal
  */
 export function takeStep(

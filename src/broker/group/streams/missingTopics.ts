@@ -1,4 +1,7 @@
-/** Repartition topics and changelogs that are not there: the coordinator has them created for the member that is told of them. */
+/**
+ * Repartition topics and changelogs that are not there: the coordinator has them created for the member that
+ * is told of them.
+ */
 import { clusterName } from '../../security/resources.ts';
 import { groupNumber } from '../groupConfigs.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';

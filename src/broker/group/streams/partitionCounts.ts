@@ -1,6 +1,7 @@
 /**
- * How many partitions the topics of a topology have that the coordinator creates: as many as what is written into a repartition topic,
- * as many as its partner where two are joined, and for a changelog as many as there are tasks.
+ * How many partitions the topics of a topology have that the coordinator creates: as many as what is written
+ * into a repartition topic, as many as its partner where two are joined, and for a changelog as many as there
+ * are tasks.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -12,7 +13,10 @@ type Subtopology = Topology['subtopologies'][number];
 /** How many partitions a topic has; undefined when it is not there. */
 export type CountOf = (topic: string) => number | undefined;
 
-/** @throws TopicProblem when topics that belong together differ; Refusal when no topics could make the topology work */
+/**
+ * @throws TopicProblem when topics that belong together differ; Refusal when no topics could make the
+ * topology work
+ */
 export function decidePartitionCounts(
   { subtopologies }: Topology,
   existing: CountOf,
@@ -83,7 +87,9 @@ function copartitionGroups(subtopology: Subtopology): readonly (readonly string[
   );
 }
 
-/** Which repartition topics of a group get how many partitions, so that all topics of the group have as many. */
+/**
+ * Which repartition topics of a group get how many partitions, so that all topics of the group have as many.
+ */
 function copartitioned(
   group: readonly string[],
   subtopologies: readonly Subtopology[],
@@ -93,7 +99,8 @@ function copartitioned(
   const ours = repartitions.filter(({ name }) => group.includes(name));
   const fixed = repartitions.filter(({ partitions }) => partitions > 0).map(({ name }) => name);
   const others = group.filter((topic) => !ours.some(({ name }) => name === topic));
-  // Where only repartition topics meet, Kafka compares all that have a number of their own, of whatever group.
+  // Where only repartition topics meet, Kafka compares all that have a number of their own, of whatever
+  // group.
   const leading = others.length > 0 ? others : fixed;
   const [first] = leading;
   const count = first === undefined ? Math.max(0, ...group.map(countOf)) : countOf(first);

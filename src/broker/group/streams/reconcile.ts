@@ -1,6 +1,7 @@
 /**
- * How a member comes to the tasks that it shall have: it first gives up what is no longer its own, and is given what others have given
- * up. So nobody processes a partition while somebody else still does, and no two threads of an instance open the same state.
+ * How a member comes to the tasks that it shall have: it first gives up what is no longer its own, and is
+ * given what others have given up. So nobody processes a partition while somebody else still does, and no two
+ * threads of an instance open the same state.
  */
 import { isActive, isStandby, type StreamsMember } from './member.ts';
 import { areSame, type HeldTasks, nothingHeld, type Tasks } from './tasks.ts';

@@ -1,6 +1,6 @@
 /**
- * Kafka's task assignor `sticky`: tasks stay where their state is as long as everybody has about as many as the others, and a copy of a
- * state never lies in the instance that works on the state itself.
+ * Kafka's task assignor `sticky`: tasks stay where their state is as long as everybody has about as many as
+ * the others, and a copy of a state never lies in the instance that works on the state itself.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { Instance, lightest, Quota, Thread } from './taskLoad.ts';
@@ -25,7 +25,10 @@ export interface AssignableSubtopology {
   readonly isStateful: boolean;
 }
 
-/** By member id: every task has one thread that works on it, and as many copies as there are other instances for. */
+/**
+ * By member id: every task has one thread that works on it, and as many copies as there are other instances
+ * for.
+ */
 export function assignTasks(
   members: readonly AssignableMember[],
   subtopologies: readonly AssignableSubtopology[],
@@ -124,7 +127,9 @@ function idlest(threads: readonly Thread[]): Thread | undefined {
   return lightest(threads, ({ instance }) => instance.load);
 }
 
-/** Who has a standby task comes before who has an old state on its disk, and then who is nearest to the end. */
+/**
+ * Who has a standby task comes before who has an old state on its disk, and then who is nearest to the end.
+ */
 function findKeepers(
   members: readonly AssignableMember[],
   threads: readonly Thread[],

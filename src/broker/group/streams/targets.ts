@@ -9,7 +9,10 @@ import { areSame, noTasks, type Tasks } from './tasks.ts';
 
 const firstAssignment = 'first assignment';
 
-/** An empty group waits a while for more members, so that the first one does not build up the state of all tasks. */
+/**
+ * An empty group waits a while for more members, so that the first one does not build up the state of all
+ * tasks.
+ */
 export function assignLater(shard: ShardState, groupId: string): void {
   const { configs, timers, streamsGroups, topics } = shard;
   const delayMs = groupNumber(configs, groupId, 'streams.initial.rebalance.delay.ms');

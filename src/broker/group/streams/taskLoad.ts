@@ -1,4 +1,7 @@
-/** Who has how much to do while tasks are handed out: threads, the instances that they belong to, and what is a fair share. */
+/**
+ * Who has how much to do while tasks are handed out: threads, the instances that they belong to, and what is
+ * a fair share.
+ */
 
 /** A member of the group. */
 export class Thread {
@@ -27,7 +30,10 @@ export class Instance {
   }
 }
 
-/** The most that a thread may have for all to have about as much: whoever has it leaves the rest to the others. */
+/**
+ * The most that a thread may have for all to have about as much: whoever has it leaves the rest to the
+ * others.
+ */
 export class Quota {
   #tasks: number;
   #threads: number;

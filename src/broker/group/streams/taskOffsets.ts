@@ -1,4 +1,7 @@
-/** How far the states of a member's tasks are restored, as it tells now and then; whose copy is nearest gets the task. */
+/**
+ * How far the states of a member's tasks are restored, as it tells now and then; whose copy is nearest gets
+ * the task.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { partitionKey } from '../../partitionKey.ts';

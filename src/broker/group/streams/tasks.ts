@@ -1,6 +1,7 @@
 /**
- * Tasks of Kafka Streams: one for each partition that a subtopology reads, each by its key. Active tasks process records, standby tasks
- * keep a copy of the state. (Kafka's messages also know warm-up tasks; Kafka 4.4 assigns none.)
+ * Tasks of Kafka Streams: one for each partition that a subtopology reads, each by its key. Active tasks
+ * process records, standby tasks keep a copy of the state. (Kafka's messages also know warm-up tasks; Kafka
+ * 4.4 assigns none.)
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { byTopic, isSame } from '../consumer/partitions.ts';

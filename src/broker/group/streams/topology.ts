@@ -1,4 +1,7 @@
-/** What the application consists of: the first member says it for all, and topics of that name make it ready or not. */
+/**
+ * What the application consists of: the first member says it for all, and topics of that name make it ready
+ * or not.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { assert } from '../../assert.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -16,7 +19,8 @@ type NamingSubtopology = Pick<
 
 /**
  * @param told by a member that joins
- * @returns the group's topology; one of an older epoch is left behind, and another one of the same epoch refused
+ * @returns the group's topology; one of an older epoch is left behind, and another one of the same epoch
+ * refused
  * @throws Refusal with INVALID_REQUEST
  */
 export function takeTopology(change: GroupChange, told: Topology | null): Topology {
@@ -32,7 +36,10 @@ export function takeTopology(change: GroupChange, told: Topology | null): Topolo
   return known;
 }
 
-/** Begins a new epoch when topics, their partitions, configs or members' wishes are others than those of the last assignment. */
+/**
+ * Begins a new epoch when topics, their partitions, configs or members' wishes are others than those of the
+ * last assignment.
+ */
 export function noteTopics(
   { configs, topics }: ShardState,
   change: GroupChange,

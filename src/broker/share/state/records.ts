@@ -1,4 +1,6 @@
-/** The records of `__share_group_state`, in Kafka's own encoding: a snapshot of a state, and updates of it. */
+/**
+ * The records of `__share_group_state`, in Kafka's own encoding: a snapshot of a state, and updates of it.
+ */
 import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/shareStateRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
@@ -53,7 +55,10 @@ export type ShareStateRecord =
   | { readonly type: 'snapshot'; readonly id: SharePartitionId; readonly state: ShareState | null }
   | { readonly type: 'update'; readonly id: SharePartitionId; readonly update: ShareStateUpdate };
 
-/** @returns undefined when a later version has written it. @throws ProtocolError when the bytes are not what they promise */
+/**
+ * @returns undefined when a later version has written it.
+ * @throws ProtocolError when the bytes are not what they promise
+ */
 export function decodeShareStateRecord(key: Buffer, value: Buffer | null): ShareStateRecord | undefined {
   const reader = new Reader(key);
   const kind = reader.int16();

@@ -1,6 +1,7 @@
 /**
- * The coordinator of how far share groups are, of one partition of `__share_group_state` (KIP-932): leaders of partitions write there what
- * becomes of records, and read it when their leadership begins. After Kafka's ShareCoordinatorShard.
+ * The coordinator of how far share groups are, of one partition of `__share_group_state` (KIP-932): leaders
+ * of partitions write there what becomes of records, and read it when their leadership begins. After Kafka's
+ * ShareCoordinatorShard.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -164,7 +165,10 @@ export class ShareStateShard implements CoordinatorShard {
     else this.#entries.set(key, { id, state });
   }
 
-  /** @throws Refusal with INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH or UNKNOWN_TOPIC_OR_PARTITION */
+  /**
+   * @throws Refusal with INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH or
+   * UNKNOWN_TOPIC_OR_PARTITION
+   */
   #check(
     id: SharePartitionId,
     { leaderEpoch, stateEpoch }: { readonly leaderEpoch?: number; readonly stateEpoch?: number },

@@ -1,4 +1,7 @@
-/** How far a share group is in one partition, as its coordinator keeps it: what leaders have written, each on top of the others. */
+/**
+ * How far a share group is in one partition, as its coordinator keeps it: what leaders have written, each on
+ * top of the others.
+ */
 import type { StateBatch } from '../delivery.ts';
 import { changeRuns, gapsBetween, joinRuns, runsFrom } from '../offsetRuns.ts';
 

@@ -1,6 +1,6 @@
 /**
- * "Import a Cluster from a File…": which file, which cluster in it, and what it leaves open. The file is only read. Secrets go
- * from it into the draft and from there into the secret storage, never anywhere else.
+ * "Import a Cluster from a File…": which file, which cluster in it, and what it leaves open. The file is only
+ * read. Secrets go from it into the draft and from there into the secret storage, never anywhere else.
  */
 
 import { basename, dirname } from 'node:path';
@@ -32,7 +32,10 @@ const likelyFiles =
 const builtFolders = '**/{node_modules,target,build,out,bin}/**';
 const mostFiles = 50;
 
-/** @returns the cluster as far as the file tells it; undefined when the user changes their mind, or there is none in it */
+/**
+ * @returns the cluster as far as the file tells it; undefined when the user changes their mind, or there is
+ * none in it
+ */
 export async function importFromFile(
   start: SavedCluster,
   given: vscode.Uri | undefined,

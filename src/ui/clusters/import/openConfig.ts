@@ -1,4 +1,7 @@
-/** Reads a configuration file and what belongs to it: the common one below a profile's, and those that Spring imports. */
+/**
+ * Reads a configuration file and what belongs to it: the common one below a profile's, and those that Spring
+ * imports.
+ */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { decodeText, encodingNames } from '../../../base/decodeText.ts';
@@ -76,8 +79,8 @@ async function readBase(uri: vscode.Uri): Promise<ConfigFile | undefined> {
 }
 
 /**
- * `optional:file:./.env[.properties]`: what follows in brackets is the form of a file whose name does not tell it. Undefined
- * when an optional file is not there.
+ * `optional:file:./.env[.properties]`: what follows in brackets is the form of a file whose name does not
+ * tell it. Undefined when an optional file is not there.
  */
 async function openImport(
   from: vscode.Uri,

@@ -1,4 +1,7 @@
-/** Says something about a file, and opens it for who wants to mend it. With a button the editor shows the whole sentence. */
+/**
+ * Says something about a file, and opens it for who wants to mend it. With a button the editor shows the
+ * whole sentence.
+ */
 import * as vscode from 'vscode';
 import type { TextEncoding } from '../../../base/decodeText.ts';
 

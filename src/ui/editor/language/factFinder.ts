@@ -1,6 +1,7 @@
 /**
- * Fetches the facts for a place in a `.kafka` file from the block's cluster and the workspace. Answers are kept for a moment, and
- * typing never waits long for one: what is late or fails is left out. The tree tells when a cluster does not answer.
+ * Fetches the facts for a place in a `.kafka` file from the block's cluster and the workspace. Answers are
+ * kept for a moment, and typing never waits long for one: what is late or fails is left out. The tree tells
+ * when a cluster does not answer.
  */
 
 import { relative, sep } from 'node:path';
@@ -85,7 +86,9 @@ export class FactFinder implements vscode.Disposable {
     );
   }
 
-  /** @param patience in milliseconds; `isLate` when something took longer, so that asking again brings more */
+  /**
+   * @param patience in milliseconds; `isLate` when something took longer, so that asking again brings more
+   */
   async find(
     uri: vscode.Uri,
     context: Context,

@@ -1,4 +1,7 @@
-/** Completion, hover, folding and the outline of `.kafka` files: the answers of `kafkaFile/service/` in VS Code's types. */
+/**
+ * Completion, hover, folding and the outline of `.kafka` files: the answers of `kafkaFile/service/` in VS
+ * Code's types.
+ */
 
 import * as vscode from 'vscode';
 import { complete, opensList, triggerCharacters } from '../../../kafkaFile/service/complete.ts';

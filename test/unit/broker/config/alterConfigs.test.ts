@@ -1,4 +1,6 @@
-/** Configs that are altered while the cluster runs: who refuses what, and that the rest takes effect at once. */
+/**
+ * Configs that are altered while the cluster runs: who refuses what, and that the rest takes effect at once.
+ */
 import assert from 'node:assert/strict';
 import { errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
 import { alterConfigsApi } from '../../../../src/protocol/messages/alterConfigs.ts';

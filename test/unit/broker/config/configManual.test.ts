@@ -1,6 +1,6 @@
 /**
- * `docs/broker-configs.md` says which configs do something here. Its tables are made from the definitions, and those are held to
- * the code: what no code reads does nothing. `EDDY_REWRITE=1` writes the tables anew.
+ * `docs/broker-configs.md` says which configs do something here. Its tables are made from the definitions,
+ * and those are held to the code: what no code reads does nothing. `EDDY_REWRITE=1` writes the tables anew.
  */
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** What a group and a metrics subscription may set, in Kafka 4.4's words, and what holds for a group once brokers allow less. */
+/**
+ * What a group and a metrics subscription may set, in Kafka 4.4's words, and what holds for a group once
+ * brokers allow less.
+ */
 import assert from 'node:assert/strict';
 import { configOfGroup } from '../../../../src/broker/config/configOfGroup.ts';
 import { incrementalAlterConfigs } from '../../../../src/broker/controller/configChanges.ts';

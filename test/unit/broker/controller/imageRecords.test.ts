@@ -145,7 +145,10 @@ interface NewTopic {
 
 type Step = { readonly record: MetadataRecord } | { readonly topic: NewTopic };
 
-/** A topic is made whole: with its partitions, and unless its name or id is taken. @param ids of the topics that are made */
+/**
+ * A topic is made whole: with its partitions, and unless its name or id is taken.
+ * @param ids of the topics that are made
+ */
 function stepsWith(ids: readonly string[]): fc.Arbitrary<Step[]> {
   const topics = fc.record({
     name: topicNames,

@@ -1,6 +1,6 @@
 /**
- * Random lives of a group: members come, work, fall silent, restart and leave; appends commit, fail or are lost with
- * the coordinator's node; time passes. What must hold is checked after every step.
+ * Random lives of a group: members come, work, fall silent, restart and leave; appends commit, fail or are
+ * lost with the coordinator's node; time passes. What must hold is checked after every step.
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';

@@ -1,4 +1,7 @@
-/** A member of a group of the new protocol, as a client is one: it does what the answers to its heartbeats say. */
+/**
+ * A member of a group of the new protocol, as a client is one: it does what the answers to its heartbeats
+ * say.
+ */
 import {
   type ConsumerHeartbeat,
   type ConsumerHeartbeatResponse,

@@ -1,6 +1,7 @@
 /**
- * A coordinator shard on a desk: its log is an array, its clock a number, and the test decides when an append is
- * committed or fails. Requests are given by the fields that matter; the rest is what a Java consumer would send.
+ * A coordinator shard on a desk: its log is an array, its clock a number, and the test decides when an append
+ * is committed or fails. Requests are given by the fields that matter; the rest is what a Java consumer would
+ * send.
  */
 import assert from 'node:assert/strict';
 import type { CoordinatorRecord, TransactionalWriter } from '../../../../src/broker/group/coordinatorLog.ts';
@@ -143,7 +144,10 @@ export class ShardHarness {
     this.timers.advanceTo(end);
   }
 
-  /** Until the first rebalance ends: the initial delay, and once more for the members that came after the first. */
+  /**
+   * Until the first rebalance ends: the initial delay, and once more for the members that came after the
+   * first.
+   */
   waitOutInitialDelay(): void {
     this.advance(6_000);
   }

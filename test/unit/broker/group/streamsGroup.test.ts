@@ -1,4 +1,7 @@
-/** Groups of Kafka Streams (KIP-1071): threads that join, share tasks, give them up, are fenced, and come back. */
+/**
+ * Groups of Kafka Streams (KIP-1071): threads that join, share tasks, give them up, are fenced, and come
+ * back.
+ */
 import assert from 'node:assert/strict';
 import { groupId, ShardHarness } from './shardHarness.ts';
 import { settle, streamsOptions, ThreadOnDesk, Topics, wordCount } from './streamsOnDesk.ts';

@@ -1,4 +1,7 @@
-/** An application of Kafka Streams without its records: topics that come into being when the coordinator asks for them, and its threads. */
+/**
+ * An application of Kafka Streams without its records: topics that come into being when the coordinator asks
+ * for them, and its threads.
+ */
 import type { ShapedTopic } from '../../../../src/broker/autoTopicCreation.ts';
 import type { TopicDirectory } from '../../../../src/broker/group/shardState.ts';
 import type {

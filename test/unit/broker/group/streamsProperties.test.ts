@@ -1,4 +1,7 @@
-/** Whatever happens to the threads of an application and to its coordinator, nobody works on a task beside somebody else. */
+/**
+ * Whatever happens to the threads of an application and to its coordinator, nobody works on a task beside
+ * somebody else.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { ShardHarness } from './shardHarness.ts';

@@ -1,4 +1,7 @@
-/** TxnOffsetCommit to a classic group: who may commit in a transaction is not quite who may commit as a consumer (KIP-447). */
+/**
+ * TxnOffsetCommit to a classic group: who may commit in a transaction is not quite who may commit as a
+ * consumer (KIP-447).
+ */
 import assert from 'node:assert/strict';
 import type { OffsetCommitRequest } from '../../../../src/broker/group/messageTypes.ts';
 import type { ErrorName } from '../../../../src/protocol/errors.ts';

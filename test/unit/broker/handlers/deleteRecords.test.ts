@@ -1,4 +1,6 @@
-/** DeleteRecords inside the cluster: who is waited for, what followers learn, and what a restart remembers. */
+/**
+ * DeleteRecords inside the cluster: who is waited for, what followers learn, and what a restart remembers.
+ */
 import assert from 'node:assert/strict';
 import { deleteRecordsApi } from '../../../../src/protocol/messages/deleteRecords.ts';
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';

@@ -1,4 +1,6 @@
-/** Requests that fail as a whole: each API tells the error in an answer that a client of any version can read. */
+/**
+ * Requests that fail as a whole: each API tells the error in an answer that a client of any version can read.
+ */
 import assert from 'node:assert/strict';
 import { allHandlers } from '../../../../src/broker/handlers/table.ts';
 import { Reader } from '../../../../src/protocol/bytes.ts';

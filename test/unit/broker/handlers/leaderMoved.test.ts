@@ -1,4 +1,7 @@
-/** A leader that moves while clients wait: every version of Produce and Fetch hears of it in its own way (KIP-951). */
+/**
+ * A leader that moves while clients wait: every version of Produce and Fetch hears of it in its own way
+ * (KIP-951).
+ */
 import assert from 'node:assert/strict';
 import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';

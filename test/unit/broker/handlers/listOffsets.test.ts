@@ -1,4 +1,6 @@
-/** ListOffsets of a leader: marks, timestamps, and the moment after an election when the end is not known yet. */
+/**
+ * ListOffsets of a leader: marks, timestamps, and the moment after an election when the end is not known yet.
+ */
 import assert from 'node:assert/strict';
 import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
 import { produceApi } from '../../../../src/protocol/messages/produce.ts';
@@ -50,7 +52,10 @@ describe('ListOffsets', () => {
   });
 });
 
-/** Node 2 has just become leader. It holds a record more than it knows to be committed, and node 3 cannot reach it. */
+/**
+ * Node 2 has just become leader. It holds a record more than it knows to be committed, and node 3 cannot
+ * reach it.
+ */
 function afterElection(): TestCluster {
   const test = [...Array(50).keys()]
     .map((seed) => TestCluster.started({ nodes: 5, seed }))

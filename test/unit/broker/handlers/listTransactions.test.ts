@@ -1,4 +1,7 @@
-/** ListTransactions with a pattern: Kafka's kind of regular expression, which takes no longer for some texts than for others. */
+/**
+ * ListTransactions with a pattern: Kafka's kind of regular expression, which takes no longer for some texts
+ * than for others.
+ */
 import assert from 'node:assert/strict';
 import { errorByCode } from '../../../../src/protocol/errors.ts';
 import { listTransactionsApi } from '../../../../src/protocol/messages/listTransactions.ts';

@@ -1,4 +1,7 @@
-/** Requests that only the active controller decides, while there is none: each version says so in the way it can. */
+/**
+ * Requests that only the active controller decides, while there is none: each version says so in the way it
+ * can.
+ */
 import assert from 'node:assert/strict';
 import { electLeadersApi } from '../../../../src/protocol/messages/electLeaders.ts';
 import { assertError, TestCluster } from '../testCluster.ts';

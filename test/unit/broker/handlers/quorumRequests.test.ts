@@ -1,4 +1,7 @@
-/** The quorum's own requests in every version that Kafka has of them, through their bytes, at a node of a whole cluster. */
+/**
+ * The quorum's own requests in every version that Kafka has of them, through their bytes, at a node of a
+ * whole cluster.
+ */
 import assert from 'node:assert/strict';
 import type { QuorumApi, QuorumRequest } from '../../../../src/broker/quorum/messages.ts';
 import {

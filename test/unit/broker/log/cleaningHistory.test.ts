@@ -124,7 +124,9 @@ class History {
     this.#checkSequences();
   }
 
-  /** Of a producer whose last batch is not before the log's start, also when that batch has lost its records. */
+  /**
+   * Of a producer whose last batch is not before the log's start, also when that batch has lost its records.
+   */
   #checkSequences(): void {
     const known = new Map(
       this.log.producers.activeProducers().map(({ producerId, lastSequence }) => [producerId, lastSequence]),
@@ -136,7 +138,10 @@ class History {
     }
   }
 
-  /** The last of each key is there, and below the cleaned end nothing else; but for tombstones whose time is over. */
+  /**
+   * The last of each key is there, and below the cleaned end nothing else; but for tombstones whose time is
+   * over.
+   */
   #checkLastOfKeys(found: ReadonlyMap<number, string>, written: readonly ModelRecord[]): void {
     const last = new Map(written.map((record) => [record.key, record]));
     for (const { key, offset, value } of last.values()) {

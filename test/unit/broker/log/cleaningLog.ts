@@ -1,4 +1,7 @@
-/** What the tests of compaction share: keyed batches, a round of cleaning from beginning to end, a reading of what is left. */
+/**
+ * What the tests of compaction share: keyed batches, a round of cleaning from beginning to end, a reading of
+ * what is left.
+ */
 import { type CleanablePart, cleanablePart } from '../../../../src/broker/log/cleanable.ts';
 import { Cleaning } from '../../../../src/broker/log/cleaning.ts';
 import { Log } from '../../../../src/broker/log/log.ts';

@@ -10,7 +10,9 @@ import { batchOf } from '../testCluster.ts';
 const noon = 1_700_000_000_000;
 const configs = { ...defaultLogConfig, segmentBytes: 4096 };
 
-/** Counted anew from what the segments view; the writers' chunks are pieces that the segments view as well. */
+/**
+ * Counted anew from what the segments view; the writers' chunks are pieces that the segments view as well.
+ */
 function counted(logs: readonly Log[]): number {
   const pieces = new Set(logs.flatMap(({ segments }) => segments.flatMap(({ buffers }) => [...buffers])));
   return [...pieces].reduce((sum, { byteLength }) => sum + byteLength, 0);

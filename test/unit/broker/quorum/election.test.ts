@@ -1,4 +1,6 @@
-/** How a node comes to stand for election, wins, loses and starts again: KIP-595 with the pre-vote of KIP-996. */
+/**
+ * How a node comes to stand for election, wins, loses and starts again: KIP-595 with the pre-vote of KIP-996.
+ */
 import assert from 'node:assert/strict';
 import { voteResponse } from '../../../../src/broker/quorum/messages.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';

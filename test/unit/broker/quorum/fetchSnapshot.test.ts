@@ -1,4 +1,6 @@
-/** A follower that needs what the leader has dropped: told so, it fetches a snapshot piece by piece (KIP-630). */
+/**
+ * A follower that needs what the leader has dropped: told so, it fetches a snapshot piece by piece (KIP-630).
+ */
 import assert from 'node:assert/strict';
 import { InvariantError } from '../../../../src/broker/assert.ts';
 import { encodeSnapshot } from '../../../../src/broker/quorum/snapshot.ts';

@@ -1,4 +1,6 @@
-/** How a follower copies its leader's log, cuts its own where they part, and notices that the leader is gone. */
+/**
+ * How a follower copies its leader's log, cuts its own where they part, and notices that the leader is gone.
+ */
 import assert from 'node:assert/strict';
 import { InvariantError } from '../../../../src/broker/assert.ts';
 import { fetchResponse } from '../../../../src/broker/quorum/messages.ts';

@@ -27,7 +27,8 @@ describe('a new leader', () => {
     assert.equal(readLeaderEpoch(batch, 0), 2);
     const [change] = decodeRecords(batch);
     assert.equal(decodeControlKey(change?.key ?? null), 2);
-    // Version 0 of Kafka's LeaderChangeMessage, byte by byte: version, leader, voters 1 2 3, granting voters 1 2.
+    // Version 0 of Kafka's LeaderChangeMessage, byte by byte: version, leader, voters 1 2 3, granting voters
+    // 1 2.
     assert.equal(
       change?.value?.toString('hex'),
       `0000${'00000001'}04${'0000000100'}${'0000000200'}${'0000000300'}03${'0000000100'}${'0000000200'}00`,

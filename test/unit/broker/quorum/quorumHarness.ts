@@ -1,4 +1,7 @@
-/** One quorum node in a test: its clock is turned by hand, its requests are caught, its peers are played by the test. */
+/**
+ * One quorum node in a test: its clock is turned by hand, its requests are caught, its peers are played by
+ * the test.
+ */
 import assert from 'node:assert/strict';
 import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../src/broker/log/logConfig.ts';
@@ -218,7 +221,10 @@ export class QuorumHarness {
     return first(respond);
   }
 
-  /** Answers the oldest FetchSnapshot with what was asked for of this snapshot, or with what a test wants instead. */
+  /**
+   * Answers the oldest FetchSnapshot with what was asked for of this snapshot, or with what a test wants
+   * instead.
+   */
   answerFetchSnapshot(
     leader: { leaderId: number; epoch: number },
     snapshot: Snapshot,

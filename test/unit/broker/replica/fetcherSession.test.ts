@@ -1,4 +1,7 @@
-/** A follower's session with its leader (KIP-227): what its fetches name, and how it finds out that the leader knows less. */
+/**
+ * A follower's session with its leader (KIP-227): what its fetches name, and how it finds out that the leader
+ * knows less.
+ */
 import assert from 'node:assert/strict';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { answerAll, askedBy, namedBy, TestFollower, topic, written } from './follower.ts';

@@ -1,4 +1,6 @@
-/** A leader's knowledge of its followers: high watermark, ISR, min.insync.replicas and the fate of a produce. */
+/**
+ * A leader's knowledge of its followers: high watermark, ISR, min.insync.replicas and the fate of a produce.
+ */
 import assert from 'node:assert/strict';
 import type { PartitionRegistration, TopicImage } from '../../../../src/broker/controller/metadataImage.ts';
 import { Log } from '../../../../src/broker/log/log.ts';

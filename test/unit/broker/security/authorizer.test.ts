@@ -1,4 +1,6 @@
-/** What a client may do by the ACLs there are: each case is one that Kafka's StandardAuthorizer decides so. */
+/**
+ * What a client may do by the ACLs there are: each case is one that Kafka's StandardAuthorizer decides so.
+ */
 import assert from 'node:assert/strict';
 import { type Acl, Acls } from '../../../../src/broker/security/acls.ts';
 import { Authorizer } from '../../../../src/broker/security/authorizer.ts';

@@ -1,4 +1,7 @@
-/** What leaders write about a share group, in whichever order it arrives, and what members say while a leader still reads it. */
+/**
+ * What leaders write about a share group, in whichever order it arrives, and what members say while a leader
+ * still reads it.
+ */
 import assert from 'node:assert/strict';
 import {
   LedSharePartition,

@@ -1,4 +1,7 @@
-/** Every kind of file of one node or two is damaged, cut off, emptied or gone, after a clean stop and after a crash. */
+/**
+ * Every kind of file of one node or two is damaged, cut off, emptied or gone, after a clean stop and after a
+ * crash.
+ */
 import assert from 'node:assert/strict';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 import { batchHeaderSize } from '../../../../src/protocol/recordBatch.ts';

@@ -172,7 +172,10 @@ describe('Recovery of a log', () => {
     const names = [...history.storage.files().keys()].filter((name) => name.endsWith('.log')).sort();
     const [first = '', second = ''] = names;
 
-    /** What is left of the log when `harm` was done to its files, and copies of other nodes are as they were or have harm of their own. */
+    /**
+     * What is left of the log when `harm` was done to its files, and copies of other nodes are as they were
+     * or have harm of their own.
+     */
     const recovered = (harm: Harm, ...copies: readonly Harm[]) => {
       const files = harmed(history.storage.files(), harm);
       const others = copies.map((each) => filesUnder(harmed(history.storage.files(), each), 't-0/'));

@@ -1,6 +1,6 @@
 /**
- * What stood at the end of a log is gone from every broker: that is told, and no later message gets its offset, or a group that has
- * read it would pass over the later one.
+ * What stood at the end of a log is gone from every broker: that is told, and no later message gets its
+ * offset, or a group that has read it would pass over the later one.
  */
 import assert from 'node:assert/strict';
 import type { StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
@@ -9,7 +9,10 @@ import type { TestCluster } from '../testCluster.ts';
 import { RecordedStorage } from './recordedStorage.ts';
 import { clusterOn, disksOf, leaderOf, nodes, offsetsOf, produce } from './storedNodes.ts';
 
-/** Three messages of the same size in each topic, and then something else: time in which it is written down that they are committed. */
+/**
+ * Three messages of the same size in each topic, and then something else: time in which it is written down
+ * that they are committed.
+ */
 function filesWith(act: (test: TestCluster) => void = (test) => test.advance(6_000)): StoredFiles {
   const storage = new RecordedStorage();
   const test = clusterOn(disksOf(storage, new Map()), 1);

@@ -1,4 +1,7 @@
-/** A storage that keeps the order it was given, so that a test can ask what files a crash at any moment would have left. */
+/**
+ * A storage that keeps the order it was given, so that a test can ask what files a crash at any moment would
+ * have left.
+ */
 import type { Storage, StoredFile, StoredFiles } from '../../../../src/broker/storage/storage.ts';
 
 type Operation = (files: Map<string, Buffer>, keep: number) => void;

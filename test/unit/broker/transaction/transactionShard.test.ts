@@ -1,4 +1,6 @@
-/** What a transaction's coordinator does when the log does not take the end of one that has lasted too long. */
+/**
+ * What a transaction's coordinator does when the log does not take the end of one that has lasted too long.
+ */
 import assert from 'node:assert/strict';
 import { MetadataImage } from '../../../../src/broker/controller/metadataImage.ts';
 import { Timers } from '../../../../src/broker/timers.ts';

@@ -1,4 +1,7 @@
-/** What the client reads of a partition with an aborted and an open transaction, and where the partition ends for it. */
+/**
+ * What the client reads of a partition with an aborted and an open transaction, and where the partition ends
+ * for it.
+ */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ReadOptions } from '../../../../src/client/clusterService.ts';

@@ -20,7 +20,10 @@ describe('a majority, as a cluster tells of it', () => {
     broker.close();
   });
 
-  /** Polls until the majority is reported missing, at most `maxPolls` times. Returns whether there is a majority. */
+  /**
+   * Polls until the majority is reported missing, at most `maxPolls` times. Returns whether there is a
+   * majority.
+   */
   async function found(
     clusterId: string,
     tells: { leader?: boolean; anything?: boolean },

@@ -1,4 +1,7 @@
-/** The newest records of partitions as they are: with gaps, with years between them, with clocks that are wrong. */
+/**
+ * The newest records of partitions as they are: with gaps, with years between them, with clocks that are
+ * wrong.
+ */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { NewestPlan } from '../../../../src/client/consume/newestPlan.ts';

@@ -1,4 +1,7 @@
-/** Lag over the wire: what can still be read, what was removed before, and commits that the log has never reached. */
+/**
+ * Lag over the wire: what can still be read, what was removed before, and commits that the log has never
+ * reached.
+ */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { totalLag } from '../../../../src/client/groups/lag.ts';

@@ -1,4 +1,7 @@
-/** An order in Avro and Protobuf, in bytes worked out from the specifications, and a registry that has their schemas. */
+/**
+ * An order in Avro and Protobuf, in bytes worked out from the specifications, and a registry that has their
+ * schemas.
+ */
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import {
   RegistryError,

@@ -1,4 +1,7 @@
-/** The client of a schema registry against a server with set answers: logins, TLS, older registries, and servers that are none. */
+/**
+ * The client of a schema registry against a server with set answers: logins, TLS, older registries, and
+ * servers that are none.
+ */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';

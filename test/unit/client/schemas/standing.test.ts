@@ -1,4 +1,7 @@
-/** A local schema against the embedded registry's routes: finding its subject, comparing, and registering with references. */
+/**
+ * A local schema against the embedded registry's routes: finding its subject, comparing, and registering with
+ * references.
+ */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import { once } from 'node:events';

@@ -1,4 +1,7 @@
-/** Two windows of one workspace: who has its cluster, and who gets it. The lock is a real one, of another process. */
+/**
+ * Two windows of one workspace: who has its cluster, and who gets it. The lock is a real one, of another
+ * process.
+ */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,4 +1,7 @@
-/** Clusters from settings of Kafka clients as people have them: hosted ones, own ones, Java's and librdkafka's. */
+/**
+ * Clusters from settings of Kafka clients as people have them: hosted ones, own ones, Java's and
+ * librdkafka's.
+ */
 import assert from 'node:assert/strict';
 import { importCluster, type Note } from '../../../../src/connection/import/clientProperties.ts';
 import { noteText } from '../../../../src/connection/import/importWords.ts';

@@ -9,7 +9,9 @@ import { partition, reading, topic } from '../../sidebar/support.ts';
 const ids = [1, 2, 3];
 const wish: ComparisonWish = { fault: 'latest', partitions: 100_000 };
 
-/** `orders` with 3 partitions and `items` with 50; each broker leads a third, and those that are dead nothing. */
+/**
+ * `orders` with 3 partitions and `items` with 50; each broker leads a third, and those that are dead nothing.
+ */
 function cluster(dead: readonly number[] = [], heir = -1): ClusterInfo {
   const partitions = (count: number, first: number) =>
     Array.from({ length: count }, (_, number) => {

@@ -1,4 +1,7 @@
-/** Kafka with ZooKeeper as a model: 3 brokers, 2 topics with 53 partitions on all of them, of which the lost broker leads 18. */
+/**
+ * Kafka with ZooKeeper as a model: 3 brokers, 2 topics with 53 partitions on all of them, of which the lost
+ * broker leads 18.
+ */
 import assert from 'node:assert/strict';
 import {
   type BrokerLoss,

@@ -1,4 +1,7 @@
-/** Mistakes with their quick fixes, guards that are misspelt, and what files of "Tools for Apache Kafka" may hold. */
+/**
+ * Mistakes with their quick fixes, guards that are misspelt, and what files of "Tools for Apache Kafka" may
+ * hold.
+ */
 import assert from 'node:assert/strict';
 import { diagnose } from '../../../../src/kafkaFile/diagnose.ts';
 import { encode, readFormat } from '../../../../src/kafkaFile/formats.ts';

@@ -1,4 +1,7 @@
-/** What a file says of where its declarations belong and where those of others are: names across files rest on it. */
+/**
+ * What a file says of where its declarations belong and where those of others are: names across files rest on
+ * it.
+ */
 import assert from 'node:assert/strict';
 import { csharpSyntax } from '../../../../src/scan/code/csharpSyntax.ts';
 import { goSyntax } from '../../../../src/scan/code/goSyntax.ts';

@@ -1,4 +1,7 @@
-/** Programs as large as only machines write them: if the time grew with the square of their size, these would not end in time. */
+/**
+ * Programs as large as only machines write them: if the time grew with the square of their size, these would
+ * not end in time.
+ */
 import assert from 'node:assert/strict';
 import { namesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';

@@ -1,4 +1,7 @@
-/** Topic names in Scala: a small program for each library, each way of saying a name, and what only looks like one. */
+/**
+ * Topic names in Scala: a small program for each library, each way of saying a name, and what only looks like
+ * one.
+ */
 import assert from 'node:assert/strict';
 import { namesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';

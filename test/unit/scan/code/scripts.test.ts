@@ -1,4 +1,7 @@
-/** The sharp edges of TypeScript, Python, Ruby and PHP: what is told apart, what is followed, and that it always ends. */
+/**
+ * The sharp edges of TypeScript, Python, Ruby and PHP: what is told apart, what is followed, and that it
+ * always ends.
+ */
 import assert from 'node:assert/strict';
 import { namesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';

@@ -1,4 +1,7 @@
-/** YAML, JSON and properties: which values are topics, in files within files and in texts that are not written as they read, too. */
+/**
+ * YAML, JSON and properties: which values are topics, in files within files and in texts that are not written
+ * as they read, too.
+ */
 import assert from 'node:assert/strict';
 import { recogniserOf } from '../../../../src/scan/recognisers.ts';
 import { itFinds } from './markedNames.ts';

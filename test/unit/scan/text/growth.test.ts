@@ -1,6 +1,7 @@
 /**
- * Long files cost by their length, not by its square. Reads are counted, never time. What only a pattern looks at cannot
- * be counted: those texts are so long that a pattern which begins anew at each mark would run for minutes.
+ * Long files cost by their length, not by its square. Reads are counted, never time. What only a pattern
+ * looks at cannot be counted: those texts are so long that a pattern which begins anew at each mark would run
+ * for minutes.
  */
 import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../../src/scan/text/configTree.ts';

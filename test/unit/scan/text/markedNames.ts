@@ -1,4 +1,7 @@
-/** Texts in which the topic names that are to be found stand between marks: `topic: «orders»`. Without marks none is to be found. */
+/**
+ * Texts in which the topic names that are to be found stand between marks: `topic: «orders»`. Without marks
+ * none is to be found.
+ */
 import assert from 'node:assert/strict';
 import { recogniserOf } from '../../../../src/scan/recognisers.ts';
 import { namesInText } from './namesInText.ts';

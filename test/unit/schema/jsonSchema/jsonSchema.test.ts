@@ -1,4 +1,7 @@
-/** JSON Schema: problems at their places, drafts, references, examples, limits and the reasons of compatibility. */
+/**
+ * JSON Schema: problems at their places, drafts, references, examples, limits and the reasons of
+ * compatibility.
+ */
 import assert from 'node:assert/strict';
 import { findIncompatibilities, findSchemaProblems, readSchema } from '../../../../src/schema/kinds.ts';
 import type { SchemaSource } from '../../../../src/schema/schema.ts';

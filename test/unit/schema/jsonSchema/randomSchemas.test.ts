@@ -1,4 +1,7 @@
-/** Random JSON Schemas and values: Eddy's verdicts against Ajv's, and compatibility against the values themselves. */
+/**
+ * Random JSON Schemas and values: Eddy's verdicts against Ajv's, and compatibility against the values
+ * themselves.
+ */
 import assert from 'node:assert/strict';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';

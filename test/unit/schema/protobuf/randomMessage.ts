@@ -1,6 +1,6 @@
 /**
- * A schema, and messages with random values in some of their fields, as a seed has it: edge values are as likely as all
- * others.
+ * A schema, and messages with random values in some of their fields, as a seed has it: edge values are as
+ * likely as all others.
  */
 import {
   type DescField,

@@ -1,4 +1,7 @@
-/** Where things of an added cluster are kept: secrets in the secret storage, and in nothing else that is written anywhere. */
+/**
+ * Where things of an added cluster are kept: secrets in the secret storage, and in nothing else that is
+ * written anywhere.
+ */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
