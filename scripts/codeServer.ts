@@ -23,7 +23,8 @@ export interface CodeServer {
 export interface CodeServerOptions {
   /** A folder for everything this run writes. */
   readonly root: string;
-  readonly vsix: string;
+  /** Defaults to the extensions that come with code-server. */
+  readonly builtinExtensions?: string;
   readonly settings: Readonly<Record<string, unknown>>;
   /** 0 lets the system choose. */
   readonly port?: number;
@@ -64,24 +65,42 @@ export function installCodeServer(say: (line: string) => void = () => {}): strin
   return folder;
 }
 
-/** Installs the VSIX and starts the workbench; it serves when this resolves. */
+/** Installs a VSIX into `extensions` below `root`, where `startCodeServer` looks for it. */
+export function installExtension(root: string, vsix: string): void {
+  const args = [...prepareArguments(root), '--install-extension', vsix];
+  execFileSync(process.execPath, args, { cwd: installCodeServer(), stdio: 'pipe' });
+}
+
+/** Creates code-server's files below `root`, and returns the Node.js arguments that use them. */
+function prepareArguments(root: string): string[] {
+  const config = join(root, 'config.yaml');
+  const extensions = join(root, 'extensions');
+  mkdirSync(extensions, { recursive: true });
+  writeFileSync(config, 'auth: none\n');
+  const entry = join(installCodeServer(), 'out', 'node', 'entry.js');
+  return [
+    entry,
+    '--config',
+    config,
+    '--user-data-dir',
+    join(root, 'user-data'),
+    '--extensions-dir',
+    extensions,
+  ];
+}
+
+/** Starts the workbench, and resolves when it serves requests. */
 export async function startCodeServer(options: CodeServerOptions): Promise<CodeServer> {
-  const { root, vsix, trustWorkspace } = options;
+  const { root, builtinExtensions, trustWorkspace } = options;
   const folder = installCodeServer();
   const userData = join(root, 'user-data');
   mkdirSync(join(userData, 'User'), { recursive: true });
-  mkdirSync(join(root, 'extensions'), { recursive: true });
-  writeFileSync(join(root, 'config.yaml'), 'auth: none\n');
   let settings: Readonly<Record<string, unknown>> = {};
   const changeSettings = (more: Readonly<Record<string, unknown>>): void => {
     settings = { ...settings, ...more };
     writeFileSync(join(userData, 'User', 'settings.json'), JSON.stringify(settings));
   };
   changeSettings({ ...quiet, ...options.settings });
-  const entry = join(folder, 'out', 'node', 'entry.js');
-  const base = [entry, '--config', join(root, 'config.yaml'), '--user-data-dir', userData];
-  base.push('--extensions-dir', join(root, 'extensions'));
-  execFileSync(process.execPath, [...base, '--install-extension', vsix], { cwd: folder, stdio: 'pipe' });
   const port = options.port === undefined || options.port === 0 ? await freePort() : options.port;
   const logFile = join(root, 'workbench.log');
   const output = openSync(logFile, 'w');
@@ -93,7 +112,8 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
     String(options.graceSeconds ?? 2),
   );
   if (trustWorkspace) flags.push('--disable-workspace-trust');
-  const child = spawn(process.execPath, [...base, ...flags], {
+  if (builtinExtensions !== undefined) flags.push('--builtin-extensions-dir', builtinExtensions);
+  const child = spawn(process.execPath, [...prepareArguments(root), ...flags], {
     cwd: folder,
     // A group of its own: the extension host outlives its parent, and is ended with the group.
     detached: true,

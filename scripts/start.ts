@@ -6,7 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type CodeServer, installCodeServer, startCodeServer } from './codeServer.ts';
+import { type CodeServer, installCodeServer, installExtension, startCodeServer } from './codeServer.ts';
 import { packageExtension } from './package.ts';
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
@@ -41,8 +41,9 @@ function openDesktop(): void {
 
 async function openInBrowser(): Promise<void> {
   installCodeServer(say);
+  installExtension(root, vsix);
   const settings = { 'eddy.cluster.startOnOpen': true };
-  const host = await startCodeServer({ root, vsix, settings, trustWorkspace: true, port: requestedPort() });
+  const host = await startCodeServer({ root, settings, trustWorkspace: true, port: requestedPort() });
   const file = `vscode-remote://${new URL(host.url).host}${join(workspace, 'checkout.kafka')}`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
   const page = `${host.url}/?folder=${workspace}&payload=${payload}`;

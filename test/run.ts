@@ -5,11 +5,13 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { globSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { installCodeServer } from '../scripts/codeServer.ts';
 import { packagedVsix } from '../scripts/package.ts';
+import { findBrowser } from './e2e/browser.ts';
+import { prepareExtensions } from './e2e/extensions.ts';
 
 interface Result {
   readonly passed: number;
@@ -97,14 +99,23 @@ async function build(): Promise<void> {
   }
 }
 
-/** Runs two workbenches at a time, the longest files first. */
+/** Runs three workbenches at a time, the slowest files first. Two would leave a core idle while tests wait for timers of the cluster. */
 async function runEndToEnd(): Promise<void> {
-  process.env.EDDY_VSIX = packagedVsix;
-  // Install it before several processes need it at the same time.
+  // Install everything once, before several processes need it at the same time.
   installCodeServer((line) => process.stdout.write(`${line}\n`));
-  const sizeOf = (file: string): number => statSync(join(root, file)).size;
-  const files = globSync('test/e2e/*.test.ts', { cwd: root }).sort((a, b) => sizeOf(b) - sizeOf(a));
-  await runJobs(files.map(endToEndJob), 2);
+  process.env.CHROME_PATH = await findBrowser();
+  const extensions = mkdtempSync(join(tmpdir(), 'eddy-extensions-'));
+  try {
+    prepareExtensions(extensions, packagedVsix);
+    process.env.EDDY_TEST_EXTENSIONS = extensions;
+    const slowest = ['product', 'learn', 'windows', 'remote'].map((name) =>
+      join('test', 'e2e', `${name}.test.ts`),
+    );
+    const files = new Set([...slowest, ...globSync('test/e2e/*.test.ts', { cwd: root })]);
+    await runJobs([...files].map(endToEndJob), 3);
+  } finally {
+    rmSync(extensions, { recursive: true, force: true });
+  }
 }
 
 /**

@@ -97,6 +97,7 @@ describe('a panel that is closed', function () {
     await command(page, 'View: Close All Editors');
     const schedule = row(`Publishing every 1 s · ${topic}`);
     await repeatUntil(
+      page,
       async () => {
         await schedule.hover();
         await schedule.getByRole('button', { name: 'Stop' }).click({ timeout: 2_000 });

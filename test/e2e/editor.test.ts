@@ -71,6 +71,7 @@ describe('the editor around Eddy', function () {
     await write(`PRODUCER first\ntopic: ${topic}\n{"carrier":"post"}\n`);
     await command(page, 'Eddy: Run Block at Cursor');
     await repeatUntil(
+      page,
       async () => {
         await page.mouse.move(0, 0);
         await page.locator('.editor-instance .view-line').getByText(topic).hover();
@@ -94,6 +95,7 @@ describe('the editor around Eddy', function () {
 
     const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Change to cluster' });
     await repeatUntil(
+      page,
       async () => {
         await page.keyboard.press('Escape');
         await line('@clustr').getByText('@clustr').click();
@@ -123,6 +125,7 @@ describe('the editor around Eddy', function () {
     await warning.first().waitFor();
     const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'Ignore couponIssued' });
     await repeatUntil(
+      page,
       async () => {
         await page.keyboard.press('Escape');
         await page.locator('.view-line', { hasText: 'topic: couponIssued' }).click();

@@ -9,18 +9,9 @@ import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
 import { freePortRange } from '../../scripts/codeServer.ts';
-import { errorNames, eventually, failureOf } from '../conformance/support.ts';
+import { errorNames, eventually } from '../conformance/support.ts';
 import { producerOf } from '../unit/lint/files.ts';
-import {
-  choose,
-  command,
-  openWorkbench,
-  panelOf,
-  pictures,
-  recordEnd,
-  repeatUntil,
-  type Workbench,
-} from './workbench.ts';
+import { choose, command, openWorkbench, panelOf, pictures, recordEnd, type Workbench } from './workbench.ts';
 
 const java = 'orders-service/src/main/java/com/example/orders/OrderEvents.java';
 const yaml = 'orders-service/src/main/resources/application.yml';
@@ -118,14 +109,14 @@ describe('the linter in the workbench', function () {
       await page.keyboard.insertText('"enforce": true, ');
       await page.keyboard.press('Control+S');
       let late = 0;
-      await repeatUntil(
-        async () => {},
-        async () => {
-          late += 1;
-          const failure = await failureOf(admin.createTopics({ topics: [{ topic: `late${late}` }] }));
-          assert.ok(errorNames(failure).includes('POLICY_VIOLATION'), String(failure));
-        },
-      );
+      const rejection = await eventually('a rejected topic', () => {
+        late += 1;
+        return admin.createTopics({ topics: [{ topic: `late${late}` }] }).then(
+          () => undefined,
+          (error: unknown) => error,
+        );
+      });
+      assert.ok(errorNames(rejection).includes('POLICY_VIOLATION'), String(rejection));
       await admin.createTopics({ topics: [{ topic: renamed }] });
     } finally {
       await admin.disconnect();

@@ -7,6 +7,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { type CodeServer, freePortRange, portFree } from '../../scripts/codeServer.ts';
+import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   choose,
@@ -80,6 +81,7 @@ describe('the packaged extension in the workbench', function () {
     const partition = page.getByRole('treeitem', { name: /Partition \d.*up to 1 message/ }).first();
     // A click opens the row or closes it, and one that meets a new row does neither.
     await repeatUntil(
+      page,
       () => page.getByRole('treeitem', { name: topic }).click(),
       () => partition.waitFor({ timeout: 10_000 }),
     );
@@ -335,6 +337,7 @@ describe('the packaged extension in the workbench', function () {
     const name = page.locator('.view-line', { hasText: 'topic: couponIssued' });
     const fix = page.locator('.action-widget .monaco-list-row', { hasText: 'coupon.event.issued.v1' });
     await repeatUntil(
+      page,
       async () => {
         await page.keyboard.press('Escape');
         await name.click();
@@ -405,7 +408,9 @@ describe('the packaged extension in the workbench', function () {
 async function toggleTheme(page: Page, theme: 'vs' | 'vs-dark'): Promise<void> {
   await command(page, 'Preferences: Toggle between Light/Dark Themes');
   await page.locator(`.monaco-workbench.${theme}`).waitFor();
-  await page.waitForTimeout(1_500);
+  await panelOf(page)
+    .locator(theme === 'vs' ? 'body.vscode-light' : 'body.vscode-dark')
+    .waitFor();
 }
 
 /** The number of the broker whose row says so. */
@@ -426,19 +431,19 @@ async function clickLens(page: Page, block: string, title: string): Promise<void
   const links = page.locator('.codelens-decoration a').filter({ hasText: new RegExp(`${title}$`) });
   const topOf = async (one: Locator): Promise<number> => (await one.boundingBox())?.y ?? Number.NaN;
   await line.waitFor();
-  let clicked = false;
-  await repeatUntil(
+  const link = await eventually(
+    `the link "${title}" above "${block}"`,
     async () => {
       const lineTop = await topOf(line);
-      for (const link of await links.all()) {
-        const distance = lineTop - (await topOf(link));
-        if (clicked || !(distance > 0 && distance < twoLines)) continue;
-        await link.click({ timeout: 5_000 });
-        clicked = true;
+      for (const candidate of await links.all()) {
+        const distance = lineTop - (await topOf(candidate));
+        if (distance > 0 && distance < twoLines) return candidate;
       }
+      return undefined;
     },
-    async () => assert.ok(clicked, `no link "${title}" above "${block}"`),
+    60_000,
   );
+  await link.click();
 }
 
 /** Waits until the table's sum row says so. */

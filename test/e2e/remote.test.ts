@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
 import { freePortRange } from '../../scripts/codeServer.ts';
+import { eventually } from '../conformance/support.ts';
 import {
   choose,
   command,
@@ -134,14 +135,11 @@ describe('a cluster of somebody else, in the workbench', function () {
     for (const { name, parentPath } of files) {
       assert.ok(!readFileSync(join(parentPath, name)).includes(password), join(parentPath, name));
     }
-    let remembered = '';
-    await repeatUntil(
-      async () => {
-        remembered = await memoryOf(page);
-      },
-      // The memory is where the open half of the cluster is: it is written a moment later.
-      async () => assert.match(remembered, /eddy\.clusters.*staging.*imported/s),
-    );
+    // The workbench stores the profiles, without their secrets, after a delay.
+    const remembered = await eventually('the stored profiles', async () => {
+      const state = await memoryOf(page);
+      return /eddy\.clusters.*staging.*imported/s.test(state) ? state : undefined;
+    });
     assert.ok(!remembered.includes(password));
   });
 
@@ -201,6 +199,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     await heading.waitFor();
     // It writes into its field by itself until it has read the folder.
     await repeatUntil(
+      page,
       async () => {
         if (!(await heading.isVisible())) return;
         await input.fill(path, { timeout: 1_000 });

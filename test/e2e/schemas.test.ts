@@ -59,6 +59,7 @@ describe('schemas in the workbench', function () {
     await page.locator('.quick-input-title', { hasText: 'Create Topic' }).waitFor();
     await createTopic(page, topic);
     await repeatUntil(
+      page,
       async () => writeFileSync(join(bench.workspace, 'orders.kafka'), block),
       () => line('order as Avro').waitFor({ timeout: 5_000 }),
     );
@@ -120,6 +121,7 @@ describe('schemas in the workbench', function () {
   it('refuses a new field without a default', async () => {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await repeatUntil(
+      page,
       () =>
         page
           .locator('.detected-link')
@@ -128,6 +130,7 @@ describe('schemas in the workbench', function () {
       () => line('shop.Order').waitFor({ timeout: 5_000 }),
     );
     await repeatUntil(
+      page,
       async () => saveSchema({ name: 'currency', type: 'string' }),
       () => lens('version 1, differs, incompatible').waitFor({ timeout: 5_000 }),
     );
@@ -140,6 +143,7 @@ describe('schemas in the workbench', function () {
   it('accepts the field with a default, and the form writes the new version', async () => {
     saveSchema({ name: 'currency', type: 'string', default: 'KRW' });
     await repeatUntil(
+      page,
       () => lens('Register').click({ timeout: 5_000 }),
       () => lens(`${subject}, version 2`).waitFor({ timeout: 5_000 }),
     );

@@ -54,6 +54,7 @@ describe('security of the embedded cluster, in the workbench', function () {
     await command(page, 'Preferences: Open User Settings (JSON)');
     await page.locator('.view-line', { hasText: 'workbench.startupEditor' }).waitFor();
     await repeatUntil(
+      page,
       () => page.keyboard.press('ControlOrMeta+S'),
       () => question.waitFor({ timeout: 5_000 }),
     );
@@ -88,12 +89,7 @@ describe('security of the embedded cluster, in the workbench', function () {
 /** The lines of a document that is shown; their order on the page is not the document's. */
 async function textOf(page: Page, title: string): Promise<string> {
   const lines = page.locator(`.editor-instance:has([aria-label*="${title}"]) .view-line`);
-  let texts: readonly string[] = [];
-  await repeatUntil(
-    async () => {
-      texts = await lines.allTextContents();
-    },
-    async () => assert.ok(texts.some((text) => text.startsWith('ssl.truststore.location='))),
-  );
+  await lines.filter({ hasText: /^ssl\.truststore\.location=/ }).waitFor();
+  const texts = await lines.allTextContents();
   return texts.join('\n').replaceAll('\u00a0', ' ');
 }

@@ -5,7 +5,15 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePortRange, portFree } from '../../scripts/codeServer.ts';
 import { Wire } from '../storedData/wire.ts';
-import { command, emptyStart, openEddy, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
+import {
+  command,
+  emptyStart,
+  openEddy,
+  openPage,
+  openWorkbench,
+  recordEnd,
+  type Workbench,
+} from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.order.event.kept.v1';
@@ -41,8 +49,7 @@ describe('a window', function () {
       // Nobody says goodbye: the host goes on and waits for its window.
       void (await page.context().newCDPSession(page)).send('Page.crash').catch(() => {});
       await page.waitForEvent('crash');
-      const again = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-      again.setDefaultTimeout(60_000);
+      const again = await openPage(browser);
       bench = { ...bench, page: again };
       await again.goto(address);
       await openEddy(again);

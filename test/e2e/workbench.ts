@@ -1,19 +1,26 @@
 /** The packaged extension in a workbench of its own, and what a person does there: commands, menus, questions. */
+import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as pause } from 'node:timers/promises';
-import type { Browser, FrameLocator, Locator, Page } from 'playwright-core';
-import {
-  type CodeServer,
-  type CodeServerOptions,
-  installCodeServer,
-  startCodeServer,
-} from '../../scripts/codeServer.ts';
+import { type Browser, errors, type FrameLocator, type Locator, type Page } from 'playwright-core';
+import { type CodeServer, type CodeServerOptions, startCodeServer } from '../../scripts/codeServer.ts';
 import { packageExtension } from '../../scripts/package.ts';
 import { openBrowser } from './browser.ts';
+import { prepareExtensions } from './extensions.ts';
 
 export const pictures = join(import.meta.dirname, '..', '..', 'test-results');
+
+/** Settings that switch off rendering and background work that no test needs. */
+const lightweightSettings = {
+  'workbench.reduceMotion': 'on',
+  'workbench.shadows': false,
+  'editor.cursorBlinking': 'solid',
+  'editor.minimap.enabled': false,
+  'remote.autoForwardPorts': false,
+};
+
+const maxAttempts = 10;
 
 export interface Workbench {
   /** Everything this run writes is below it. */
@@ -36,19 +43,20 @@ export async function openWorkbench(
   const workspace = join(root, 'ecommerce');
   cpSync(join(import.meta.dirname, '../../scripts/sample'), workspace, { recursive: true });
   rmSync(join(workspace, '.vscode'), { recursive: true });
-  installCodeServer();
   const usual = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
-  const vsix = process.env.EDDY_VSIX ?? (await packageExtension(root));
+  const prepared = process.env.EDDY_TEST_EXTENSIONS;
+  if (prepared === undefined) prepareExtensions(root, await packageExtension(root));
+  else cpSync(join(prepared, 'extensions'), join(root, 'extensions'), { recursive: true });
   const host = await startCodeServer({
     root,
-    vsix,
-    settings: { ...usual, ...settings },
+    builtinExtensions: join(prepared ?? root, 'builtin'),
+    environment: { NODE_COMPILE_CACHE: join(prepared ?? root, 'compile-cache') },
+    settings: { ...lightweightSettings, ...usual, ...settings },
     trustWorkspace: true,
     ...options,
   });
   const browser = await openBrowser();
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-  page.setDefaultTimeout(60_000);
+  const page = await openPage(browser);
   const file = `vscode-remote://${new URL(host.url).host}${join(workspace, openFile)}`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
   await page.goto(`${host.url}/?folder=${workspace}&payload=${payload}`);
@@ -59,6 +67,21 @@ export async function openWorkbench(
     rmSync(root, { recursive: true, force: true });
   };
   return { root, workspace, host, browser, page, close };
+}
+
+export async function openPage(browser: Browser): Promise<Page> {
+  // Otherwise the server compresses 20 MB of scripts for every page.
+  const extraHTTPHeaders = { 'Accept-Encoding': 'identity' };
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, extraHTTPHeaders });
+  page.setDefaultTimeout(60_000);
+  // The workbench's progress bars and spinners would be redrawn 60 times a second. Webviews keep their animations.
+  await page.addInitScript(() => {
+    if (window !== window.top) return;
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('*, ::before, ::after { animation: none !important; }');
+    document.adoptedStyleSheets = [sheet];
+  });
+  return page;
 }
 
 /** What is seen at the end of a test; of one that failed also what the workbench has to say. */
@@ -97,14 +120,18 @@ export async function command(page: Page, title: string): Promise<void> {
   const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: title }).first();
   // A workbench that is still being drawn closes the palette again, and one that was opened early lacks an extension's commands.
   await repeatUntil(
+    page,
     async () => {
       await page.keyboard.press('Escape');
+      await input.waitFor({ state: 'hidden', timeout: 2_000 });
       await page.keyboard.press('F1');
       await input.fill(`>${title}`, { timeout: 2_000 });
     },
-    () => entry.waitFor({ timeout: 5_000 }),
+    async () => {
+      await entry.waitFor({ timeout: 5_000 });
+      await input.press('Enter', { timeout: 5_000 });
+    },
   );
-  await input.press('Enter');
 }
 
 /** With its topics, which are lost: so it asks. */
@@ -115,33 +142,37 @@ export async function stopCluster(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'The Kafka cluster is not running' }).waitFor();
 }
 
-/** From the context menu of a row. A menu that has just opened takes no clicks, so it is asked until it closes. */
+/** Runs an entry of a tree row's context menu, once. The menu is opened again if the workbench closes it before that. */
 export async function choose(page: Page, row: string, entry: string): Promise<void> {
-  await page.getByRole('treeitem', { name: row }).click({ button: 'right' });
+  const treeItem = page.getByRole('treeitem', { name: row });
   const item = page.getByRole('menuitem', { name: entry });
-  await item.waitFor();
+  await treeItem.waitFor();
   await repeatUntil(
-    () => item.click({ timeout: 1_000 }),
-    () => item.waitFor({ state: 'detached', timeout: 1_000 }),
+    page,
+    async () => {
+      if (await page.locator('.monaco-menu').isVisible()) await page.keyboard.press('Escape');
+      await treeItem.click({ button: 'right', timeout: 10_000 });
+    },
+    async () => {
+      // A menu ignores clicks just after it opens, but it accepts keys.
+      await item.hover({ timeout: 5_000 });
+      await item.press('Enter', { timeout: 5_000 });
+    },
   );
 }
 
-/** A menu that the tree closes, because its rows move, has done nothing. */
 export async function killBroker(page: Page, id: number): Promise<void> {
-  const killed = page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*killed`) });
-  await repeatUntil(
-    () => choose(page, `Broker ${id} ·`, 'Kill Broker'),
-    () => killed.waitFor({ timeout: 5_000 }),
-  );
+  await choose(page, `Broker ${id} ·`, 'Kill Broker');
+  await killedBroker(page, id).waitFor();
 }
 
-/** As `killBroker`. */
 export async function startBroker(page: Page, id: number): Promise<void> {
-  const killed = page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*killed`) });
-  await repeatUntil(
-    () => choose(page, `Broker ${id} · killed`, 'Start Broker'),
-    () => killed.waitFor({ state: 'detached', timeout: 5_000 }),
-  );
+  await choose(page, `Broker ${id} · killed`, 'Start Broker');
+  await killedBroker(page, id).waitFor({ state: 'detached' });
+}
+
+function killedBroker(page: Page, id: number): Locator {
+  return page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*killed`) });
 }
 
 /** Answers the question for a text that has this prompt. */
@@ -160,17 +191,37 @@ export async function pick(page: Page, question: string, label: string): Promise
   await page.locator('.quick-input-list .monaco-list-row', { hasText: label }).first().click();
 }
 
-/** Does something again until what it should lead to is there: a busy workbench misses clicks and keys. */
-export async function repeatUntil(act: () => Promise<void>, seen: () => Promise<void>): Promise<void> {
+/**
+ * Repeats an input until `confirm` resolves, because a busy workbench loses clicks and key presses. Only a Playwright timeout causes
+ * another attempt. Any other error fails the test, and so does an error notification that appears during a failed attempt.
+ */
+export async function repeatUntil(
+  page: Page,
+  act: () => Promise<void>,
+  confirm: () => Promise<void>,
+): Promise<void> {
+  const notifications = page.locator(
+    '.notification-list-item:has(.codicon-error) .notification-list-item-message',
+  );
+  const earlier = await notifications.allTextContents();
   for (let attempt = 1; ; attempt += 1) {
-    try {
-      await act().catch(() => {});
-      await seen();
-      return;
-    } catch (error) {
-      if (attempt === 10) throw error;
-      await pause(500);
-    }
+    // An input that timed out may still have had its effect.
+    const actTimeout = await catchTimeout(act);
+    const timeout = await catchTimeout(confirm);
+    if (timeout === undefined) return;
+    const added = (await notifications.allTextContents()).filter((text) => !earlier.includes(text));
+    assert.deepEqual(added, [], `error notification: ${added.join('; ')}`);
+    if (attempt === maxAttempts) throw actTimeout ?? timeout;
+  }
+}
+
+async function catchTimeout(action: () => Promise<void>): Promise<Error | undefined> {
+  try {
+    await action();
+    return undefined;
+  } catch (error) {
+    if (error instanceof errors.TimeoutError) return error;
+    throw error;
   }
 }
 

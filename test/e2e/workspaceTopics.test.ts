@@ -39,6 +39,7 @@ describe('Topics in This Workspace', function () {
     await page.screenshot({ path: join(pictures, 'workspace-topics.png') });
     // The views around it are still being drawn, and move its rows.
     await repeatUntil(
+      page,
       () => page.getByRole('treeitem', { name: /^OrderEvents\.java:19/ }).click(),
       () => page.locator('.tab.active', { hasText: 'OrderEvents.java' }).waitFor({ timeout: 5_000 }),
     );

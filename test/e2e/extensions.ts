@@ -1,0 +1,36 @@
+/** The extensions of a test workbench. `npm test` prepares them once for all workbenches. */
+import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { installCodeServer, installExtension } from '../../scripts/codeServer.ts';
+
+/** The built-in extensions that the tests need: themes, the languages of the sample, and the Markdown preview. */
+const requiredBuiltins: ReadonlySet<string> = new Set([
+  'theme-defaults',
+  'theme-seti',
+  'ini',
+  'java',
+  'javascript',
+  'json',
+  'xml',
+  'yaml',
+  'markdown-basics',
+  'markdown-language-features',
+]);
+
+/** Creates the folders `extensions`, with Eddy, and `builtin` in `folder`. */
+export function prepareExtensions(folder: string, vsix: string): void {
+  installExtension(folder, vsix);
+  const builtins = join(installCodeServer(), 'lib', 'vscode', 'extensions');
+  for (const manifest of globSync('*/package.json', { cwd: builtins })) {
+    const id = dirname(manifest);
+    const target = join(folder, 'builtin', id);
+    if (requiredBuiltins.has(id)) {
+      cpSync(join(builtins, id), target, { recursive: true });
+      continue;
+    }
+    // An empty extension takes its place. If the server lacks a built-in extension, the browser tries to load the web version.
+    const { name, publisher, version, engines } = JSON.parse(readFileSync(join(builtins, manifest), 'utf8'));
+    mkdirSync(target, { recursive: true });
+    writeFileSync(join(target, 'package.json'), JSON.stringify({ name, publisher, version, engines }));
+  }
+}
