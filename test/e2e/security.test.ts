@@ -10,6 +10,7 @@ import {
   choose,
   command,
   emptyStart,
+  expand,
   openEddy,
   openWorkbench,
   pick,
@@ -60,8 +61,10 @@ describe('security of the embedded cluster, in the workbench', function () {
     );
     await question.getByRole('button', { name: 'Restart' }).click();
     await page.locator('.notification-toast', { hasText: 'Clients now connect with SASL_SSL' }).waitFor();
+    // Only the restarted cluster has this row. Until it appears, the tree may still show the topic of the old one.
+    await page.getByRole('treeitem', { name: /^ACLs · 0/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
-    await page.getByRole('treeitem', { name: 'Security · SASL_SSL' }).click();
+    await expand(page, 'Security · SASL_SSL');
     await command(page, 'Notifications: Clear All Notifications');
     await page.getByRole('treeitem', { name: 'user · app' }).click();
     await pick(page, 'Authentication mechanism (sasl.mechanism)', 'SCRAM-SHA-512');
@@ -79,7 +82,7 @@ describe('security of the embedded cluster, in the workbench', function () {
     await pick(page, 'Permission', 'Allow');
     await pick(page, 'Operations', 'Read');
     await page.locator('.quick-input-widget input[type="text"]').press('Enter');
-    await page.getByRole('treeitem', { name: /^ACLs · 1/ }).click();
+    await expand(page, /^ACLs · 1/);
     await page.getByRole('treeitem', { name: /^topic · ecommerce\.\*/ }).waitFor();
     await page.screenshot({ path: join(pictures, 'security-dark.png') });
     assert.match((await read()).stdout, /kept/);

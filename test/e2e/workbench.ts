@@ -161,6 +161,17 @@ export async function choose(page: Page, row: string, entry: string): Promise<vo
   );
 }
 
+/** Expands a tree row. A click is lost if the tree redraws the row at the same time. */
+export async function expand(page: Page, name: string | RegExp): Promise<void> {
+  const collapsed = page.getByRole('treeitem', { name, expanded: false });
+  await page.getByRole('treeitem', { name }).waitFor();
+  await repeatUntil(
+    page,
+    () => collapsed.click({ timeout: 5_000 }),
+    () => page.getByRole('treeitem', { name, expanded: true }).waitFor({ timeout: 5_000 }),
+  );
+}
+
 export async function killBroker(page: Page, id: number): Promise<void> {
   await choose(page, `Broker ${id} ·`, 'Kill Broker');
   await killedBroker(page, id).waitFor();
