@@ -1,7 +1,10 @@
 /** What goes on without the panel: it is there again when the panel is opened, and can be stopped without it. */
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { freePortRange } from '../../scripts/codeServer.ts';
+import { eventually } from '../conformance/support.ts';
 import {
   command,
   openEddy,
@@ -12,6 +15,7 @@ import {
   type Workbench,
 } from './workbench.ts';
 
+const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.order.event.created.v1';
 
 describe('a panel that is closed', function () {
@@ -19,10 +23,12 @@ describe('a panel that is closed', function () {
   this.bail(true);
   let bench: Workbench | undefined;
   let page: Page;
+  let port: number;
 
   before('install the VSIX, and start with the example', async function () {
     this.timeout(600_000);
-    bench = await openWorkbench({ 'eddy.cluster.port': await freePortRange(3) }, 'orders.kafka');
+    port = await freePortRange(3);
+    bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     page = bench.page;
     await openEddy(page);
     await page.getByRole('button', { name: 'Start with an Example' }).click();
@@ -41,6 +47,11 @@ describe('a panel that is closed', function () {
   const running = (count: number): Locator =>
     page.locator('.statusbar-item', { hasText: `${count} running` });
 
+  function countScheduledMessages(): number {
+    const args = [cli, 'read', topic, '--bootstrap-servers', `127.0.0.1:${port}`];
+    return execFileSync(process.execPath, args, { encoding: 'utf8' }).match(/kept/g)?.length ?? 0;
+  }
+
   it('loses nothing: form, schedule, filter and practice consumers are there when it is opened again', async () => {
     const panel = panelOf(page);
     await panel.getByRole('tab', { name: 'Messages' }).click();
@@ -56,7 +67,8 @@ describe('a panel that is closed', function () {
     await row('Practice consumers: 1 · eddy-example').waitFor();
     await row('Example traffic: 20 messages/s').waitFor();
     await running(3).waitFor();
-    await page.waitForTimeout(2_000);
+    const sent = countScheduledMessages();
+    await eventually('two more scheduled messages', () => countScheduledMessages() >= sent + 2 || undefined);
     await command(page, 'Eddy: Open Dashboard');
     await panel.getByRole('button', { name: /^Stop \(([4-9]|\d\d) sent\)$/ }).waitFor();
     assert.equal(await panel.getByRole('textbox', { name: 'Value', exact: true }).inputValue(), 'kept');

@@ -36,11 +36,19 @@ describe('the editor around Eddy', function () {
     const panel = panelOf(page);
     await panel.getByRole('tab').first().click();
     const seen = new Set<string>();
+    const focusedRegion = (): Promise<number> =>
+      panel
+        .locator('[data-region]')
+        .evaluateAll((regions) => regions.findLastIndex((region) => region.matches(':focus-within')));
     for (let press = 0; press < 4; press += 1) {
+      const previous = await focusedRegion();
       await page.keyboard.press('F6');
-      await page.waitForTimeout(300);
-      assert.equal(await page.evaluate(() => document.activeElement?.tagName), 'IFRAME');
+      await eventually(
+        'the focus in another region',
+        async () => ![-1, previous].includes(await focusedRegion()) || undefined,
+      );
       seen.add(await panel.locator('[data-region]:focus-within').evaluate((region) => region.className));
+      assert.equal(await page.evaluate(() => document.activeElement?.tagName), 'IFRAME');
     }
     assert.ok(seen.size > 1, [...seen].join());
   });
@@ -49,7 +57,7 @@ describe('the editor around Eddy', function () {
     const problems = page.locator('.markers-panel');
     for (const _ of ['from the editor', 'from Problems']) {
       await command(page, 'Eddy: Check Topic Names in Workspace');
-      // What hides Problems does so within a moment.
+      // No event shows that Problems stays open, so allow time for a wrong toggle to close it.
       await page.waitForTimeout(2_000);
       await problems.waitFor({ timeout: 5_000 });
     }

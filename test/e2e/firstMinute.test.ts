@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { freePortRange, portFree } from '../../scripts/codeServer.ts';
+import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   command,
@@ -9,6 +10,7 @@ import {
   openEddy,
   openWorkbench,
   panelOf,
+  readStoredState,
   recordEnd,
   stopCluster,
   type Workbench,
@@ -77,13 +79,19 @@ describe('the first minute with the extension', function () {
     await command(page, 'View: Close All Editors');
     await command(page, 'View: Show Explorer');
     bench?.host.changeSettings({ 'eddy.cluster.startOnOpen': true });
-    // The workbench in a browser writes down its layout every 5 s.
-    await page.waitForTimeout(6_000);
+    // The workbench in a browser stores its layout every 5 s.
+    await eventually('the stored layout', async () => {
+      const state = await readStoredState(page);
+      const showsEddy = /"workbench\.sidebar\.activeviewletid",".*eddy/.test(state);
+      const hasEditor = /editorpart\.state.*(orders\.kafka|eddy\.panel)/.test(state);
+      return showsEddy || hasEditor ? undefined : true;
+    });
     // Its first address opens a file, too.
     await page.goto(`${bench?.host.url}/?folder=${bench?.workspace}`);
     await portFree(port);
     const notStarted = page.getByRole('button', { name: 'The Kafka cluster is not running' });
     await notStarted.waitFor();
+    // No event shows that the cluster does not start, so watch it for a while.
     await page.waitForTimeout(2_000);
     assert.equal(await notStarted.count(), 1);
     await openEddy(page);

@@ -182,7 +182,7 @@ describe('the lessons', function () {
     await heading.waitFor();
   }
 
-  /** The page passes over a press that comes right behind the last one. */
+  /** The view ignores clicks for 400 ms after a step opens, to guard against double clicks. */
   async function click(button: Locator): Promise<void> {
     await button.waitFor();
     await page.waitForTimeout(450);

@@ -19,6 +19,7 @@ import {
   openWorkbench,
   pick,
   pictures,
+  readStoredState,
   recordEnd,
   repeatUntil,
   type,
@@ -137,7 +138,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     }
     // The workbench stores the profiles, without their secrets, after a delay.
     const remembered = await eventually('the stored profiles', async () => {
-      const state = await memoryOf(page);
+      const state = await readStoredState(page);
       return /eddy\.clusters.*staging.*imported/s.test(state) ? state : undefined;
     });
     assert.ok(!remembered.includes(password));
@@ -246,28 +247,6 @@ describe('a cluster of somebody else, in the workbench', function () {
     });
   }
 });
-
-/** The state of workbench, workspace and extensions, which a workbench in a browser keeps there. */
-async function memoryOf(page: Page): Promise<string> {
-  return await page.evaluate(async () => {
-    const ended = <Result>(request: IDBRequest<Result>): Promise<Result> =>
-      new Promise((resolve, reject) => {
-        request.onsuccess = () => resolve(request.result);
-        request.onerror = () => reject(request.error);
-      });
-    const texts: string[] = [];
-    for (const { name } of await indexedDB.databases()) {
-      if (name?.startsWith('vscode-web-state-db') !== true) continue;
-      const database = await ended(indexedDB.open(name));
-      for (const store of database.objectStoreNames) {
-        const content = database.transaction(store).objectStore(store);
-        texts.push(JSON.stringify([await ended(content.getAllKeys()), await ended(content.getAll())]));
-      }
-      database.close();
-    }
-    return texts.join('\n');
-  });
-}
 
 function clientProperties(server: string, authority: string): string {
   const module = 'org.apache.kafka.common.security.scram.ScramLoginModule';

@@ -236,6 +236,29 @@ async function catchTimeout(action: () => Promise<void>): Promise<Error | undefi
   }
 }
 
+/** The state that the workbench has stored in the browser for itself, the workspace and the extensions, as JSON lines. */
+export async function readStoredState(page: Page): Promise<string> {
+  return await page.evaluate(async () => {
+    const ended = <Result>(request: IDBRequest<Result>): Promise<Result> =>
+      new Promise((resolve, reject) => {
+        request.onsuccess = () => resolve(request.result);
+        request.onerror = () => reject(request.error);
+      });
+    const texts: string[] = [];
+    for (const { name } of await indexedDB.databases()) {
+      if (name?.startsWith('vscode-web-state-db') !== true) continue;
+      const database = await ended(indexedDB.open(name));
+      for (const store of database.objectStoreNames) {
+        const content = database.transaction(store).objectStore(store);
+        const [keys, values] = await Promise.all([ended(content.getAllKeys()), ended(content.getAll())]);
+        texts.push(...keys.map((key, index) => JSON.stringify([key, values[index]])));
+      }
+      database.close();
+    }
+    return texts.join('\n');
+  });
+}
+
 /** The panel beside the editors, and not a view of the side bar. */
 export function panelOf(page: Page): FrameLocator {
   return page
