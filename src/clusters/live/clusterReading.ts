@@ -53,7 +53,7 @@ export async function readParts(
   const [offsets, groups, moves, open] = await Promise.all([
     shown.length === 0 ? [] : service.offsets(shown),
     readGroups(service, before),
-    mayMove(cluster) ? service.admin.describeMoves().catch(() => []) : [],
+    mayMove(cluster) && hasController(cluster) ? service.admin.describeMoves().catch(() => []) : [],
     readTransactions(service, transactions),
   ]);
   return { offsets, groups, moves, transactions: open };
@@ -67,6 +67,12 @@ function mayMove({ topics }: ClusterInfo): boolean {
   return topics.some(({ partitions }) =>
     partitions.some(({ replicas, isr }) => replicas.some((id) => !isr.includes(id))),
   );
+}
+
+/** Without a controller, a request to it is retried for seconds, and would delay the whole reading. */
+function hasController({ brokers, controllerId, controllerRefused }: ClusterInfo): boolean {
+  if (controllerId === -1) return controllerRefused === true;
+  return !brokers.some(({ id, unreachable }) => id === controllerId && unreachable);
 }
 
 /**

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
-import type { GroupDetail } from '../../../../src/client/model.ts';
+import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
 import { type KnownGroup, readParts } from '../../../../src/clusters/live/clusterReading.ts';
 import { orders, partition, reading, topic } from '../../sidebar/support.ts';
 
@@ -94,10 +94,10 @@ describe('the moves of partitions', () => {
     ...clusterWith([], async (groupId) => group(groupId)),
     admin: { describeMoves: async () => moves },
   };
-  const read = async (isr: readonly number[]) => {
+  const read = async (isr: readonly number[], changes: Partial<ClusterInfo> = {}) => {
     const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];
-    return (await readParts(service as unknown as ClusterService, { ...reading().cluster, topics }, [], []))
-      .moves;
+    const cluster = { ...reading().cluster, topics, ...changes };
+    return (await readParts(service as unknown as ClusterService, cluster, [], [])).moves;
   };
 
   it('are known also where the broker that they lead to is down', async () => {
@@ -106,5 +106,13 @@ describe('the moves of partitions', () => {
 
   it('are not asked for while all replicas are in sync', async () => {
     assert.deepEqual(await read([1, 9]), []);
+  });
+
+  it('are not requested without a reachable controller', async () => {
+    const brokers = reading().cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
+    assert.deepEqual(await read([1], { controllerId: -1 }), []);
+    assert.deepEqual(await read([1], { controllerId: 2, brokers }), []);
+    assert.deepEqual(await read([1], { controllerId: 1, brokers }), moves);
+    assert.deepEqual(await read([1], { controllerId: -1, controllerRefused: true }), moves);
   });
 });
