@@ -1,6 +1,7 @@
 /**
- * The real VS Code workbench without a desktop: code-server from npm, in a cache folder outside the checkout, since
- * it is 600 MB and not ours to ship. Installed when first needed, and again when the pinned version changes.
+ * The real VS Code workbench without a desktop: code-server from npm, in a cache folder outside the checkout,
+ * since it is 600 MB and not ours to ship. Installed when first needed, and again when the pinned version
+ * changes.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -45,7 +46,8 @@ export function installCodeServer(say: (line: string) => void = () => {}): strin
   if (existsSync(home)) rmSync(home, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
   writeFileSync(join(partial, 'package.json'), '{ "private": true }\n');
-  // No install scripts: nothing is compiled, and what needs compiling (a keychain, a log writer) is not used here.
+  // No install scripts: nothing is compiled, and what needs compiling (a keychain, a log writer) is not used
+  // here.
   const install = (cwd: string, ...what: string[]): void => {
     const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...what];
     execFileSync('npm', args, { cwd, stdio: ['ignore', 'ignore', 'inherit'], env: npmEnvironment() });

@@ -99,7 +99,10 @@ async function build(): Promise<void> {
   }
 }
 
-/** Runs three workbenches at a time, the slowest files first. Two would leave a core idle while tests wait for timers of the cluster. */
+/**
+ * Runs three workbenches at a time, the slowest files first. Two would leave a core idle while tests wait for
+ * timers of the cluster.
+ */
 async function runEndToEnd(): Promise<void> {
   // Install everything once, before several processes need it at the same time.
   installCodeServer((line) => process.stdout.write(`${line}\n`));

@@ -10,7 +10,8 @@ export async function assertAccessible(panel: FrameLocator, name: string): Promi
   const body = await panel.locator('body').elementHandle();
   const frame = await body?.ownerFrame();
   assert.ok(frame !== null && frame !== undefined, `the ${name} view has no frame`);
-  // Evaluated by the browser's own channel: the page's content security policy admits no script of a stranger.
+  // Evaluated by the browser's own channel: the page's content security policy admits no script of a
+  // stranger.
   await frame.evaluate(axe.source);
   const { violations } = await frame.evaluate(() =>
     (globalThis as unknown as { readonly axe: { run(): Promise<AxeResults> } }).axe.run(),
@@ -25,7 +26,10 @@ export async function assertAccessible(panel: FrameLocator, name: string): Promi
   assert.deepEqual(found, [], `the ${name} view`);
 }
 
-/** The rows of the record grid scroll by the keys of the grid around them, which has the focus: a stop of their own would be one too many. */
+/**
+ * The rows of the record grid scroll by the keys of the grid around them, which has the focus: a stop of
+ * their own would be one too many.
+ */
 function isMeant(rule: string, html: string): boolean {
   return rule === 'scrollable-region-focusable' && html.startsWith('<div class="rows" role="rowgroup"');
 }

@@ -1,4 +1,6 @@
-/** What goes on without the panel: it is there again when the panel is opened, and can be stopped without it. */
+/**
+ * What goes on without the panel: it is there again when the panel is opened, and can be stopped without it.
+ */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';

@@ -28,7 +28,10 @@ export async function openBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: await findBrowser(), headless: true, args });
 }
 
-/** Prefers the headless shell from npm, which starts faster than a full browser. It is built for Linux on x64 only. */
+/**
+ * Prefers the headless shell from npm, which starts faster than a full browser. It is built for Linux on x64
+ * only.
+ */
 export async function findBrowser(): Promise<string> {
   if (process.env.CHROME_PATH !== undefined) return process.env.CHROME_PATH;
   if (process.platform === 'linux' && process.arch === 'x64') return await fromNpm();

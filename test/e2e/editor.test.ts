@@ -1,6 +1,6 @@
 /**
- * Where the editor has a say of its own: keys that it takes as well, views that it closes again, settings of one folder
- * among several.
+ * Where the editor has a say of its own: keys that it takes as well, views that it closes again, settings of
+ * one folder among several.
  */
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -3,7 +3,9 @@ import { cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:f
 import { dirname, join } from 'node:path';
 import { installCodeServer, installExtension } from '../../scripts/codeServer.ts';
 
-/** The built-in extensions that the tests need: themes, the languages of the sample, and the Markdown preview. */
+/**
+ * The built-in extensions that the tests need: themes, the languages of the sample, and the Markdown preview.
+ */
 const requiredBuiltins: ReadonlySet<string> = new Set([
   'theme-defaults',
   'theme-seti',
@@ -28,7 +30,8 @@ export function prepareExtensions(folder: string, vsix: string): void {
       cpSync(join(builtins, id), target, { recursive: true });
       continue;
     }
-    // An empty extension takes its place. If the server lacks a built-in extension, the browser tries to load the web version.
+    // An empty extension takes its place. If the server lacks a built-in extension, the browser tries to load
+    // the web version.
     const { name, publisher, version, engines } = JSON.parse(readFileSync(join(builtins, manifest), 'utf8'));
     mkdirSync(target, { recursive: true });
     writeFileSync(join(target, 'package.json'), JSON.stringify({ name, publisher, version, engines }));

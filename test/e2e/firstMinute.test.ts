@@ -1,4 +1,7 @@
-/** What a newcomer meets: lag that moves after two clicks, what to do next, and a cluster that starts by itself only where it is needed. */
+/**
+ * What a newcomer meets: lag that moves after two clicks, what to do next, and a cluster that starts by
+ * itself only where it is needed.
+ */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { freePortRange, portFree } from '../../scripts/codeServer.ts';

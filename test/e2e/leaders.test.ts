@@ -1,6 +1,6 @@
 /**
- * What the packaged extension says when the controller is lost, when nobody can be elected, when leaders are asked back, and when a deleted
- * topic returns.
+ * What the packaged extension says when the controller is lost, when nobody can be elected, when leaders are
+ * asked back, and when a deleted topic returns.
  */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';

@@ -1,4 +1,7 @@
-/** Every lesson in the packaged extension, to its end: most by their own buttons, one by hand in the tree, one that goes astray. */
+/**
+ * Every lesson in the packaged extension, to its end: most by their own buttons, one by hand in the tree, one
+ * that goes astray.
+ */
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { freePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';

@@ -1,6 +1,6 @@
 /**
- * The linter as it is shipped: `cli.cjs lint` and the thread for the editor, from the built bundles. The parser and its
- * grammars are files of their own there, and only here is it seen that they are found.
+ * The linter as it is shipped: `cli.cjs lint` and the thread for the editor, from the built bundles. The
+ * parser and its grammars are files of their own there, and only here is it seen that they are found.
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

@@ -1,7 +1,7 @@
 /**
- * The linter as a person meets it: names in Java, JavaScript and YAML are flagged where they stand, renamed everywhere at
- * once, and left alone once the convention is adopted; code leads to topics, and topics to code. The steps build on each
- * other; pictures in test-results/.
+ * The linter as a person meets it: names in Java, JavaScript and YAML are flagged where they stand, renamed
+ * everywhere at once, and left alone once the convention is adopted; code leads to topics, and topics to
+ * code. The steps build on each other; pictures in test-results/.
  */
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';

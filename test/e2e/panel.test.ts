@@ -1,4 +1,7 @@
-/** The panel's views as a person reads them, on the cluster of the example: what is filtered, who is behind and why. */
+/**
+ * The panel's views as a person reads them, on the cluster of the example: what is filtered, who is behind
+ * and why.
+ */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';

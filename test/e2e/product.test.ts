@@ -1,6 +1,6 @@
 /**
- * The product as a person meets it: the packaged VSIX in the real workbench, from Start to a topic name that is
- * mended. The steps build on each other and run in order; pictures of each end in test-results/.
+ * The product as a person meets it: the packaged VSIX in the real workbench, from Start to a topic name that
+ * is mended. The steps build on each other and run in order; pictures of each end in test-results/.
  */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -425,7 +425,10 @@ async function drill(panel: FrameLocator, broker: number, entry: string): Promis
   await panel.getByRole('menuitem', { name: entry }).click();
 }
 
-/** Clicks a link of the block that opens with a line of this text: links are drawn in any order, but above their line. */
+/**
+ * Clicks a link of the block that opens with a line of this text: links are drawn in any order, but above
+ * their line.
+ */
 async function clickLens(page: Page, block: string, title: string): Promise<void> {
   const line = page.locator('.view-line', { hasText: block });
   const links = page.locator('.codelens-decoration a').filter({ hasText: new RegExp(`${title}$`) });

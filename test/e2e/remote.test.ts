@@ -1,6 +1,7 @@
 /**
- * A cluster that somebody else runs, with TLS and a login, as a person adds it: what the doctor says of wrong answers, the tree of
- * the right ones, the read-only switch, an import, and a joined cluster that goes. The steps build on each other.
+ * A cluster that somebody else runs, with TLS and a login, as a person adds it: what the doctor says of wrong
+ * answers, the tree of the right ones, the read-only switch, an import, and a joined cluster that goes. The
+ * steps build on each other.
  */
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';

@@ -1,4 +1,6 @@
-/** The sample file as a test: in the Test Explorer, in the debugger, and through the packaged command line. */
+/**
+ * The sample file as a test: in the Test Explorer, in the debugger, and through the packaged command line.
+ */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,7 @@
-/** Avro in the packaged VSIX: a schema is registered, written, read, filtered and changed. The steps build on each other. */
+/**
+ * Avro in the packaged VSIX: a schema is registered, written, read, filtered and changed. The steps build on
+ * each other.
+ */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,4 +1,7 @@
-/** Security of the embedded cluster, as a person switches it on: nothing is lost, and an application gets in with the lines that are shown. */
+/**
+ * Security of the embedded cluster, as a person switches it on: nothing is lost, and an application gets in
+ * with the lines that are shown.
+ */
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -61,7 +64,8 @@ describe('security of the embedded cluster, in the workbench', function () {
     );
     await question.getByRole('button', { name: 'Restart' }).click();
     await page.locator('.notification-toast', { hasText: 'Clients now connect with SASL_SSL' }).waitFor();
-    // Only the restarted cluster has this row. Until it appears, the tree may still show the topic of the old one.
+    // Only the restarted cluster has this row. Until it appears, the tree may still show the topic of the old
+    // one.
     await page.getByRole('treeitem', { name: /^ACLs · 0/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
     await expand(page, 'Security · SASL_SSL');

@@ -1,4 +1,6 @@
-/** Windows as VS Code has them: one that was opened anew after a lost connection, and one in Restricted Mode. */
+/**
+ * Windows as VS Code has them: one that was opened anew after a lost connection, and one in Restricted Mode.
+ */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,6 @@
-/** The packaged extension in a workbench of its own, and what a person does there: commands, menus, questions. */
+/**
+ * The packaged extension in a workbench of its own, and what a person does there: commands, menus, questions.
+ */
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -74,7 +76,8 @@ export async function openPage(browser: Browser): Promise<Page> {
   const extraHTTPHeaders = { 'Accept-Encoding': 'identity' };
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, extraHTTPHeaders });
   page.setDefaultTimeout(60_000);
-  // The workbench's progress bars and spinners would be redrawn 60 times a second. Webviews keep their animations.
+  // The workbench's progress bars and spinners would be redrawn 60 times a second. Webviews keep their
+  // animations.
   await page.addInitScript(() => {
     if (window !== window.top) return;
     const sheet = new CSSStyleSheet();
@@ -118,7 +121,8 @@ export async function createTopic(page: Page, topic: string): Promise<void> {
 export async function command(page: Page, title: string): Promise<void> {
   const input = page.locator('.quick-input-widget input[type="text"]');
   const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: title }).first();
-  // A workbench that is still being drawn closes the palette again, and one that was opened early lacks an extension's commands.
+  // A workbench that is still being drawn closes the palette again, and one that was opened early lacks an
+  // extension's commands.
   await repeatUntil(
     page,
     async () => {
@@ -142,7 +146,10 @@ export async function stopCluster(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'The Kafka cluster is not running' }).waitFor();
 }
 
-/** Runs an entry of a tree row's context menu, once. The menu is opened again if the workbench closes it before that. */
+/**
+ * Runs an entry of a tree row's context menu, once. The menu is opened again if the workbench closes it
+ * before that.
+ */
 export async function choose(page: Page, row: string, entry: string): Promise<void> {
   const treeItem = page.getByRole('treeitem', { name: row });
   const item = page.getByRole('menuitem', { name: entry });
@@ -203,8 +210,9 @@ export async function pick(page: Page, question: string, label: string): Promise
 }
 
 /**
- * Repeats an input until `confirm` resolves, because a busy workbench loses clicks and key presses. Only a Playwright timeout causes
- * another attempt. Any other error fails the test, and so does an error notification that appears during a failed attempt.
+ * Repeats an input until `confirm` resolves, because a busy workbench loses clicks and key presses. Only a
+ * Playwright timeout causes another attempt. Any other error fails the test, and so does an error
+ * notification that appears during a failed attempt.
  */
 export async function repeatUntil(
   page: Page,
@@ -236,7 +244,10 @@ async function catchTimeout(action: () => Promise<void>): Promise<Error | undefi
   }
 }
 
-/** The state that the workbench has stored in the browser for itself, the workspace and the extensions, as JSON lines. */
+/**
+ * The state that the workbench has stored in the browser for itself, the workspace and the extensions, as
+ * JSON lines.
+ */
 export async function readStoredState(page: Page): Promise<string> {
   return await page.evaluate(async () => {
     const ended = <Result>(request: IDBRequest<Result>): Promise<Result> =>

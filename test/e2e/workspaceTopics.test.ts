@@ -1,4 +1,7 @@
-/** The map of topics as a person meets it in the side bar: who publishes and who reads, and the way to the code. */
+/**
+ * The map of topics as a person meets it in the side bar: who publishes and who reads, and the way to the
+ * code.
+ */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
