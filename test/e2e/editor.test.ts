@@ -34,6 +34,8 @@ describe('the editor around Eddy', function () {
     await command(page, 'Eddy: Start Cluster');
     await command(page, 'Eddy: Open Dashboard');
     const panel = panelOf(page);
+    // The second region appears when the cluster runs.
+    await panel.locator('[data-region]').nth(1).waitFor();
     await panel.getByRole('tab').first().click();
     const seen = new Set<string>();
     const focusedRegion = (): Promise<number> =>

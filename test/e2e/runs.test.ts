@@ -56,7 +56,7 @@ describe('a run of a .kafka file', function () {
     await row(/each row arrives once \(Passed\)/).waitFor();
     await row(/no payment is negative \(Passed\)/).waitFor();
     await page.locator('.test-error-content-widget', { hasText: 'No message matched' }).click();
-    await page.locator('.view-line', { hasText: 'false: value.status' }).first().waitFor();
+    await page.locator('.view-line:visible', { hasText: 'false: value.status' }).first().waitFor();
   });
 
   it('steps through the blocks in the debugger, with variables and what was published', async () => {

@@ -125,11 +125,13 @@ describe('schemas in the workbench', function () {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await repeatUntil(
       page,
+      // The modifier makes the editor replace the link's element, which fails Playwright's check of the
+      // target.
       () =>
         page
-          .locator('.detected-link')
+          .locator('.detected-link, .detected-link-active')
           .first()
-          .click({ modifiers: ['ControlOrMeta'], timeout: 5_000 }),
+          .click({ modifiers: ['ControlOrMeta'], force: true, timeout: 5_000 }),
       () => line('shop.Order').waitFor({ timeout: 5_000 }),
     );
     await repeatUntil(

@@ -34,7 +34,7 @@ export interface Workbench {
   close(): Promise<void>;
 }
 
-/** A window on a copy of sample/, with the file open; when this resolves the workbench is drawn. */
+/** Opens a window on a copy of the sample. Resolves when the editor shows `openFile`. */
 export async function openWorkbench(
   settings: Readonly<Record<string, unknown>>,
   openFile: string,
@@ -62,7 +62,8 @@ export async function openWorkbench(
   const file = `vscode-remote://${new URL(host.url).host}${join(workspace, openFile)}`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
   await page.goto(`${host.url}/?folder=${workspace}&payload=${payload}`);
-  await page.waitForSelector('.monaco-workbench', { timeout: 120_000 });
+  // The editor takes the focus when it opens, and would receive keys that are meant for the palette.
+  await page.locator('.editor-instance .view-line').first().waitFor({ timeout: 120_000 });
   const close = async (): Promise<void> => {
     await browser.close();
     await host.stop();
