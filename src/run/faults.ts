@@ -2,8 +2,9 @@
  * Does the steps of a run to the brokers of the embedded cluster, and takes back at its end what is left of
  * them.
  */
-import { setTimeout as sleep } from 'node:timers/promises';
+import { pollUntil } from '../base/retry.ts';
 import type { ClusterService } from '../client/clusterService.ts';
+import type { ClusterInfo } from '../client/model.ts';
 import type { Step } from '../kafkaFile/steps.ts';
 import type { NodeRequest, NodeStatus } from '../server/control.ts';
 
@@ -16,8 +17,8 @@ export interface Brokers {
 
 type Fault = Exclude<Step, { verb: 'wait' }>;
 
-const settleMs = 5_000;
-const lookEveryMs = 50;
+const settleTimeoutMs = 5_000;
+const pollIntervalMs = 50;
 
 export class Faults {
   readonly #brokers: Brokers;
@@ -31,10 +32,10 @@ export class Faults {
     this.#before = brokers.nodes();
   }
 
-  async apply(fault: Fault): Promise<void> {
+  async apply(fault: Fault, signal: AbortSignal): Promise<void> {
     this.#touched.add(fault.broker);
     await this.#brokers.changeNode(requestOf(fault));
-    await this.#settle();
+    await this.#settle(signal);
   }
 
   /** A fault that a person had caused before the run stays. */
@@ -47,32 +48,30 @@ export class Faults {
       if (state !== 'running' && before?.state === 'running')
         await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
-    await this.#settle();
+    // The next run needs a settled cluster, even if this one was cancelled.
+    await this.#settle(AbortSignal.timeout(settleTimeoutMs));
   }
 
   /**
    * Waits until leaders have moved and replicas are in sync, so that a file does the same on a fast and on a
    * slow machine. Without a majority nothing will change.
    */
-  async #settle(): Promise<void> {
+  async #settle(signal: AbortSignal): Promise<void> {
     const nodes = this.#brokers.nodes();
     const well = nodes
       .filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated')
       .map(({ nodeId }) => nodeId);
-    const deadline = performance.now() + settleMs;
-    while (well.length > nodes.length / 2 && performance.now() < deadline) {
-      const cluster = await this.#service.metadata().catch(() => undefined);
-      const isSettled =
-        cluster?.brokers.length === well.length &&
-        cluster.topics
-          .flatMap(({ partitions }) => partitions)
-          .every(
-            ({ leader, replicas, isr }) =>
-              leader === -1 || replicas.every((id) => isr.includes(id) === well.includes(id)),
-          );
-      if (isSettled) return;
-      await sleep(lookEveryMs);
-    }
+    if (well.length <= nodes.length / 2) return;
+    const isSettled = ({ brokers, topics }: ClusterInfo): boolean =>
+      brokers.length === well.length &&
+      topics
+        .flatMap(({ partitions }) => partitions)
+        .every(
+          ({ leader, replicas, isr }) =>
+            leader === -1 || replicas.every((id) => isr.includes(id) === well.includes(id)),
+        );
+    const poll = () => this.#service.metadata().then(isSettled, () => false);
+    await pollUntil(poll, { timeoutMs: settleTimeoutMs, delayMs: pollIntervalMs, signal });
   }
 }
 

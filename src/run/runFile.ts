@@ -101,7 +101,7 @@ async function perform(action: Action, run: Run): Promise<Outcome> {
     if ('problem' in step) return said('errored', l10n.t(step.problem.template, ...step.problem.values));
     await (step.value.verb === 'wait'
       ? sleep(step.value.ms, undefined, { signal })
-      : run.faults?.apply(step.value));
+      : run.faults?.apply(step.value, signal));
     return said('passed', '');
   }
   if (action.kind === 'consumer') return said('skipped', l10n.t('The block has no expectation.'));

@@ -6,6 +6,7 @@
 
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
+import { pollUntil } from '../../base/retry.ts';
 import { type Words, wordsFor } from '../../base/words.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
@@ -34,8 +35,6 @@ import { type Handle, TreePane } from './treePane.ts';
 const nothingKnown = { of: undefined, known: undefined };
 const viewId = 'eddy.explorer';
 const groupsViewId = 'eddy.groups';
-const revealAttempts = 5;
-const revealDelay = 200;
 const internalKey = 'eddy.explorer.showInternal';
 const filterKey = 'eddy.explorer.isFiltered';
 const sortKey = 'eddy.explorer.sort';
@@ -52,6 +51,7 @@ export class Explorer implements vscode.Disposable {
   readonly #words: Words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
   readonly #clusterPane = new TreePane(viewId);
   readonly #groupPane = new TreePane(groupsViewId);
+  readonly #disposed = new AbortController();
   readonly #disposables = new DisposableStore();
   /** While one of the views is visible. */
   #watching: Disposable | undefined;
@@ -178,6 +178,7 @@ export class Explorer implements vscode.Disposable {
   }
 
   dispose(): void {
+    this.#disposed.abort();
     this.#watching?.dispose();
     this.#disposables.dispose();
   }
@@ -222,12 +223,10 @@ export class Explorer implements vscode.Disposable {
     void this.registry.look(reading.offsets.find(({ topic }) => topic === schemasTopic)?.high);
   }
 
-  /** The view takes a moment to know a topic; when it never does, nothing is lost. */
+  /** A new topic takes a moment to appear in the view. If it does not appear, it is not revealed. */
   async #revealTopic(topic: string): Promise<void> {
-    for (let attempt = 0; attempt < revealAttempts; attempt++) {
-      if (await this.#clusterPane.reveal(`topic ${topic}`)) return;
-      await new Promise((resolve) => setTimeout(resolve, revealDelay));
-    }
+    const options = { maxAttempts: 5, delayMs: 200, signal: this.#disposed.signal };
+    await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`), options);
   }
 
   #watch(): void {

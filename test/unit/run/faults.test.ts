@@ -16,7 +16,7 @@ describe('the faults of a run', () => {
       },
     };
     const faults = new Faults(brokers, {} as ClusterService);
-    await faults.apply({ verb: 'isolate', broker: 1 });
+    await faults.apply({ verb: 'isolate', broker: 1 }, new AbortController().signal);
     await faults.undo();
     assert.deepEqual(requests.slice(1), [{ type: 'slowNode', nodeId: 1, delayMs: 50 }]);
   });
