@@ -35,7 +35,11 @@ const builtCluster = { EDDY_CLUSTER: process.env.EDDY_CLUSTER ?? 'dist' };
 /** Jobs that keep a core busy. They run two at a time, the longest first. */
 const computingJobs: readonly Job[] = [
   mochaJob('simulation', ['test/simulation/**/*.test.ts']),
-  mochaJob('unit', ['test/unit/**/*.test.ts', '--ignore', 'test/unit/{broker,client,host}/**']),
+  mochaJob('unit', [
+    'test/unit/**/*.test.ts',
+    '--ignore',
+    'test/unit/{broker,client,clusters,host,server}/**',
+  ]),
   mochaJob('unit', ['test/unit/broker/**/*.test.ts']),
   mochaJob('soak', ['test/simulation/{cluster,transactions,*Group}.test.ts'], { EDDY_SOAK: '1' }),
   scriptJob('types', 'check:types'),
@@ -47,6 +51,7 @@ const computingJobs: readonly Job[] = [
 /** Jobs that mostly wait for timeouts of the protocol. They all run at the same time, after the build. */
 const waitingJobs: readonly Job[] = [
   mochaJob('unit', ['test/unit/{client,host}/**/*.test.ts']),
+  mochaJob('unit', ['test/unit/{clusters,server}/**/*.test.ts']),
   mochaJob('conformance', ['test/conformance/*.test.ts'], builtCluster),
   mochaJob(
     'conformance',
@@ -111,7 +116,7 @@ async function runEndToEnd(): Promise<void> {
   try {
     prepareExtensions(extensions, packagedVsix);
     process.env.EDDY_TEST_EXTENSIONS = extensions;
-    const slowest = ['product', 'learn', 'windows', 'remote'].map((name) =>
+    const slowest = ['product', 'learn', 'windows', 'remote', 'schemas', 'panel'].map((name) =>
       join('test', 'e2e', `${name}.test.ts`),
     );
     const files = new Set([...slowest, ...globSync('test/e2e/*.test.ts', { cwd: root })]);
