@@ -15,6 +15,7 @@ import { type ConfigNode, settingsOf } from '../scan/text/configTree.ts';
 import { jsonTree } from '../scan/text/jsonTree.ts';
 import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
 import { normaliseKey } from '../scan/text/topicProperties.ts';
+import { sourceEnd } from '../scan/text/writtenText.ts';
 import { yamlTrees } from '../scan/text/yamlTree.ts';
 import type { PlacedName } from './placedName.ts';
 
@@ -166,12 +167,7 @@ export function topicSettingsIn(
     .flatMap(({ name, start, end }) => {
       while ((settings[index + 1]?.text.start ?? Number.POSITIVE_INFINITY) <= start) index += 1;
       const setting = settings[index];
-      if (
-        setting === undefined ||
-        start < setting.text.start ||
-        end > setting.text.start + setting.text.value.length
-      )
-        return [];
+      if (setting === undefined || start < setting.text.start || end > sourceEnd(setting.text)) return [];
       return [{ key: setting.path.join('.'), name, path, line: lines.lineAt(start) }];
     });
 }

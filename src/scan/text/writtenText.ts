@@ -2,6 +2,7 @@
  * Texts that are not written as they read, with escapes or over several lines; and from what is found in them
  * back to the source.
  */
+import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Occurrence } from '../recogniser.ts';
 import type { ConfigText, Line } from './configTree.ts';
 import { namesIn } from './names.ts';
@@ -50,25 +51,20 @@ export function namesInText(text: ConfigText, separator?: RegExp): readonly Occu
 }
 
 /** The occurrences within a text's value, by the offsets of the source. */
-export function inSource({ lines, start }: ConfigText, names: readonly Occurrence[]): readonly Occurrence[] {
-  const toSource = (offset: number): number => {
-    const line = lines === undefined ? undefined : lineAt(lines, offset);
-    return offset + (line === undefined ? start : line.source - line.from);
-  };
-  return names.map((name) => ({ ...name, start: toSource(name.start), end: toSource(name.end - 1) + 1 }));
+export function inSource(text: ConfigText, names: readonly Occurrence[]): readonly Occurrence[] {
+  return names.map((name) => ({
+    ...name,
+    start: sourceOffset(text, name.start),
+    end: sourceOffset(text, name.end - 1) + 1,
+  }));
 }
 
-/**
- * The last line that begins at the offset or before; halved, since a file in a file may have thousands of
- * lines and names.
- */
-function lineAt(lines: readonly Line[], offset: number): Line | undefined {
-  let low = 0;
-  let high = lines.length;
-  while (high - low > 1) {
-    const middle = (low + high) >>> 1;
-    if ((lines[middle]?.from ?? 0) <= offset) low = middle;
-    else high = middle;
-  }
-  return lines[low];
+/** The offset in the source at which the value ends. Escapes and line breaks make it longer there. */
+export function sourceEnd(text: ConfigText): number {
+  return sourceOffset(text, text.value.length - 1) + 1;
+}
+
+function sourceOffset({ lines = [], start }: ConfigText, offset: number): number {
+  const line = lines[partitionPoint(lines, ({ from }) => from <= offset) - 1] ?? lines[0];
+  return offset + (line === undefined ? start : line.source - line.from);
 }
