@@ -1,9 +1,10 @@
-/** Lists the partitions that are on their way to other brokers, and calls off those that are chosen. */
+/** Lists the partitions that are being moved to other brokers, and cancels the selected moves. */
 
 import * as vscode from 'vscode';
 import type { Words } from '../../base/words.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
 import { list } from '../../sidebar/labels.ts';
+import { readOnlyReason } from '../commands/mayWrite.ts';
 import type { TargetOf } from '../commands/targets.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
@@ -14,10 +15,10 @@ export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   if (failures[0] !== undefined) throw failures[0].error;
 }
 
-/** The move of the clicked partition comes first, and is preselected. */
+/** The move of the clicked partition comes first, and is preselected. A read-only cluster only lists them. */
 async function choose(
   moves: readonly PartitionMove[],
-  { topic, partition, words }: TargetOf<'cluster'>,
+  { service, topic, partition, words }: TargetOf<'cluster'>,
 ): Promise<readonly PartitionMove[]> {
   if (moves.length === 0) {
     void vscode.window.showInformationMessage(words.t('No partition is being moved.'));
@@ -31,6 +32,11 @@ async function choose(
   }));
   items.sort((a, b) => Number(b.picked) - Number(a.picked));
   const title = words.t('Partitions That Are Being Moved');
+  const { readOnly, name } = service.profile;
+  if (readOnly === true) {
+    await vscode.window.showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
+    return [];
+  }
   const placeHolder = words.t('Select the moves to cancel');
   const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
   return chosen?.map(({ move }) => move) ?? [];

@@ -9,6 +9,7 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { type Standing, standingOf } from '../../client/schemas/standing.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 import type { Clusters } from '../clusters/clusters.ts';
+import { runCommand } from '../commands/runCommand.ts';
 import { workspaceChoices } from '../common/schemaChoices.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { placeText } from '../schemas/findSchema.ts';
@@ -65,6 +66,8 @@ export async function registerFile(
     );
   } finally {
     parts.files.registryChanged();
+    // Not awaited: the caller clears a diagnostic when this command ends.
+    void runCommand('eddy.schemas.refresh');
   }
 }
 

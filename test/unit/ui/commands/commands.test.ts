@@ -91,7 +91,7 @@ describe('commands of the extension', () => {
     assert.deepEqual(user.messages, ['error: NETWORK: No broker is reachable.']);
   });
 
-  for (const name of ['addPartitions', 'deleteRecords', 'publishFile', 'cancelMoves']) {
+  for (const name of ['addPartitions', 'deleteRecords', 'publishFile']) {
     it(`rejects ${name} on a read-only cluster before any prompt`, async () => {
       selectCluster({}, true);
       await commands.executeCommand(`eddy.topic.${name}`);
@@ -99,6 +99,15 @@ describe('commands of the extension', () => {
       assert.deepEqual(user.messages, [readOnlyWarning]);
     });
   }
+
+  it('lists the moves of a read-only cluster, but does not cancel one', async () => {
+    selectCluster({}, true);
+    user.selects = 'orders · Partition 1';
+    await commands.executeCommand('eddy.topic.cancelMoves');
+    assert.equal(user.quickPicks[0]?.length, 3);
+    // The fake cluster cannot cancel a move, so an attempt would show an error.
+    assert.deepEqual(user.messages, []);
+  });
 
   it('lists the move of the clicked partition first, and selects it', async () => {
     selectCluster();
