@@ -14,8 +14,7 @@ async function nameOfFailure(action: Promise<unknown>): Promise<string> {
   return ((await failureOf(action)) as KafkaError).name;
 }
 
-describe("the client's admin", function () {
-  this.timeout(60_000);
+describe("the client's admin", () => {
   const clean = cleanUp();
 
   it('describes configs of topics with source, type, synonyms and documentation, and of unknown ones the error', async () => {

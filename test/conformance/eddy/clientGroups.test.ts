@@ -6,8 +6,7 @@ import { collect, openConsumer } from '../platformatic/clients.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, read } from './clients.ts';
 
-describe("the client's groups", function () {
-  this.timeout(60_000);
+describe("the client's groups", () => {
   const clean = cleanUp();
 
   it('sets offsets of a group from outside, forgets them, and deletes it', async () => {

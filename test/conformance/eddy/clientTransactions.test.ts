@@ -29,8 +29,7 @@ async function beginTransaction(clean: CleanUp, topic: string) {
   return { transactionalId, add };
 }
 
-describe("the client's transactions", function () {
-  this.timeout(60_000);
+describe("the client's transactions", () => {
   const clean = cleanUp();
 
   before(function () {

@@ -6,8 +6,7 @@ import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, failureOf, unique } from '../support.ts';
 import { bytes, newTopic, openClient, read, text } from './clients.ts';
 
-describe('cloning a topic', function () {
-  this.timeout(60_000);
+describe('cloning a topic', () => {
   const clean = cleanUp();
 
   function targetOf(client: ClusterService): { readonly service: ClusterService; readonly topic: string } {

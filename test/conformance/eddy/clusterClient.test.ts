@@ -11,8 +11,7 @@ async function nameOfFailure(action: Promise<unknown>): Promise<string> {
   return ((await failureOf(action)) as KafkaError).name;
 }
 
-describe("the product's client", function () {
-  this.timeout(60_000);
+describe("the product's client", () => {
   const clean = cleanUp();
 
   it('describes brokers, topics, leaders and replicas in order', async () => {

@@ -9,8 +9,7 @@ import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { bytes, newTopic, openClient } from './clients.ts';
 import { linesOf, type Outcome, run, start } from './terminal.ts';
 
-describe('the command line', function () {
-  this.timeout(120_000);
+describe('the command line', () => {
   const clean: CleanUp = cleanUp();
   let client: ClusterService;
   beforeEach(() => {

@@ -21,8 +21,7 @@ async function contentOf(client: ClusterService, topic: string): Promise<readonl
 
 const content = ({ partition, key, value, headers }: StoredRecord) => ({ partition, key, value, headers });
 
-describe('Dead letters', function () {
-  this.timeout(60_000);
+describe('Dead letters', () => {
   const clean = cleanUp();
 
   it('go back byte for byte, and create no topic', async () => {

@@ -29,8 +29,7 @@ const brokers = [1, 2, 3];
 const numbers = (from: number, to: number): readonly string[] =>
   Array.from({ length: to - from }, (_, index) => `${from + index}`);
 
-describe('when a broker is isolated', function () {
-  this.timeout(120_000);
+describe('when a broker is isolated', () => {
   const clean = cleanUp();
 
   before(function onlyOurs() {

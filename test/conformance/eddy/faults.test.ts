@@ -16,8 +16,7 @@ import {
 import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
 import { bytes, newTopic, openClient } from './clients.ts';
 
-describe('when requests of clients fail', function () {
-  this.timeout(60_000);
+describe('when requests of clients fail', () => {
   const clean = cleanUp();
   const onAll = async (fault: string): Promise<void> => {
     for (const [index] of bootstrapServers().entries()) await injectFault(index + 1, fault);

@@ -13,8 +13,7 @@ import { KeptCluster } from './keptCluster.ts';
 
 const good = 'shop.order.event.created.v1';
 
-describe('a cluster that enforces the naming convention', function () {
-  this.timeout(60_000);
+describe('a cluster that enforces the naming convention', () => {
   const clean = cleanUp();
 
   async function connect(): Promise<{ kafka: Kafka; admin: Admin; cluster: KeptCluster }> {

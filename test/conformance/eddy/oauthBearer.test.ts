@@ -14,8 +14,7 @@ import { cleanUp, eventually } from '../support.ts';
 import { KeptCluster } from './keptCluster.ts';
 import { cli } from './terminal.ts';
 
-describe('a cluster that takes tokens', function () {
-  this.timeout(60_000);
+describe('a cluster that takes tokens', () => {
   const clean = cleanUp();
   const start = (...args: readonly string[]) =>
     KeptCluster.start(clean, '--brokers', '1', '--sasl', 'oauthbearer', ...args);

@@ -16,8 +16,7 @@ import { isSince } from '../cluster.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, profile } from './clients.ts';
 
-describe('practice consumers', function () {
-  this.timeout(90_000);
+describe('practice consumers', () => {
   const clean = cleanUp();
 
   function start(

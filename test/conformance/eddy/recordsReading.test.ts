@@ -38,8 +38,7 @@ async function read(
   return store.list.all;
 }
 
-describe('The Messages view', function () {
-  this.timeout(90_000);
+describe('The Messages view', () => {
   const clean = cleanUp();
 
   it('has the newest messages where one of fifty partitions has them all', async () => {

@@ -21,8 +21,7 @@ async function refuses(asked: Promise<unknown>): Promise<void> {
   );
 }
 
-describe('a cluster that looks at rights', function () {
-  this.timeout(60_000);
+describe('a cluster that looks at rights', () => {
   const clean = cleanUp();
 
   const users = Object.entries(passwords).flatMap(([name, password]) => ['--user', `${name}:${password}`]);

@@ -8,8 +8,7 @@ import { cleanUp, unique } from '../support.ts';
 import { bytes, newTopic, openClient } from './clients.ts';
 import { cli, outcomeOf, run, start } from './terminal.ts';
 
-describe('run', function () {
-  this.timeout(60_000);
+describe('run', () => {
   const clean = cleanUp();
   let folder: string;
 

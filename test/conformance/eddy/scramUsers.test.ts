@@ -14,8 +14,7 @@ import { KeptCluster } from './keptCluster.ts';
 
 const sha512 = 2;
 
-describe('a user with a password in the metadata', function () {
-  this.timeout(60_000);
+describe('a user with a password in the metadata', () => {
   const clean = cleanUp();
 
   async function administrator({ servers }: KeptCluster): Promise<RawConnection> {

@@ -15,8 +15,7 @@ import { cleanUp } from '../support.ts';
 import { KeptCluster } from './keptCluster.ts';
 import { run } from './terminal.ts';
 
-describe('a cluster with TLS and logins', function () {
-  this.timeout(60_000);
+describe('a cluster with TLS and logins', () => {
   const clean = cleanUp();
   let directory: string;
   let [cert, other] = ['', ''];

@@ -11,8 +11,7 @@ import { isSince } from '../cluster.ts';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
 import { newTopic, openClient, profile } from './clients.ts';
 
-describe('the start offsets of a share group', function () {
-  this.timeout(60_000);
+describe('the start offsets of a share group', () => {
   const clean = cleanUp();
 
   it('are set and removed while it has no members', async function () {

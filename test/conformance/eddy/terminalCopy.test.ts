@@ -67,8 +67,7 @@ function by(group: 'partition' | 'key', messages: readonly Stored[]): ReadonlyMa
   return groups;
 }
 
-describe('a copy in the terminal', function () {
-  this.timeout(120_000);
+describe('a copy in the terminal', () => {
   const clean = cleanUp();
 
   it('has each message in its partition with --keep-partition: bytes, headers, time and order', async () => {

@@ -8,8 +8,7 @@ import { cleanUp } from '../support.ts';
 import { newTopic, openClient } from './clients.ts';
 import { linesOf, run } from './terminal.ts';
 
-describe('decoding in the terminal', function () {
-  this.timeout(60_000);
+describe('decoding in the terminal', () => {
   const clean = cleanUp();
   let folder: string;
 

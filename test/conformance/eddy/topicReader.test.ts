@@ -46,8 +46,7 @@ function offsetsOf(records: readonly StoredRecord[], partition: number): readonl
   return records.filter((record) => record.partition === partition).map(({ offset }) => offset);
 }
 
-describe("the client's reader of ranges", function () {
-  this.timeout(60_000);
+describe("the client's reader of ranges", () => {
   const clean = cleanUp();
 
   async function filled(client: ClusterService, partitions: number, count: number): Promise<string> {

@@ -7,8 +7,7 @@ import { connectAdmin, createTopic } from './clients.ts';
 
 const topicResource = 2;
 
-describe('KafkaJS admin: topics', function () {
-  this.timeout(30_000);
+describe('KafkaJS admin: topics', () => {
   const clean = cleanUp();
 
   it('a created topic has the partitions, replicas and leaders that were asked for', async () => {
@@ -130,8 +129,7 @@ describe('KafkaJS admin: topics', function () {
   });
 });
 
-describe('KafkaJS admin: cluster and configurations', function () {
-  this.timeout(30_000);
+describe('KafkaJS admin: cluster and configurations', () => {
   const clean = cleanUp();
 
   it('the cluster is described with every broker at its own port, and a controller', async () => {

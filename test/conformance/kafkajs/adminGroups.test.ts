@@ -4,8 +4,7 @@ import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.t
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic } from './clients.ts';
 import { stableGroup } from './groups.ts';
 
-describe('KafkaJS admin: groups', function () {
-  this.timeout(60_000);
+describe('KafkaJS admin: groups', () => {
   const clean = cleanUp();
 
   it('a live group is listed and described, cannot be deleted, and can once it is empty', async () => {
@@ -80,8 +79,7 @@ describe('KafkaJS admin: groups', function () {
   });
 });
 
-describe('KafkaJS admin: offsets of a topic', function () {
-  this.timeout(30_000);
+describe('KafkaJS admin: offsets of a topic', () => {
   const clean = cleanUp();
 
   it('both ends of every partition', async () => {

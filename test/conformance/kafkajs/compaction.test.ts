@@ -25,8 +25,7 @@ import { connectAdmin, readAll } from './clients.ts';
 const patienceMs = 40_000;
 const hourMs = 3_600_000;
 
-describe('A compacted topic', function () {
-  this.timeout(90_000);
+describe('A compacted topic', () => {
   const clean = cleanUp();
 
   /** Each batch is a second newer than the one before, which closes the segment. */

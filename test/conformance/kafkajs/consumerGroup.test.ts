@@ -8,8 +8,7 @@ import { type CleanUp, cleanUp, errorNames, eventually, failureOf, unique } from
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic, texts } from './clients.ts';
 import { owned, shares, stableGroup, trackAssignment } from './groups.ts';
 
-describe('KafkaJS consumer group', function () {
-  this.timeout(90_000);
+describe('KafkaJS consumer group', () => {
   const clean = cleanUp();
 
   for (const [members, expected] of [
@@ -113,8 +112,7 @@ describe('KafkaJS consumer group', function () {
   });
 });
 
-describe('KafkaJS commits', function () {
-  this.timeout(90_000);
+describe('KafkaJS commits', () => {
   const clean = cleanUp();
 
   it('manual commits move the group exactly there, with their metadata', async () => {

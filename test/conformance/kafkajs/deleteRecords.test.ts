@@ -4,8 +4,7 @@ import type { KafkaJSDeleteTopicRecordsErrorTopic } from 'kafkajs';
 import { cleanUp, errorNames, failureOf } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
-describe('KafkaJS admin: records', function () {
-  this.timeout(60_000);
+describe('KafkaJS admin: records', () => {
   const clean = cleanUp();
 
   async function topicWithRecords() {

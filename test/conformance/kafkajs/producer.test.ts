@@ -8,8 +8,7 @@ import { connectAdmin, connectProducer, createTopic, readAll, texts } from './cl
 /** Kafka's default `message.max.bytes`: the largest batch a broker takes. */
 const maxBatchBytes = 1_048_588;
 
-describe('KafkaJS producer', function () {
-  this.timeout(60_000);
+describe('KafkaJS producer', () => {
   const clean = cleanUp();
 
   for (const acks of [-1, 1]) {

@@ -7,8 +7,7 @@ import type { Producer } from 'kafkajs';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
-describe('KafkaJS transactions', function () {
-  this.timeout(60_000);
+describe('KafkaJS transactions', () => {
   const clean = cleanUp();
 
   const connect = (transactionalId: string): Promise<Producer> =>

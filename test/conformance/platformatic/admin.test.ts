@@ -12,8 +12,7 @@ import { bytes, collect, createTopic, openAdmin, openConsumer, openProducer } fr
 type Resources = Parameters<Admin['incrementalAlterConfigs']>[0]['resources'];
 type Changes = Resources[number]['configs'];
 
-describe('@platformatic/kafka admin', function () {
-  this.timeout(60_000);
+describe('@platformatic/kafka admin', () => {
   const clean = cleanUp();
 
   it('creates, lists and deletes a topic, with a new id each time', async () => {
@@ -131,8 +130,7 @@ describe('@platformatic/kafka admin', function () {
   });
 });
 
-describe('@platformatic/kafka admin: groups', function () {
-  this.timeout(60_000);
+describe('@platformatic/kafka admin: groups', () => {
   const clean = cleanUp();
 
   it('finds coordinators among the brokers', async () => {

@@ -4,8 +4,7 @@ import { type Admin, type Group, ProduceAcks } from '@platformatic/kafka';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, collect, createTopic, openAdmin, openConsumer, openProducer, texts } from './clients.ts';
 
-describe('@platformatic/kafka consumer group', function () {
-  this.timeout(90_000);
+describe('@platformatic/kafka consumer group', () => {
   const clean = cleanUp();
 
   for (const [members, expected] of [
@@ -116,8 +115,7 @@ describe('@platformatic/kafka consumer group', function () {
   });
 });
 
-describe('@platformatic/kafka static member', function () {
-  this.timeout(60_000);
+describe('@platformatic/kafka static member', () => {
   const clean = cleanUp();
 
   it('is known by its instance id', async () => {

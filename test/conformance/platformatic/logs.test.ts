@@ -3,8 +3,7 @@ import assert from 'node:assert/strict';
 import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
 import { bytes, createTopic, openAdmin, openProducer, readAll, texts } from './clients.ts';
 
-describe('@platformatic/kafka admin: logs', function () {
-  this.timeout(60_000);
+describe('@platformatic/kafka admin: logs', () => {
   const clean = cleanUp();
 
   async function topicWithRecords(): Promise<string> {

@@ -7,8 +7,7 @@ import { bytes, createTopic, openAdmin, openProducer, readAll, texts } from './c
 
 const maxBatchBytes = 1_048_588;
 
-describe('@platformatic/kafka producer', function () {
-  this.timeout(60_000);
+describe('@platformatic/kafka producer', () => {
   const clean = cleanUp();
 
   for (const acks of [ProduceAcks.ALL, ProduceAcks.LEADER]) {

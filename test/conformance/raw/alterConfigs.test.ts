@@ -26,8 +26,7 @@ const done = [0, null];
 const [INVALID_CONFIG, INVALID_REQUEST, UNKNOWN_TOPIC] = [40, 42, 3];
 const [fromTopic, fromBroker, fromAllBrokers, byDefault] = [1, 2, 3, 5];
 
-describe('altering the configs of a topic', function () {
-  this.timeout(30_000);
+describe('altering the configs of a topic', () => {
   const clean = cleanUp();
 
   it('a value is set, shown with what it hides, and taken back', async () => {
@@ -204,8 +203,7 @@ describe('altering the configs of a topic', function () {
   }
 });
 
-describe('altering the configs of brokers', function () {
-  this.timeout(30_000);
+describe('altering the configs of brokers', () => {
   const clean = cleanUp();
   const [all, first]: [Resource, Resource] = [
     [brokerResource, ''],

@@ -17,8 +17,7 @@ const header = { correlationId: 1, clientId: 'bad' };
 /** Kafka's `socket.request.max.bytes`. */
 const maxRequestBytes = 104_857_600;
 
-describe('bad input', function () {
-  this.timeout(60_000);
+describe('bad input', () => {
   const clean = cleanUp();
   let log: readonly string[];
 
@@ -95,8 +94,7 @@ describe('bad input', function () {
   });
 });
 
-describe('connections that do nothing', function () {
-  this.timeout(60_000);
+describe('connections that do nothing', () => {
   const clean = cleanUp();
 
   it('begun frames that never end', async () => {

@@ -14,8 +14,7 @@ import { connectRaw, software } from './connection.ts';
 const [INVALID_REQUEST, THROTTLING_QUOTA_EXCEEDED, UNKNOWN_SUBSCRIPTION_ID] = [42, 89, 117];
 const metricsResource = 16;
 
-describe('metrics of clients', function () {
-  this.timeout(30_000);
+describe('metrics of clients', () => {
   const clean = cleanUp();
 
   it('are asked for by the subscriptions that match the client', async () => {

@@ -11,8 +11,7 @@ import { batchOf, connectLeader, createRawTopic, produce, type RawTopic } from '
 const earliest = -2;
 const [MESSAGE_TOO_LARGE, INVALID_TIMESTAMP, INVALID_RECORD] = [10, 32, 87];
 
-describe('altered configs take effect', function () {
-  this.timeout(30_000);
+describe('altered configs take effect', () => {
   const clean = cleanUp();
 
   it('max.message.bytes, set and taken back', async () => {

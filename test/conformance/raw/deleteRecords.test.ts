@@ -17,8 +17,7 @@ import {
 
 const highWatermark = -1;
 
-describe('DeleteRecords', function () {
-  this.timeout(30_000);
+describe('DeleteRecords', () => {
   const clean = cleanUp();
 
   async function topicWithRecords(configs: Readonly<Record<string, string>> = {}) {

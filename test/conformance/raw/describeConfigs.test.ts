@@ -25,8 +25,7 @@ const ofBroker = Object.entries(kafka.broker);
 const types = ['UNKNOWN', 'BOOLEAN', 'STRING', 'INT', 'SHORT', 'LONG', 'DOUBLE', 'LIST', 'CLASS', 'PASSWORD'];
 const byDefault = 5;
 
-describe('the configs there are', function () {
-  this.timeout(30_000);
+describe('the configs there are', () => {
   const clean = cleanUp();
 
   it('a topic has those of Kafka 4.4, each with its type and default, and may set every one', async () => {

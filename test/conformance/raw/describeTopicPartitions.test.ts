@@ -13,8 +13,7 @@ interface Page {
   readonly from?: { readonly topicName: string; readonly partitionIndex: number };
 }
 
-describe('every version: DescribeTopicPartitions', function () {
-  this.timeout(30_000);
+describe('every version: DescribeTopicPartitions', () => {
   const clean = cleanUp();
 
   it('DescribeTopicPartitions v0', async () => {

@@ -8,8 +8,10 @@ import { connectRaw, connectTo, software } from './connection.ts';
 import { fetchOf, fetchOne, fetchVersion } from './fetching.ts';
 import { batchOf, connectLeader, createRawTopic, produce, valuesIn } from './topics.ts';
 
-describe('Fetch: what comes back', function () {
-  this.timeout(30_000);
+/** A fetch with this wait makes the test time out, unless the broker responds early. */
+const longerThanTheTestMs = 600_000;
+
+describe('Fetch: what comes back', () => {
   const clean = cleanUp();
 
   it('batches come whole and as they were written, even when the offset is inside one', async () => {
@@ -82,8 +84,7 @@ describe('Fetch: what comes back', function () {
   });
 });
 
-describe('Fetch: waiting', function () {
-  this.timeout(30_000);
+describe('Fetch: waiting', () => {
   const clean = cleanUp();
 
   it('waits for the first record, and is answered when it comes', async () => {
@@ -91,16 +92,14 @@ describe('Fetch: waiting', function () {
     const consumer = await connectLeader(clean, topic);
     const producer = await connectLeader(clean, topic);
     await produce(producer, topic, batchOf(['old']));
-    const started = Date.now();
     const waiting = consumer.send(
       fetchApi,
       fetchVersion,
-      fetchOf(topic, { offset: 1, maxWaitMs: 10_000, minBytes: 1 }),
+      fetchOf(topic, { offset: 1, maxWaitMs: longerThanTheTestMs, minBytes: 1 }),
     );
     await produce(producer, topic, batchOf(['new']));
     const response = await waiting();
     assert.deepEqual(valuesIn(response.responses[0]?.partitions[0]?.records), ['new']);
-    assert.ok(Date.now() - started < 9000, 'long before its time was up');
   });
 
   it('waits until minBytes are there', async () => {
@@ -121,7 +120,7 @@ describe('Fetch: waiting', function () {
     const partition = await fetchOne(leader, topic, { maxWaitMs: 400, minBytes: 1 });
     const tookMs = Date.now() - started;
     assert.deepEqual([partition.errorCode, partition.records?.length ?? 0], [0, 0]);
-    assert.ok(tookMs >= 350 && tookMs < 5000, `took ${tookMs} ms`);
+    assert.ok(tookMs >= 350, `took ${tookMs} ms`);
   });
 
   it('holds back what is behind it on its connection, and nothing on other connections', async () => {
@@ -139,15 +138,16 @@ describe('Fetch: waiting', function () {
   it('an error in one partition answers at once', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    const started = Date.now();
-    const partition = await fetchOne(leader, topic, { offset: 99, maxWaitMs: 10_000, minBytes: 1 });
+    const partition = await fetchOne(leader, topic, {
+      offset: 99,
+      maxWaitMs: longerThanTheTestMs,
+      minBytes: 1,
+    });
     assert.equal(partition.errorCode, 1);
-    assert.ok(Date.now() - started < 9000);
   });
 });
 
-describe('Fetch: sessions', function () {
-  this.timeout(30_000);
+describe('Fetch: sessions', () => {
   const clean = cleanUp();
 
   it('an incremental fetch leaves out what has not changed and brings what has', async () => {

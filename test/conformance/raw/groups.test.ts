@@ -8,8 +8,7 @@ import { cleanUp, eventually, unique } from '../support.ts';
 import { RawMember, stableMember } from './members.ts';
 import { createRawTopic } from './topics.ts';
 
-describe('classic group: rebalances', function () {
-  this.timeout(60_000);
+describe('classic group: rebalances', () => {
   const clean = cleanUp();
 
   it('a second member makes a new generation; the leader gets everyone, followers wait for its assignment', async () => {
@@ -102,8 +101,7 @@ describe('classic group: rebalances', function () {
   });
 });
 
-describe('classic group: refusals', function () {
-  this.timeout(60_000);
+describe('classic group: refusals', () => {
   const clean = cleanUp();
 
   it('what a member says of another generation, or as a stranger', async () => {
@@ -180,8 +178,7 @@ describe('classic group: refusals', function () {
   });
 });
 
-describe('classic group: static members (KIP-345)', function () {
-  this.timeout(60_000);
+describe('classic group: static members (KIP-345)', () => {
   const clean = cleanUp();
 
   it('a new process takes over the instance and its assignment without a rebalance', async () => {

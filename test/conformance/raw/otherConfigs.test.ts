@@ -49,8 +49,7 @@ const ofEveryGroup = {
   'streams.session.timeout.ms': '45000',
 };
 
-describe('configs of groups, client metrics and loggers', function () {
-  this.timeout(30_000);
+describe('configs of groups, client metrics and loggers', () => {
   const clean = cleanUp();
 
   it('a group has those of Kafka 4.4, also before there is such a group', async () => {

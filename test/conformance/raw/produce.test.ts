@@ -9,8 +9,7 @@ import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { fetchAll } from './fetching.ts';
 import { batchOf, connectLeader, createRawTopic, produce, type RawTopic, valuesIn } from './topics.ts';
 
-describe('Produce: acks', function () {
-  this.timeout(30_000);
+describe('Produce: acks', () => {
   const clean = cleanUp();
 
   it('acks=0 has no response: the next one on the connection belongs to the next request', async () => {
@@ -52,8 +51,7 @@ describe('Produce: acks', function () {
   });
 });
 
-describe('Produce: whom and what', function () {
-  this.timeout(30_000);
+describe('Produce: whom and what', () => {
   const clean = cleanUp();
 
   it('zstd needs version 7: before it, UNSUPPORTED_COMPRESSION_TYPE', async () => {
@@ -145,8 +143,7 @@ describe('Produce: whom and what', function () {
   }
 });
 
-describe('Produce: idempotence', function () {
-  this.timeout(30_000);
+describe('Produce: idempotence', () => {
   const clean = cleanUp();
 
   it('the same batch again gets the offset it already has, for the last five batches', async () => {

@@ -19,8 +19,7 @@ const quotaExceeded = 89;
 /** What every connection of these tests calls itself. */
 const thisClient = ['client-id', 'conformance'] as const;
 
-describe('quotas', function () {
-  this.timeout(60_000);
+describe('quotas', () => {
   const clean = cleanUp();
 
   async function limit(entity: readonly [string, string], key: string, value: number): Promise<void> {

@@ -21,8 +21,7 @@ interface Elected {
 
 const latest = alterPartitionReassignmentsApi.maxVersion;
 
-describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitionReassignments', function () {
-  this.timeout(60_000);
+describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitionReassignments', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(electLeadersApi)) {

@@ -11,8 +11,7 @@ const [INVALID_REQUEST, INVALID_RECORD_STATE, SHARE_SESSION_NOT_FOUND, INVALID_S
   42, 121, 122, 123,
 ] as const;
 
-describe('share groups', function () {
-  this.timeout(60_000);
+describe('share groups', () => {
   const clean = cleanUp();
 
   /** Ten records in batches of two, and a group that begins with the first of them. */

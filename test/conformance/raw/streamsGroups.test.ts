@@ -14,8 +14,7 @@ import { StreamsMember, wordCount } from './streamsMember.ts';
 import { createRawTopic, describeTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-describe('streams groups: every version', function () {
-  this.timeout(60_000);
+describe('streams groups: every version', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(streamsGroupHeartbeatApi)) {
@@ -80,8 +79,7 @@ describe('streams groups: every version', function () {
   });
 });
 
-describe('streams groups: topics', function () {
-  this.timeout(60_000);
+describe('streams groups: topics', () => {
   const clean = cleanUp();
 
   it('the coordinator creates what lies between subtopologies, and what keeps their state', async () => {
@@ -131,8 +129,7 @@ describe('streams groups: topics', function () {
   });
 });
 
-describe('streams groups: tasks', function () {
-  this.timeout(60_000);
+describe('streams groups: tasks', () => {
   const clean = cleanUp();
 
   it('a task is given to nobody before its owner has returned it', async () => {
@@ -220,8 +217,7 @@ describe('streams groups: tasks', function () {
   });
 });
 
-describe('streams groups: beside others', function () {
-  this.timeout(60_000);
+describe('streams groups: beside others', () => {
   const clean = cleanUp();
 
   it('is listed by its kind, and deleted once it is empty', async () => {

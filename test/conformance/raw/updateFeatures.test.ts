@@ -16,8 +16,7 @@ const [UNSUPPORTED_VERSION, INVALID_UPDATE_VERSION] = [35, 95] as const;
 
 type Update = readonly [feature: string, level: number, upgradeType?: number];
 
-describe('every version: UpdateFeatures', function () {
-  this.timeout(30_000);
+describe('every version: UpdateFeatures', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(updateFeaturesApi)) {

@@ -15,8 +15,7 @@ import { versionsOf } from './versions.ts';
 const topicResource = 2;
 const brokerResource = 4;
 
-describe('every version: CreateTopics, DeleteTopics, CreatePartitions', function () {
-  this.timeout(30_000);
+describe('every version: CreateTopics, DeleteTopics, CreatePartitions', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(createTopicsApi)) {
@@ -115,8 +114,7 @@ describe('every version: CreateTopics, DeleteTopics, CreatePartitions', function
   }
 });
 
-describe('every version: DescribeConfigs and DescribeCluster', function () {
-  this.timeout(30_000);
+describe('every version: DescribeConfigs and DescribeCluster', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(describeConfigsApi)) {

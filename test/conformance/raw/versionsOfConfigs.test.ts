@@ -12,8 +12,7 @@ import { versionsOf } from './versions.ts';
 const fromTopic = 1;
 const UNSUPPORTED_VERSION = 35;
 
-describe('every version: AlterConfigs, IncrementalAlterConfigs, ListConfigResources', function () {
-  this.timeout(30_000);
+describe('every version: AlterConfigs, IncrementalAlterConfigs, ListConfigResources', () => {
   const clean = cleanUp();
 
   for (const api of [alterConfigsApi, incrementalAlterConfigsApi]) {

@@ -14,8 +14,7 @@ import { cleanUp, eventually, unique } from '../support.ts';
 import { connectCoordinator, createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-describe('every version: groups of the new protocol', function () {
-  this.timeout(30_000);
+describe('every version: groups of the new protocol', () => {
   const clean = cleanUp();
 
   async function join(version = 1) {

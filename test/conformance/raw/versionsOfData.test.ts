@@ -14,8 +14,7 @@ import { connectRaw } from './connection.ts';
 import { batchOf, connectLeader, createRawTopic, produce, recordTimestamp, valuesIn } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-describe('every version: Metadata', function () {
-  this.timeout(30_000);
+describe('every version: Metadata', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(metadataApi)) {
@@ -98,8 +97,7 @@ describe('every version: Metadata', function () {
   });
 });
 
-describe('every version: Produce, Fetch and ListOffsets', function () {
-  this.timeout(30_000);
+describe('every version: Produce, Fetch and ListOffsets', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(produceApi)) {
@@ -177,8 +175,7 @@ describe('every version: Produce, Fetch and ListOffsets', function () {
   }
 });
 
-describe('every version: InitProducerId', function () {
-  this.timeout(30_000);
+describe('every version: InitProducerId', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(initProducerIdApi)) {

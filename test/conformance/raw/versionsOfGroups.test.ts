@@ -34,8 +34,7 @@ const assignment = Buffer.concat([
   }),
 ]);
 
-describe('every version: JoinGroup, SyncGroup, Heartbeat, LeaveGroup', function () {
-  this.timeout(30_000);
+describe('every version: JoinGroup, SyncGroup, Heartbeat, LeaveGroup', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(joinGroupApi)) {
@@ -97,8 +96,7 @@ describe('every version: JoinGroup, SyncGroup, Heartbeat, LeaveGroup', function 
   }
 });
 
-describe('every version: OffsetCommit and OffsetFetch', function () {
-  this.timeout(30_000);
+describe('every version: OffsetCommit and OffsetFetch', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(offsetCommitApi)) {
@@ -162,8 +160,7 @@ describe('every version: OffsetCommit and OffsetFetch', function () {
   }
 });
 
-describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGroups', function () {
-  this.timeout(30_000);
+describe('every version: FindCoordinator, DescribeGroups, ListGroups, DeleteGroups', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(findCoordinatorApi)) {

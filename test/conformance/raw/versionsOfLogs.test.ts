@@ -14,8 +14,7 @@ import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { batchOf, connectLeader, createRawTopic, produce, type RawTopic, recordTimestamp } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', function () {
-  this.timeout(30_000);
+describe('every version: DeleteRecords, DescribeLogDirs, DescribeProducers', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(deleteRecordsApi)) {

@@ -26,8 +26,7 @@ const asked = [
   68, 69, 74, 75, 76, 77, 78, 79, 80, 81, 83, 84, 85, 86, 87, 88, 89, 90, 91, 92, 93, 94,
 ];
 
-describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, UnregisterBroker', function () {
-  this.timeout(30_000);
+describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, UnregisterBroker', () => {
   const clean = cleanUp();
 
   for (const version of versionsOf(offsetForLeaderEpochApi)) {

@@ -22,8 +22,7 @@ import { versionsOf } from './versions.ts';
 
 const securityDisabled = 54;
 
-describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, quotas', function () {
-  this.timeout(30_000);
+describe('every version: DescribeAcls, CreateAcls, DeleteAcls, users of SCRAM, quotas', () => {
   const clean = cleanUp();
 
   const every = {

@@ -32,8 +32,7 @@ const [UNKNOWN_MEMBER_ID, INVALID_REQUEST, NON_EMPTY_GROUP, GROUP_ID_NOT_FOUND, 
 ] as const;
 const [INCONSISTENT_GROUP_PROTOCOL, FENCED_MEMBER_EPOCH, FENCED_STATE_EPOCH] = [23, 110, 124] as const;
 
-describe('every version: share groups', function () {
-  this.timeout(60_000);
+describe('every version: share groups', () => {
   const clean = cleanUp();
 
   async function join() {

@@ -22,8 +22,7 @@ const lastOfClients = 3;
 
 const fencedIsNew = 'INVALID_PRODUCER_EPOCH, from v2 on PRODUCER_FENCED';
 
-describe('every version: transactions', function () {
-  this.timeout(30_000);
+describe('every version: transactions', () => {
   const clean = cleanUp();
 
   async function begin() {

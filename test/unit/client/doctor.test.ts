@@ -14,8 +14,7 @@ import {
 import { diagnose } from '../../../src/client/doctor.ts';
 import type { ClusterSecurity } from '../../../src/client/model.ts';
 
-describe('the connection doctor', function () {
-  this.timeout(30_000);
+describe('the connection doctor', () => {
   const servers: Server[] = [];
   let directory: string;
   let cert: string;

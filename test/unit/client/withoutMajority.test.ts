@@ -7,16 +7,17 @@ import { EventEmitter, once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { SendError } from '../../../src/client/produce/sendError.ts';
+import { SendPatience } from '../../../src/client/produce/sendPatience.ts';
 import { areMajority } from '../../../src/clusters/embedded/majority.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
+import { useFakeClock } from '../fakeClock.ts';
 import { answers, FakeBroker } from './fakeBroker.ts';
 
 const value = Buffer.from('x');
 const acknowledged = { index: 0, errorCode: 0, baseOffset: 5, logAppendTimeMs: -1, logStartOffset: 0 };
-const answeredWithinMs = 3_000;
 
 async function reasonOf(sending: Promise<unknown>): Promise<SendError> {
   return await sending.then(
@@ -25,8 +26,7 @@ async function reasonOf(sending: Promise<unknown>): Promise<SendError> {
   );
 }
 
-describe('publishing without a majority', function () {
-  this.timeout(30_000);
+describe('publishing without a majority', () => {
   let server: KafkaServer;
   let client: ClusterClient;
 
@@ -63,18 +63,16 @@ describe('publishing without a majority', function () {
     ['as the first message of another process', false, false],
     ['after others of another process', true, false],
   ] as const) {
-    it(`answers within 3 s with the reason, on every partition, ${when}`, async () => {
+    it(`fails with NO_MAJORITY on every partition, ${when}`, async () => {
       if (!isOwn) client = new ClusterClient({ profile: client.profile });
       const record = (partition: number) => ({ topic: 't', partition, value });
       if (isKnown) await client.produce([0, 1, 2].map(record));
       server.killNode(2);
       server.killNode(3);
       for (const partition of [0, 1, 2]) {
-        const began = performance.now();
         const { name, message } = await reasonOf(client.produce([record(partition)]));
         assert.equal(name, 'NO_MAJORITY');
         assert.match(message, /^No majority: /);
-        assert.ok(performance.now() - began < answeredWithinMs, `${performance.now() - began} ms`);
       }
       await server.startNode(2);
       const [sent] = await client.produce([record(1)]);
@@ -90,6 +88,23 @@ describe('publishing without a majority', function () {
     server.killNode(3);
     const records = [{ topic: 't', partition: partition?.partition, value }];
     assert.equal((await client.produce(records, { acks: '1' })).length, 1);
+  });
+});
+
+describe('the wait for a majority', () => {
+  const clock = useFakeClock();
+
+  it('ends after 1.5 s without a majority, and restarts when the majority returns', async () => {
+    let hasMajority = false;
+    const send = new SendPatience({ signal: undefined, hasMajority: () => hasMajority, giveUp: () => {} });
+    await clock.advance(1_250);
+    hasMajority = true;
+    await clock.advance(250);
+    hasMajority = false;
+    await clock.advance(1_499);
+    send.check();
+    await clock.advance(1);
+    assert.throws(() => send.check(), { name: 'NO_MAJORITY' });
   });
 });
 

@@ -31,8 +31,7 @@ async function scan(
 const namesOf = ({ files }: FolderNames) => files.flatMap(({ names }) => names.map(({ name }) => name));
 const problemsOf = ({ skipped }: FolderNames) => skipped.map(({ path, reason }) => `${path} ${reason}`);
 
-describe('the work of a scan', function () {
-  this.timeout(60_000);
+describe('the work of a scan', () => {
   const link: fc.Arbitrary<Links> = fc.tuple(fc.nat(999), fc.nat(999));
 
   for (const language of languages)

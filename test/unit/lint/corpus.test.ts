@@ -12,8 +12,7 @@ import { installedGrammars } from './installedGrammars.ts';
 const leastRecall = 0.97;
 const leastPrecision = 0.99;
 
-describe('the corpus of the linter', function () {
-  this.timeout(60_000);
+describe('the corpus of the linter', () => {
   const corpus = projects(process.env.EDDY_CORPUS);
   for (const kind of new Set(corpus.map((project) => project.kind))) {
     it(kind, async () => {

@@ -57,9 +57,7 @@ class Till {
   static class Entry { Entry(String name) { new ProducerRecord<>(name, ""); } }
 }`;
 
-describe('the excerpt of a long file', function () {
-  this.timeout(60_000);
-
+describe('the excerpt of a long file', () => {
   it('lacks the code that cannot affect a topic name', () => {
     const context = { sinks: [], externalUses: [], modules: [] };
     const excerpt = recogniserOf('Till.java')?.language?.excerpt(till + padding, context);

@@ -17,9 +17,7 @@ async function assertPlaces(path: string, text: string): Promise<number> {
   return names.length;
 }
 
-describe('names in less common frameworks and languages', function () {
-  this.timeout(30_000);
-
+describe('names in less common frameworks and languages', () => {
   it('stand where a rename replaces them, with either end of line', async () => {
     for (const [path, text] of files)
       assert.equal(

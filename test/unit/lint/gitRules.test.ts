@@ -20,8 +20,7 @@ const env = {
   GIT_COMMITTER_EMAIL: 'a@localhost',
 };
 
-describe('the files that Git leaves', function () {
-  this.timeout(60_000);
+describe('the files that Git leaves', () => {
   const folder = new TestFolder();
   before(function () {
     if (spawnSync('git', ['--version']).status !== 0) this.skip();

@@ -123,8 +123,7 @@ export function wire(client: ClientKafka) {
   ],
 ];
 
-describe('directions of library calls', function () {
-  this.timeout(30_000);
+describe('directions of library calls', () => {
   for (const [title, path, text, arrows] of cases)
     it(title, async () => assert.deepEqual(await arrowsOf({ [path]: text }), arrows));
 });

@@ -10,8 +10,7 @@ const listened = 'tracing:net.server.listen:asyncEnd';
 const request = Buffer.from('0000000e0003000000000001000000000000', 'hex');
 
 describe('the first client of a cluster', () => {
-  it('finds the topics that the cluster starts with', async function () {
-    this.timeout(20_000);
+  it('finds the topics that the cluster starts with', async () => {
     const answers: Promise<unknown[]>[] = [];
     const ask = (event: unknown): void => {
       const { port } = (event as { server: Server }).server.address() as AddressInfo;

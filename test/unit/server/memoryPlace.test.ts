@@ -11,8 +11,7 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const nodeIds = [1, 2, 3];
 
-describe('MemoryPlace', function () {
-  this.timeout(60_000);
+describe('MemoryPlace', () => {
   const directory = temporaryDirectory();
   const file = (): string => join(directory(), 'memory', 'saved');
   let lines: string[] = [];

@@ -15,8 +15,7 @@ import { MemoryPlace } from '../../../src/server/memoryPlace.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
-describe('the embedded schema registry', function () {
-  this.timeout(60_000);
+describe('the embedded schema registry', () => {
   const opened: { close(): Promise<unknown> }[] = [];
   afterEach(async () => {
     for (const each of opened.splice(0).reverse()) await each.close();

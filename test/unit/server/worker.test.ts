@@ -8,8 +8,7 @@ import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const worker = join(import.meta.dirname, '..', '..', '..', 'src', 'server', 'worker.ts');
 
-describe('the thread of a cluster in memory', function () {
-  this.timeout(60_000);
+describe('the thread of a cluster in memory', () => {
   const directory = temporaryDirectory();
   const cluster = new EmbeddedCluster(
     () => openWorker(worker),

@@ -268,8 +268,7 @@ class World {
 }
 
 describe('a group, whatever happens to it', () => {
-  it('never gives a partition two owners in a generation, never goes back, and lets nobody wait for ever', function () {
-    this.timeout(60_000);
+  it('never gives a partition two owners in a generation, never goes back, and lets nobody wait for ever', () => {
     fc.assert(
       fc.property(actions, (steps) => {
         const world = new World();
