@@ -2,6 +2,7 @@
  * The host's end of the control channel: requests to the worker that holds the cluster, each answered once.
  * It knows no VS Code, and of the server only the types of `control.ts`.
  */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import type {
   ClusterEvent,
@@ -96,8 +97,17 @@ export class ControlChannel {
    * start.
    */
   async stop(save = false): Promise<void> {
-    const asked = this.request({ type: 'stop', save }, 'done').catch(() => undefined);
-    await Promise.race([asked, pause(stopTimeoutMs)]);
+    // If the worker has already ended, `ended` has reported that.
+    const stopped = this.request({ type: 'stop', save }, 'done').then(
+      () => undefined,
+      (error: unknown) => (error instanceof ControlError ? error.message : undefined),
+    );
+    const timedOut = sleep(stopTimeoutMs, `no response within ${stopTimeoutMs} ms`, { ref: false });
+    const reason = await Promise.race([stopped, timedOut]);
+    if (reason !== undefined) {
+      const message = `The cluster did not stop cleanly, so recent data may not be saved: ${reason}`;
+      this.#listener.logged(message, undefined);
+    }
     await this.terminate();
   }
 
@@ -142,10 +152,4 @@ export class ControlChannel {
     this.#waiting.clear();
     return true;
   }
-}
-
-function pause(milliseconds: number): Promise<void> {
-  return new Promise((resolve) => {
-    setTimeout(resolve, milliseconds).unref();
-  });
 }

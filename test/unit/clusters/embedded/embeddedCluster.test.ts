@@ -130,6 +130,18 @@ describe('embedded cluster', () => {
     assert.deepEqual(cluster.bootstrapServers, []);
   });
 
+  it('logs why the worker could not stop cleanly, and ends it anyway', async () => {
+    const { cluster, workers, lines } = setup((message) =>
+      message.type === 'stop'
+        ? { type: 'failed', id: message.id, code: 'STORAGE', reason: 'ENOSPC' }
+        : obedient(message),
+    );
+    await cluster.start(options);
+    await cluster.stop(true);
+    assert.deepEqual(lines, ['The cluster did not stop cleanly, so recent data may not be saved: ENOSPC']);
+    assert.equal(workers[0]?.terminated, true);
+  });
+
   it('names the port that is in use, and is stopped again', async () => {
     const { cluster, workers } = setup(({ id }) => ({
       type: 'failed',
