@@ -5,6 +5,7 @@
  * A text is a string, other bytes are `{"base64":"…"}`, null is null. What was decoded stands there as JSON,
  * with its bytes beside it.
  */
+import { isObject } from '../base/isObject.ts';
 import type { Side } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
 import { schemaFields } from './decoded.ts';
@@ -191,8 +192,4 @@ function checkText(text: string, name: string): void {
 
 export function isBase64(value: unknown): value is { readonly base64: string } {
   return isObject(value) && typeof value.base64 === 'string' && Object.keys(value).length === 1;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

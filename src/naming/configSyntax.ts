@@ -2,7 +2,9 @@
  * The keys of `.eddy/naming.json`, and what each may hold. `media/naming.schema.json` says the same to the
  * editor.
  */
+
 import { findNodeAtLocation, getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
+import { isObject } from '../base/isObject.ts';
 import { type Convention, defaultConvention } from './convention.ts';
 import { presets } from './presets.ts';
 import { type Sentence, sentence } from './sentence.ts';
@@ -180,8 +182,4 @@ function segments(value: unknown): Sentence | undefined {
     }
   }
   return undefined;
-}
-
-function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

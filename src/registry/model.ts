@@ -2,7 +2,9 @@
  * What the registry holds, and how it is read from JSON. Requests and the records of `_schemas` use the same
  * field names.
  */
+
 import { errorMessage } from '../base/errors.ts';
+import { isObject } from '../base/isObject.ts';
 import type { SchemaKind } from '../schema/schema.ts';
 import { Refusal } from './refusal.ts';
 
@@ -52,7 +54,7 @@ export function readFields(text: string): Fields {
   } catch (error) {
     throw new Refusal('badRequest', `The body is not valid JSON: ${errorMessage(error)}`);
   }
-  if (typeof parsed === 'object' && parsed !== null && !Array.isArray(parsed)) return parsed as Fields;
+  if (isObject(parsed)) return parsed;
   throw new Refusal('badRequest', 'The body must be a JSON object.');
 }
 

@@ -41,7 +41,7 @@ export interface Lens {
   readonly title: string;
   readonly tooltip: string;
   /** '' for a lens that only says something. */
-  readonly command: string;
+  readonly command: CommandId | '';
   readonly arguments: readonly unknown[];
 }
 

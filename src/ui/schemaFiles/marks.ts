@@ -1,6 +1,7 @@
 /** What the editor shows of a schema file: the links above it, and its problems. */
 import * as vscode from 'vscode';
 import type { Standing } from '../../client/schemas/standing.ts';
+import type { CommandId } from '../../commands/table.ts';
 import type { TextPlace } from '../../schema/schema.ts';
 import { placeText } from '../schemas/findSchema.ts';
 import type { FileFacts } from './schemaFiles.ts';
@@ -14,18 +15,22 @@ export function linksOf(
   isReadOnly: boolean,
 ): readonly vscode.Command[] {
   const { subjects, standings, failure, problems } = facts;
-  const link = (title: string, command: string, subject?: string) => ({
+  const link = (title: string, command: CommandId, subject?: string) => ({
     title,
-    command: `eddy.schemas.${command}`,
+    command,
     arguments: [uri, subject],
   });
   const register = (title: string, subject?: string) =>
-    isReadOnly ? [] : [link(title, 'registerFile', subject)];
+    isReadOnly ? [] : [link(title, 'eddy.schemas.registerFile', subject)];
   if (subjects.length === 0 && !uri.path.endsWith('.avsc')) return [];
   if (failure !== undefined) {
     return [
       {
-        ...link(vscode.l10n.t('Cannot compare with the schema registry. Retry'), 'checkFile', subjects[0]),
+        ...link(
+          vscode.l10n.t('Cannot compare with the schema registry. Retry'),
+          'eddy.schemas.checkFile',
+          subjects[0],
+        ),
         tooltip: failure,
       },
     ];
@@ -37,7 +42,7 @@ export function linksOf(
         problems.length > 0
           ? vscode.l10n.t('{0}, fix the errors to compare', subject)
           : vscode.l10n.t('{0}, save to compare', subject),
-        'checkFile',
+        'eddy.schemas.checkFile',
         subject,
       ),
     );
