@@ -220,12 +220,12 @@ export const commandTable = {
     menus: [menu('editor/title', kafkaFile, 'navigation@9'),
       toolbar('explorer', 'navigation@2', connected)] },
 
-  'eddy.kafkaFile.produce': { title: 'Publish Message at Cursor', target: 'block', writes: true,
-    refreshes: false, palette: kafkaEditor },
+  // The next three check read-only themselves, because a block can name its own cluster.
+  'eddy.kafkaFile.produce': { title: 'Publish Message at Cursor', target: 'block', palette: kafkaEditor },
   'eddy.kafkaFile.produceMany': { title: 'Publish Multiple Messages at Cursor…', target: 'block',
-    writes: true, refreshes: false, palette: kafkaEditor },
+    palette: kafkaEditor },
   'eddy.kafkaFile.startSchedule': { title: 'Start Scheduled Producer at Cursor', target: 'block',
-    writes: true, refreshes: false, palette: kafkaEditor },
+    palette: kafkaEditor },
   'eddy.kafkaFile.stopSchedule': { title: 'Stop Scheduled Producer at Cursor', target: 'block',
     palette: kafkaEditor },
   'eddy.kafkaFile.startConsumer': { title: 'Start Consumer at Cursor', target: 'block',

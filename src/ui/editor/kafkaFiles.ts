@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { type BlockReference, languageId } from '../common/blocks.ts';
+import { languageId } from '../common/blocks.ts';
 import { ConsumerOutputs } from './consumerOutput.ts';
 import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -61,7 +61,7 @@ export function registerKafkaFiles(
     ...variableCommands(environments),
     ...schemaChecks.commands,
     'eddy.kafkaFile.produce': (block, _reference, count) => producers.produce(block, countOf(count)),
-    'eddy.kafkaFile.produceMany': (block) => produceMany(producers, block),
+    'eddy.kafkaFile.produceMany': (block) => producers.produce(block, promptForCount),
     'eddy.kafkaFile.showMistake': (block) => producers.showMistake(block),
     'eddy.kafkaFile.startSchedule': (block) => producers.startSchedule(block),
     'eddy.kafkaFile.stopSchedule': (block) => producers.stopSchedule(block),
@@ -95,7 +95,7 @@ async function runBlock(
   }
 }
 
-async function produceMany(producers: Producers, reference: BlockReference): Promise<void> {
+async function promptForCount(): Promise<number | undefined> {
   const answer = await vscode.window.showInputBox({
     title: vscode.l10n.t('Publish messages'),
     prompt: vscode.l10n.t('Number of messages. Template values are generated for each message.'),
@@ -103,9 +103,7 @@ async function produceMany(producers: Producers, reference: BlockReference): Pro
     validateInput: (text) =>
       isCount(Number(text)) ? undefined : vscode.l10n.t('Enter a number from 1 to {0}.', mostRecordsAtOnce),
   });
-  if (answer !== undefined) {
-    await producers.produce(reference, countOf(Number(answer)));
-  }
+  return answer === undefined ? undefined : countOf(Number(answer));
 }
 
 function isCount(count: number): boolean {

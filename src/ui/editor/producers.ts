@@ -12,7 +12,8 @@ import { sentByMistake } from '../../kafkaFile/diagnose.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/record.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
-import { missingPartitions } from '../../run/preconditions.ts';
+import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
+import { insistsOnAnother, missingPartitions } from '../../run/preconditions.ts';
 import {
   type Published,
   type PublishFailure,
@@ -24,6 +25,7 @@ import {
 import { problemText } from '../../run/recordText.ts';
 import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
+import { mayWrite } from '../commands/mayWrite.ts';
 import { type BlockReference, idOf } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, showPlace } from '../common/openBlock.ts';
 import { counting, withLateProgress } from '../common/progress.ts';
@@ -92,12 +94,18 @@ export class Producers implements vscode.Disposable {
     return this.#states.get(idOf(reference)) ?? idleProducer;
   }
 
-  /** Publishes the block `count` times. Never rejects: failures are shown. */
-  async produce(reference: BlockReference, count: number): Promise<void> {
-    const ready = await this.#prepare(reference, () => void this.produce(reference, count));
-    if (ready === undefined || this.state(reference).sending) {
-      return;
-    }
+  /**
+   * Publishes the block several times. A function prompts for the number after the block has passed its
+   * checks. Never rejects: failures are shown.
+   */
+  async produce(
+    reference: BlockReference,
+    times: number | (() => Promise<number | undefined>),
+  ): Promise<void> {
+    const ready = await this.#prepare(reference, () => void this.produce(reference, times));
+    if (ready === undefined) return;
+    const count = typeof times === 'number' ? times : await times();
+    if (count === undefined || this.state(reference).sending) return;
     const topic = ready.plan.topic.text;
     this.#set(reference, { sending: true, last: undefined, place: undefined });
     try {
@@ -207,8 +215,13 @@ export class Producers implements vscode.Disposable {
       return undefined;
     }
     const connection = await this.#clusters.ensure();
-    const scope = connection && (await this.#environments.scope(found, connection.service.profile));
-    if (connection === undefined || scope === undefined) return undefined;
+    if (connection === undefined) return undefined;
+    const { profile } = connection.service;
+    // For a block of another cluster, `scope` reports that. Making this cluster writable would not help.
+    const isForThisCluster = !insistsOnAnother(clusterAt(found.file, found), profile, vscode.l10n);
+    if (isForThisCluster && !mayWrite({ profile })) return undefined;
+    const scope = await this.#environments.scope(found, profile);
+    if (scope === undefined) return undefined;
     const loading = prepareProducer(
       found.block,
       scope,

@@ -94,6 +94,7 @@ export const workspace = withStubs({
   workspaceFolders: undefined,
   textDocuments: [],
   findFiles: async () => [],
+  openTextDocument: async (): Promise<object> => stub,
   getConfiguration: () => withStubs({ get: (_key: string, fallback: unknown) => fallback }),
 });
 

@@ -15,6 +15,7 @@ import {
   stub,
   user,
   withStubs,
+  workspace,
 } from '../fakeVscode.ts';
 
 const { activate, deactivate } = await import('../../../../src/extension.ts');
@@ -34,6 +35,7 @@ function selectCluster(overrides: object = {}, readOnly = false): void {
     ...overrides,
   };
   mock.method(Clusters.prototype, 'ensure', async () => ({ service }));
+  mock.getter(Clusters.prototype, 'current', () => ({ service }));
 }
 
 describe('commands of the extension', () => {
@@ -97,6 +99,22 @@ describe('commands of the extension', () => {
       await commands.executeCommand(`eddy.topic.${name}`);
       assert.deepEqual(user.quickPicks, []);
       assert.deepEqual(user.messages, [readOnlyWarning]);
+    });
+  }
+
+  for (const [directive, message] of [
+    ['', readOnlyWarning],
+    [
+      '-- @cluster: local\n',
+      'error: This block is for cluster "local", but "staging" is selected. Switch to "local" to run it.',
+    ],
+  ] as const) {
+    it(`does not publish a block to a read-only cluster: ${message}`, async () => {
+      selectCluster({}, true);
+      const text = `${directive}PRODUCER order\ntopic: orders\n{}\n`;
+      mock.method(workspace, 'openTextDocument', async () => ({ version: 1, getText: () => text }));
+      await commands.executeCommand('eddy.kafkaFile.produce', { uri: 'a.kafka', key: 'producer order 1' });
+      assert.deepEqual(user.messages, [message]);
     });
   }
 
