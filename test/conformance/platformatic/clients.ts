@@ -45,7 +45,12 @@ export function openConsumer(clean: CleanUp, groupId: string, options: ReaderOpt
     maxWaitTime: 300,
   };
   const consumer: BytesConsumer = new Consumer({ ...base(), ...timing, groupId, ...options });
-  clean.defer(() => consumer.close(true));
+  clean.defer(() => {
+    // Closing aborts a JoinGroup that is in flight, for example because another member has just left. The
+    // client emits that as an error event, which would be an uncaught exception without a listener.
+    consumer.on('error', () => {});
+    return consumer.close(true);
+  });
   return consumer;
 }
 
