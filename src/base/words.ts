@@ -1,7 +1,7 @@
 /** A localizer that also formats numbers and times. */
 import type { Localizer } from './localizer.ts';
 
-export interface Words extends Localizer {
+export interface FormattingLocalizer extends Localizer {
   /** Formats a count with digit grouping. Not for offsets, which are identifiers. */
   count(value: number): string;
   /** Formats a timestamp as a time of day. */
@@ -9,11 +9,11 @@ export interface Words extends Localizer {
 }
 
 /** @param zone returns the time zone that the user has currently chosen */
-export function wordsFor(
+export function createFormattingLocalizer(
   l10n: Localizer,
   language: string,
   zone: () => Intl.DateTimeFormatOptions = () => ({}),
-): Words {
+): FormattingLocalizer {
   const format = new Intl.NumberFormat(language);
   return {
     t: (message, ...values) => l10n.t(message, ...values),

@@ -3,7 +3,7 @@
  * comes in. CSV and JSON are `auditExport.ts`'s matter.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { Audit, AuditedName } from './audit.ts';
 import type { Verdict } from './check.ts';
 import type { Finding, FindingCode } from './convention.ts';
@@ -26,7 +26,7 @@ const remarks: ReadonlySet<FindingCode> = new Set(['event-imperative', 'command-
 /** Said in sections of their own. */
 const ofNeighbours: ReadonlySet<FindingCode> = new Set(['near-duplicate', 'several-versions']);
 
-export function auditReport(audit: Audit, head: AuditHead, words: Words): string {
+export function auditReport(audit: Audit, head: AuditHead, words: FormattingLocalizer): string {
   const { collisions, versions, nearDuplicates, names } = audit;
   const ignored = names.filter(({ verdict }) => verdict === 'ignored').map(({ name }) => name);
   const sections = [
@@ -48,7 +48,11 @@ export function auditReport(audit: Audit, head: AuditHead, words: Words): string
   return sections.filter((text) => text !== '').join('\n');
 }
 
-function summary({ counts, names }: Audit, { cluster, time, template }: AuditHead, words: Words): string {
+function summary(
+  { counts, names }: Audit,
+  { cluster, time, template }: AuditHead,
+  words: FormattingLocalizer,
+): string {
   const rows: readonly (readonly [Verdict, string])[] = [
     ['illegal', words.t('Invalid in Kafka')],
     ['collision', words.t('Colliding')],
@@ -68,7 +72,7 @@ function summary({ counts, names }: Audit, { cluster, time, template }: AuditHea
   );
 }
 
-function findings(names: readonly AuditedName[], words: Words): string {
+function findings(names: readonly AuditedName[], words: FormattingLocalizer): string {
   const rows = names.flatMap(({ name, findings: said }) =>
     said
       .filter(({ code: about }) => !ofNeighbours.has(about))
@@ -101,7 +105,7 @@ function findings(names: readonly AuditedName[], words: Words): string {
   return section(words.t('Problems'), [...table([header, ...rows.slice(0, mostRows)]), ...more]);
 }
 
-function verdictText({ level, code: about }: Finding, words: Words): string {
+function verdictText({ level, code: about }: Finding, words: FormattingLocalizer): string {
   switch (level) {
     case 'illegal':
       return words.t('invalid');
@@ -116,7 +120,10 @@ function verdictText({ level, code: about }: Finding, words: Words): string {
  * The finding's sentence; what stands in quotes in it stands as code here. What most findings are is said
  * shorter: the name stands beside it, the convention above.
  */
-function sentenceOf({ code: about, sentence: { template, values } }: Finding, words: Words): string {
+function sentenceOf(
+  { code: about, sentence: { template, values } }: Finding,
+  words: FormattingLocalizer,
+): string {
   if (about === 'missing-segment') return words.t('missing {0}', values[1] ?? '');
   return words.t(template, ...values.map(code)).replace(/"(`+[^`]+`+)"/g, '$1');
 }
@@ -126,18 +133,18 @@ function section(title: string, lines: readonly string[], before: readonly strin
   return lines.length === 0 ? '' : [`## ${title}`, '', ...intro, ...lines, ''].join('\n');
 }
 
-function groups(all: readonly (readonly string[])[], words: Words): readonly string[] {
+function groups(all: readonly (readonly string[])[], words: FormattingLocalizer): readonly string[] {
   const shown = all.slice(0, mostRows).map((names) => `- ${names.map(code).join(' · ')}`);
   return [...shown, ...rest(all.length - shown.length, words).map((text) => `- ${text}`)];
 }
 
-function listed(names: readonly string[], words: Words): readonly string[] {
+function listed(names: readonly string[], words: FormattingLocalizer): readonly string[] {
   if (names.length === 0) return [];
   const shown = names.slice(0, mostListed);
   return [[...shown.map(code), ...rest(names.length - shown.length, words)].join(', ')];
 }
 
-function rest(count: number, words: Words): readonly string[] {
+function rest(count: number, words: FormattingLocalizer): readonly string[] {
   return count > 0 ? [words.t('and {0} more', words.count(count))] : [];
 }
 

@@ -1,7 +1,7 @@
 /** Rows of access rights, resource by resource: who may do what, and who may not. Pure. */
 
 import { addTo } from '../base/multimap.ts';
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { AclResource, AclRule } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
 import { joined, list } from './labels.ts';
@@ -14,13 +14,13 @@ import type { TreeNode } from './tree.ts';
  */
 export type KnownAcls = readonly AclResource[] | KafkaError | undefined;
 
-export function aclsNodes(known: KnownAcls, words: Words): readonly TreeNode[] {
+export function aclsNodes(known: KnownAcls, l10n: FormattingLocalizer): readonly TreeNode[] {
   if (known === undefined) return [];
-  const label = words.t('ACLs');
+  const label = l10n.t('ACLs');
   const refused = known instanceof KafkaError;
   const description = refused
-    ? words.t('cannot be read')
-    : words.count(known.reduce((sum, { rules }) => sum + rules.length, 0));
+    ? l10n.t('cannot be read')
+    : l10n.count(known.reduce((sum, { rules }) => sum + rules.length, 0));
   return [
     {
       id: 'acls',
@@ -28,7 +28,7 @@ export function aclsNodes(known: KnownAcls, words: Words): readonly TreeNode[] {
       view: {
         label,
         description,
-        tooltip: refused ? known.message : words.t('Access rights that the cluster checks, by resource.'),
+        tooltip: refused ? known.message : l10n.t('Access rights that the cluster checks, by resource.'),
         icon: 'shield',
         context: 'acls',
         collapsible: 'collapsed',
@@ -36,16 +36,16 @@ export function aclsNodes(known: KnownAcls, words: Words): readonly TreeNode[] {
       },
       children: refused
         ? [notice('acls', { label: known.message, icon: 'warning' })]
-        : known.map((resource) => resourceNode(resource, words)),
+        : known.map((resource) => resourceNode(resource, l10n)),
     },
   ];
 }
 
-function resourceNode(resource: AclResource, words: Words): TreeNode {
+function resourceNode(resource: AclResource, l10n: FormattingLocalizer): TreeNode {
   const { name, isPrefix, rules } = resource;
   const id = `acl ${resource.type} ${isPrefix} ${name}`;
   const label = isPrefix ? `${name}*` : name;
-  const { word, icon } = kindOf(resource, words);
+  const { word, icon } = kindOf(resource, l10n);
   // A user with five operations is one row.
   const holders = new Map<string, AclRule[]>();
   for (const rule of rules) {
@@ -63,16 +63,21 @@ function resourceNode(resource: AclResource, words: Words): TreeNode {
       collapsible: 'collapsed',
       spoken: joined([word, label]),
     },
-    children: [...holders].map(([key, own]) => holderNode(`${id} ${key}`, resource, own, words)),
+    children: [...holders].map(([key, own]) => holderNode(`${id} ${key}`, resource, own, l10n)),
   };
 }
 
-function holderNode(id: string, resource: AclResource, rules: readonly AclRule[], words: Words): TreeNode {
+function holderNode(
+  id: string,
+  resource: AclResource,
+  rules: readonly AclRule[],
+  l10n: FormattingLocalizer,
+): TreeNode {
   const [{ principal, host, isDenied }] = rules as readonly [AclRule, ...AclRule[]];
   const operations = list(rules.map(({ operation }) => operation));
   const described = [
-    isDenied ? words.t('denied: {0}', operations) : operations,
-    host === '*' ? undefined : words.t('from {0}', host),
+    isDenied ? l10n.t('denied: {0}', operations) : operations,
+    host === '*' ? undefined : l10n.t('from {0}', host),
   ];
   const { type, name, isPrefix } = resource;
   return {
@@ -90,14 +95,17 @@ function holderNode(id: string, resource: AclResource, rules: readonly AclRule[]
   };
 }
 
-function kindOf({ type }: AclResource, words: Words): { readonly word: string; readonly icon: string } {
+function kindOf(
+  { type }: AclResource,
+  l10n: FormattingLocalizer,
+): { readonly word: string; readonly icon: string } {
   switch (type) {
     case 'topic':
-      return { word: words.t('topic'), icon: 'layers' };
+      return { word: l10n.t('topic'), icon: 'layers' };
     case 'group':
-      return { word: words.t('consumer group'), icon: 'organization' };
+      return { word: l10n.t('consumer group'), icon: 'organization' };
     case 'cluster':
-      return { word: words.t('cluster'), icon: 'server-environment' };
+      return { word: l10n.t('cluster'), icon: 'server-environment' };
     default:
       // Kafka's own words, which whoever uses them knows.
       return { word: type, icon: 'key' };

@@ -1,16 +1,19 @@
 /** The rows of the tree that say what goes on. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
 import { activityIcon, activityWords } from './activityWords.ts';
 import { joined } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** Nothing while nothing goes on. */
-export function activityRows(running: readonly RunningActivity[], words: Words): readonly TreeNode[] {
+export function activityRows(
+  running: readonly RunningActivity[],
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
   if (running.length === 0) return [];
-  const label = words.t('Running');
-  const description = words.count(running.length);
+  const label = l10n.t('Running');
+  const description = l10n.count(running.length);
   return [
     {
       id: 'activities',
@@ -23,13 +26,13 @@ export function activityRows(running: readonly RunningActivity[], words: Words):
         collapsible: 'expanded',
         spoken: `${label}: ${description}`,
       },
-      children: running.map((one) => activityRow(one, words)),
+      children: running.map((one) => activityRow(one, l10n)),
     },
   ];
 }
 
-function activityRow({ id, activity }: RunningActivity, words: Words): TreeNode {
-  const { label, description } = activityWords(activity, words);
+function activityRow({ id, activity }: RunningActivity, l10n: FormattingLocalizer): TreeNode {
+  const { label, description } = activityWords(activity, l10n);
   const spoken = joined([label, description]);
   return {
     id: `activity ${id}`,

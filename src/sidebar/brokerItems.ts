@@ -1,6 +1,6 @@
 /** Rows of brokers: who runs, who is the controller, what each leads. Pure: data in, nodes out. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import { faultWords } from '../clusters/embedded/faultChoices.ts';
 import { brokerIds } from '../clusters/live/brokerIds.ts';
@@ -18,20 +18,20 @@ export function brokersNode(
   cluster: ClusterInfo,
   nodes: readonly NodeStatus[],
   configs: (owner: ConfigOwner) => KnownConfigs | undefined,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): TreeNode {
   const ids = brokerIds(cluster, nodes);
   const children = ids.map((id) => {
-    const node = brokerNode(id, cluster, nodes, words);
+    const node = brokerNode(id, cluster, nodes, l10n);
     const owner = brokerOwner(id);
     // Only a broker that runs can say what it goes by.
     return node.view.collapsible === 'none'
       ? node
-      : { ...node, children: [configsNode(owner, configs(owner), words)] };
+      : { ...node, children: [configsNode(owner, configs(owner), l10n)] };
   });
   const alive = cluster.brokers.filter(({ unreachable }) => unreachable !== true).length;
-  const description = alive === ids.length ? words.count(alive) : words.t('{0} of {1}', alive, ids.length);
-  const label = words.t('Brokers');
+  const description = alive === ids.length ? l10n.count(alive) : l10n.t('{0} of {1}', alive, ids.length);
+  const label = l10n.t('Brokers');
   return {
     id: 'brokers',
     target: {},
@@ -47,7 +47,12 @@ export function brokersNode(
   };
 }
 
-function brokerNode(id: number, cluster: ClusterInfo, nodes: readonly NodeStatus[], words: Words): TreeNode {
+function brokerNode(
+  id: number,
+  cluster: ClusterInfo,
+  nodes: readonly NodeStatus[],
+  l10n: FormattingLocalizer,
+): TreeNode {
   const listed = cluster.brokers.find((broker) => broker.id === id);
   const own = nodes.find((node) => node.nodeId === id);
   const ownAddress = own === undefined ? '' : `127.0.0.1:${own.port}`;
@@ -62,13 +67,11 @@ function brokerNode(id: number, cluster: ClusterInfo, nodes: readonly NodeStatus
     id,
     address,
     isController,
-    drill: drillView(drill, faults, words),
+    drill: drillView(drill, faults, l10n),
     isCutOff: drill !== undefined,
   };
   const view =
-    state === 'running'
-      ? runningView(row, cluster, listed === undefined, words)
-      : downView(row, state, words);
+    state === 'running' ? runningView(row, cluster, listed === undefined, l10n) : downView(row, state, l10n);
   const suffered = faults.length === 0 ? undefined : 'faulty';
   const context = ['broker', state, ...(own === undefined ? [] : ['own']), drill?.kind, suffered];
   return {
@@ -93,27 +96,27 @@ function runningView(
   { id, address, isController, drill, isCutOff }: BrokerRow,
   cluster: ClusterInfo,
   missing: boolean,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): ItemView {
-  const label = words.t('Broker {0}', id);
+  const label = l10n.t('Broker {0}', id);
   const partitions = cluster.topics.flatMap((topic) => topic.partitions);
   const leads = partitions.filter((partition) => partition.leader === id).length;
   const controller = isController && !missing;
-  const absent = isCutOff ? words.t('fenced') : words.t('joining');
-  const role = missing ? absent : controller ? words.t('controller') : undefined;
-  const leading = words.t('leader of {0}', words.count(leads));
+  const absent = isCutOff ? l10n.t('fenced') : l10n.t('joining');
+  const role = missing ? absent : controller ? l10n.t('controller') : undefined;
+  const leading = l10n.t('leader of {0}', l10n.count(leads));
   const said = joined([role, drill?.word, leading]);
   return {
     label,
     description: said,
     tooltip: [
       `${label}: ${address}`,
-      ...(controller ? [words.t('Controller: elects new partition leaders when a broker fails.')] : []),
-      words.t('Leader of {0} of {1} partitions.', words.count(leads), words.count(partitions.length)),
+      ...(controller ? [l10n.t('Controller: elects new partition leaders when a broker fails.')] : []),
+      l10n.t('Leader of {0} of {1} partitions.', l10n.count(leads), l10n.count(partitions.length)),
       ...(drill === undefined ? [] : drill.explanation),
       ...(missing && isCutOff
         ? [
-            words.t(
+            l10n.t(
               'Fenced: the controller received no heartbeats in time, and other brokers lead its partitions.',
             ),
           ]
@@ -130,10 +133,10 @@ function runningView(
 function downView(
   { id, address, drill }: BrokerRow,
   state: Exclude<NodeState, 'running'> | 'unreachable',
-  words: Words,
+  l10n: FormattingLocalizer,
 ): ItemView {
-  const label = words.t('Broker {0}', id);
-  const { word, why } = downWords(state, address !== '', words);
+  const label = l10n.t('Broker {0}', id);
+  const { word, why } = downWords(state, address !== '', l10n);
   const said = joined([word, drill?.word]);
   return {
     label,
@@ -143,7 +146,7 @@ function downView(
       why,
       ...(state === 'unreachable'
         ? []
-        : [words.t('Start the broker to let it catch up and rejoin the cluster.')]),
+        : [l10n.t('Start the broker to let it catch up and rejoin the cluster.')]),
       ...(drill === undefined ? [] : drill.explanation),
     ].join('\n'),
     icon: state === 'stopped' ? 'circle-slash' : 'error',
@@ -157,25 +160,25 @@ function downView(
 function downWords(
   state: Exclude<NodeState, 'running'> | 'unreachable',
   isListed: boolean,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): { readonly word: string; readonly why: string } {
   switch (state) {
     case 'killed':
       return {
-        word: words.t('killed'),
-        why: words.t('Killed without a clean shutdown. The controller fenced it when its session timed out.'),
+        word: l10n.t('killed'),
+        why: l10n.t('Killed without a clean shutdown. The controller fenced it when its session timed out.'),
       };
     case 'stopped':
       return {
-        word: words.t('stopped'),
-        why: words.t('Shut down cleanly. Its partition leaders moved to other brokers first.'),
+        word: l10n.t('stopped'),
+        why: l10n.t('Shut down cleanly. Its partition leaders moved to other brokers first.'),
       };
     case 'unreachable':
       return {
-        word: words.t('unreachable'),
+        word: l10n.t('unreachable'),
         why: isListed
-          ? words.t('The cluster lists it, but it cannot be reached from here.')
-          : words.t('Partitions have replicas on it, but the cluster does not list it.'),
+          ? l10n.t('The cluster lists it, but it cannot be reached from here.')
+          : l10n.t('Partitions have replicas on it, but the cluster does not list it.'),
       };
   }
 }
@@ -190,9 +193,9 @@ interface DrillView {
 function drillView(
   drill: NodeStatus['drill'],
   faults: NonNullable<NodeStatus['faults']>,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): DrillView | undefined {
-  const views = [...(drill === undefined ? [] : [networkView(drill, words)]), ...faultsView(faults, words)];
+  const views = [...(drill === undefined ? [] : [networkView(drill, l10n)]), ...faultsView(faults, l10n)];
   const [first] = views;
   if (first === undefined) return undefined;
   return {
@@ -202,47 +205,50 @@ function drillView(
   };
 }
 
-function faultsView(faults: NonNullable<NodeStatus['faults']>, words: Words): readonly DrillView[] {
+function faultsView(
+  faults: NonNullable<NodeStatus['faults']>,
+  l10n: FormattingLocalizer,
+): readonly DrillView[] {
   if (faults.length === 0) return [];
   const [first] = faults;
   return [
     {
       word:
         faults.length === 1
-          ? words.t('fault on {0}', first?.api ?? '')
-          : words.t('{0} faults', words.count(faults.length)),
+          ? l10n.t('fault on {0}', first?.api ?? '')
+          : l10n.t('{0} faults', l10n.count(faults.length)),
       icon: 'zap',
       explanation: [
-        ...faults.map((fault) => words.t('Fault: {0}', faultWords(fault, words))),
-        words.t('To remove it, select Clear Faults.'),
+        ...faults.map((fault) => l10n.t('Fault: {0}', faultWords(fault, l10n))),
+        l10n.t('To remove it, select Clear Faults.'),
       ],
     },
   ];
 }
 
-function networkView(drill: NonNullable<NodeStatus['drill']>, words: Words): DrillView {
+function networkView(drill: NonNullable<NodeStatus['drill']>, l10n: FormattingLocalizer): DrillView {
   switch (drill.kind) {
     case 'isolated':
       return {
-        word: words.t('isolated'),
+        word: l10n.t('isolated'),
         icon: 'debug-disconnect',
         explanation: [
-          words.t('Isolated: disconnected from the other brokers. Clients can still connect to it.'),
-          words.t(
+          l10n.t('Isolated: disconnected from the other brokers. Clients can still connect to it.'),
+          l10n.t(
             'To reconnect it, select Clear Faults. Messages that only this broker stored are then lost.',
           ),
         ],
       };
     case 'slow':
       return {
-        word: words.t('latency +{0} ms', words.count(drill.delayMs)),
+        word: l10n.t('latency +{0} ms', l10n.count(drill.delayMs)),
         icon: 'watch',
         explanation: [
-          words.t(
+          l10n.t(
             'Network latency: each message between this broker and the others is delayed by {0} ms.',
-            words.count(drill.delayMs),
+            l10n.count(drill.delayMs),
           ),
-          words.t('To remove it, select Clear Faults.'),
+          l10n.t('To remove it, select Clear Faults.'),
         ],
       };
   }

@@ -4,7 +4,7 @@
  * shows.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
 import { type ClusterStatus, memoryInWords } from '../clusters/embedded/clusterStatus.ts';
 import { isDrilled } from '../clusters/embedded/drilled.ts';
@@ -55,69 +55,73 @@ export interface ExplorerState {
   mark(topic: string, all: readonly string[]): NamingMark | undefined;
 }
 
-export function clusterTree(state: ExplorerState, words: Words): readonly TreeNode[] {
+export function clusterTree(state: ExplorerState, l10n: FormattingLocalizer): readonly TreeNode[] {
   const { remotes, remote, here } = state;
-  const own = remote === undefined ? embeddedTree(state, words) : [embeddedRow(state.status, words)];
+  const own = remote === undefined ? embeddedTree(state, l10n) : [embeddedRow(state.status, l10n)];
   // Between others the embedded cluster has its row also when it does not run: Start is there.
-  const shown = own.length === 0 && remotes.length > 0 ? [embeddedRow(state.status, words)] : own;
+  const shown = own.length === 0 && remotes.length > 0 ? [embeddedRow(state.status, l10n)] : own;
   return [
-    ...activityRows(state.activities, words),
+    ...activityRows(state.activities, l10n),
     ...shown,
     ...remotes.flatMap((saved) =>
-      saved.id === remote?.id ? remoteTree(state, saved, words) : [remoteRow(saved, here, words)],
+      saved.id === remote?.id ? remoteTree(state, saved, l10n) : [remoteRow(saved, here, l10n)],
     ),
   ];
 }
 
-function embeddedTree(state: ExplorerState, words: Words): readonly TreeNode[] {
+function embeddedTree(state: ExplorerState, l10n: FormattingLocalizer): readonly TreeNode[] {
   const { status } = state;
   switch (status.kind) {
     case 'stopped':
       return [];
     case 'starting':
-      return [notice('starting', { label: words.t('Starting the cluster…'), icon: 'loading~spin' })];
+      return [notice('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
     case 'failed':
-      return [failedRow(status.reason, words)];
+      return [failedRow(status.reason, l10n)];
     case 'gone':
-      return [goneRow(status.owner, words)];
+      return [goneRow(status.owner, l10n)];
     case 'running':
     case 'attached':
-      return connectedTree(state, status, words);
+      return connectedTree(state, status, l10n);
   }
 }
 
 type Connected = Extract<ClusterStatus, { readonly kind: 'running' | 'attached' }>;
 
-function connectedTree(state: ExplorerState, status: Connected, words: Words): readonly TreeNode[] {
-  const rows = readTree(state, status.kind, words, (reading) => clusterNode(state, status, reading, words));
+function connectedTree(
+  state: ExplorerState,
+  status: Connected,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  const rows = readTree(state, status.kind, l10n, (reading) => clusterNode(state, status, reading, l10n));
   // After a failed read, the last reading is outdated, but the status of the brokers is not.
   const hasLostMajority =
     state.failure !== undefined && status.kind === 'running' && !areMajority(status.nodes);
-  return hasLostMajority ? [noMajorityRow(words), ...rows] : rows;
+  return hasLostMajority ? [noMajorityRow(l10n), ...rows] : rows;
 }
 
 /** What was read, and above it what has failed since. */
 function readTree(
   { failure, reading, remote }: ExplorerState,
   kind: Connected['kind'] | 'remote',
-  words: Words,
+  l10n: FormattingLocalizer,
   nodeOf: (reading: ClusterReading) => TreeNode,
 ): readonly TreeNode[] {
-  const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, words)];
+  const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (reading !== undefined) {
     const node = nodeOf(reading);
-    if (failure !== undefined) return [...rows, muted(node, asOfText(reading.at, words))];
-    return reading.withoutMajority ? [noMajorityRow(words), node] : [node];
+    if (failure !== undefined) return [...rows, muted(node, asOfText(reading.at, l10n))];
+    return reading.withoutMajority ? [noMajorityRow(l10n), node] : [node];
   }
-  const waiting = notice('reading', { label: words.t('Loading the cluster…'), icon: 'loading~spin' });
+  const waiting = notice('reading', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
   return failure === undefined ? [waiting] : rows;
 }
 
 /** The embedded cluster while another one is worked with, or while it does not run. */
-function embeddedRow(status: ClusterStatus, words: Words): TreeNode {
+function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode {
   const isThere = status.kind === 'running' || status.kind === 'attached';
-  const label = words.t('Embedded cluster');
-  const description = isThere ? words.t('running, select to switch') : words.t('not started');
+  const label = l10n.t('Embedded cluster');
+  const description = isThere ? l10n.t('running, select to switch') : l10n.t('not started');
   return {
     id: 'cluster embedded',
     target: { cluster: 'embedded' },
@@ -136,8 +140,8 @@ function embeddedRow(status: ClusterStatus, words: Words): TreeNode {
 }
 
 /** An added cluster that is not worked with. */
-function remoteRow(saved: SavedCluster, here: string, words: Words): TreeNode {
-  const description = saved.readOnly ? words.t('read-only') : '';
+function remoteRow(saved: SavedCluster, here: string, l10n: FormattingLocalizer): TreeNode {
+  const description = saved.readOnly ? l10n.t('read-only') : '';
   return {
     id: `cluster ${saved.id}`,
     target: { cluster: saved.id },
@@ -145,15 +149,15 @@ function remoteRow(saved: SavedCluster, here: string, words: Words): TreeNode {
       label: saved.name,
       description,
       tooltip: [
-        words.t('{0}\nSelect to switch to this cluster.', saved.bootstrapServers.join(',')),
-        elsewhereText(saved, here, words) ?? [],
+        l10n.t('{0}\nSelect to switch to this cluster.', saved.bootstrapServers.join(',')),
+        elsewhereText(saved, here, l10n) ?? [],
       ]
         .flat()
         .join('\n'),
       icon: saved.readOnly ? 'lock' : 'remote',
       context: 'cluster.other.remote',
       collapsible: 'none',
-      spoken: joined([saved.name, words.t('not connected'), description]),
+      spoken: joined([saved.name, l10n.t('not connected'), description]),
       command: 'eddy.cluster.use',
       argument: saved.id,
     },
@@ -161,9 +165,13 @@ function remoteRow(saved: SavedCluster, here: string, words: Words): TreeNode {
   };
 }
 
-function remoteTree(state: ExplorerState, saved: SavedCluster, words: Words): readonly TreeNode[] {
-  const rows = readTree(state, 'remote', words, (reading) => {
-    const description = saved.readOnly ? words.t('read-only') : '';
+function remoteTree(
+  state: ExplorerState,
+  saved: SavedCluster,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
+  const rows = readTree(state, 'remote', l10n, (reading) => {
+    const description = saved.readOnly ? l10n.t('read-only') : '';
     return {
       id: `cluster ${saved.id} open`,
       target: { cluster: saved.id },
@@ -172,10 +180,10 @@ function remoteTree(state: ExplorerState, saved: SavedCluster, words: Words): re
         description,
         tooltip: [
           saved.name,
-          words.t('Bootstrap servers: {0}', saved.bootstrapServers.join(',')),
-          words.t('Cluster ID: {0}', reading.cluster.clusterId),
-          words.t('Security protocol: {0}', saved.protocol),
-          elsewhereText(saved, state.here, words) ?? [],
+          l10n.t('Bootstrap servers: {0}', saved.bootstrapServers.join(',')),
+          l10n.t('Cluster ID: {0}', reading.cluster.clusterId),
+          l10n.t('Security protocol: {0}', saved.protocol),
+          elsewhereText(saved, state.here, l10n) ?? [],
         ]
           .flat()
           .join('\n'),
@@ -184,24 +192,24 @@ function remoteTree(state: ExplorerState, saved: SavedCluster, words: Words): re
         collapsible: 'expanded',
         spoken: joined([saved.name, description]),
       },
-      children: contentOf(state, reading, [], words),
+      children: contentOf(state, reading, [], l10n),
     };
   });
   // Without anything read there is no row to edit or leave it from.
-  return state.reading === undefined ? [...rows, remoteRow(saved, state.here, words)] : rows;
+  return state.reading === undefined ? [...rows, remoteRow(saved, state.here, l10n)] : rows;
 }
 
 function contentOf(
   state: ExplorerState,
   { cluster, offsets, groups, moves, transactions }: ClusterReading,
   nodes: readonly NodeStatus[],
-  words: Words,
+  l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const names = cluster.topics.map((topic) => topic.name);
   return [
-    brokersNode(cluster, nodes, (owner) => state.configs(owner), words),
-    ...aclsNodes(state.acls, words),
-    ...registryNodes(state, words),
+    brokersNode(cluster, nodes, (owner) => state.configs(owner), l10n),
+    ...aclsNodes(state.acls, l10n),
+    ...registryNodes(state, l10n),
     topicsNode(
       {
         topics: cluster.topics,
@@ -213,38 +221,38 @@ function contentOf(
         showInternal: state.showInternal,
         arrangement: state.arrangement,
         configs: (owner) => state.configs(owner),
-        schemas: subjectsOfTopics(state.registry, words),
+        schemas: subjectsOfTopics(state.registry, l10n),
         mark: (name) => state.mark(name, names),
       },
-      words,
+      l10n,
     ),
   ];
 }
 
 function registryNodes(
   { registry, arrangement, remote, status }: ExplorerState,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  if (registry !== undefined) return [schemasNode(registry, arrangement, words)];
+  if (registry !== undefined) return [schemasNode(registry, arrangement, l10n)];
   const own = remote === undefined && status.kind === 'running' ? status.schemaRegistry : undefined;
-  return own?.takenPort !== undefined ? [takenPortNode(own.takenPort, words)] : [];
+  return own?.takenPort !== undefined ? [takenPortNode(own.takenPort, l10n)] : [];
 }
 
 function clusterNode(
   state: ExplorerState,
   status: Connected,
   reading: ClusterReading,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): TreeNode {
   const { cluster } = reading;
   const own = status.kind === 'running';
-  const label = own ? words.t('Embedded cluster') : words.t('Attached cluster');
+  const label = own ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
   const owner = status.kind === 'attached' ? status.owner : undefined;
   const isSecured = state.security.protocol !== 'PLAINTEXT';
   const drills = own ? status.nodes.filter(isDrilled).length : 0;
   const memory = status.kind === 'running' ? status.memory : undefined;
-  const full = memory?.refusing === true ? words.t('memory full') : undefined;
-  const description = joined([owner, drillCount(drills, words), status.bootstrapServers[0], full]);
+  const full = memory?.refusing === true ? l10n.t('memory full') : undefined;
+  const description = joined([owner, drillCount(drills, l10n), status.bootstrapServers[0], full]);
   return {
     id: 'cluster',
     target: { cluster: 'embedded' },
@@ -253,9 +261,9 @@ function clusterNode(
       description,
       tooltip: [
         label,
-        words.t('Bootstrap servers: {0}', status.bootstrapServers.join(',')),
-        words.t('Cluster ID: {0}', cluster.clusterId),
-        ...(memory === undefined ? [] : [memoryInWords(memory, words)]),
+        l10n.t('Bootstrap servers: {0}', status.bootstrapServers.join(',')),
+        l10n.t('Cluster ID: {0}', cluster.clusterId),
+        ...(memory === undefined ? [] : [memoryInWords(memory, l10n)]),
       ].join('\n'),
       icon: own ? 'database' : 'plug',
       context: own ? `cluster.running${drills === 0 ? '' : '.drill'}` : 'cluster.attached',
@@ -263,25 +271,25 @@ function clusterNode(
       spoken: joined([label, description]),
     },
     children: [
-      ...(own ? nextSteps(cluster.topics, status.bootstrapServers, isSecured, words) : []),
-      ...securityNodes(state.security, words),
-      ...contentOf(state, reading, status.kind === 'running' ? status.nodes : [], words),
+      ...(own ? nextSteps(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
+      ...securityNodes(state.security, l10n),
+      ...contentOf(state, reading, status.kind === 'running' ? status.nodes : [], l10n),
     ],
   };
 }
 
-function drillCount(drills: number, words: Words): string | undefined {
+function drillCount(drills: number, l10n: FormattingLocalizer): string | undefined {
   if (drills === 0) {
     return undefined;
   }
-  return drills === 1 ? words.t('1 faulty broker') : words.t('{0} faulty brokers', drills);
+  return drills === 1 ? l10n.t('1 faulty broker') : l10n.t('{0} faulty brokers', drills);
 }
 
-function failedRow(reason: string, words: Words): TreeNode {
+function failedRow(reason: string, l10n: FormattingLocalizer): TreeNode {
   return notice('failed', {
-    label: words.t('The cluster failed'),
+    label: l10n.t('The cluster failed'),
     description: reason,
-    tooltip: words.t('{0}\nSelect to restart it.', reason),
+    tooltip: l10n.t('{0}\nSelect to restart it.', reason),
     icon: 'error',
     color: 'list.errorForeground',
     context: 'failure.cluster',
@@ -289,11 +297,11 @@ function failedRow(reason: string, words: Words): TreeNode {
   });
 }
 
-function goneRow(owner: string, words: Words): TreeNode {
+function goneRow(owner: string, l10n: FormattingLocalizer): TreeNode {
   return notice('gone', {
-    label: words.t('The attached cluster stopped'),
+    label: l10n.t('The attached cluster stopped'),
     description: owner,
-    tooltip: words.t('{0} stopped its cluster.\nSelect to start one in this window.', owner),
+    tooltip: l10n.t('{0} stopped its cluster.\nSelect to start one in this window.', owner),
     icon: 'debug-disconnect',
     color: 'list.warningForeground',
     context: 'cluster.stopped.gone',
@@ -305,17 +313,17 @@ function unreachableRow(
   failure: KafkaErrorFields,
   kind: Connected['kind'] | 'remote',
   remote: string | undefined,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): TreeNode {
   const why = `${failure.name}: ${failure.message}`;
   return notice('unreachable', {
-    label: words.t('The cluster is not responding'),
+    label: l10n.t('The cluster is not responding'),
     description: failure.name,
     // It is tried again and again: for a cluster that was added, the question is why.
     tooltip:
       remote === undefined
-        ? words.t('{0}\nThe view shows the last known state. Select to try again.', why)
-        : words.t('{0}\nSelect to test the connection.', why),
+        ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', why)
+        : l10n.t('{0}\nSelect to test the connection.', why),
     icon: 'error',
     color: 'list.errorForeground',
     context: `failure.read.${kind}`,
@@ -325,10 +333,10 @@ function unreachableRow(
   });
 }
 
-function noMajorityRow(words: Words): TreeNode {
+function noMajorityRow(l10n: FormattingLocalizer): TreeNode {
   return notice('majority', {
-    label: noMajorityText(words),
-    tooltip: words.t(
+    label: noMajorityText(l10n),
+    tooltip: l10n.t(
       'More than half of the brokers that vote must be connected to each other. Start those that are down.',
     ),
     icon: 'error',

@@ -3,7 +3,7 @@
  * the default is. Pure.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { ConfigEntry } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
 import type { ConfigOwner } from './configOwner.ts';
@@ -19,18 +19,22 @@ export function configsId({ id }: ConfigOwner): string {
 }
 
 /** undefined = not read yet. */
-export function configsNode(owner: ConfigOwner, known: KnownConfigs | undefined, words: Words): TreeNode {
-  const label = words.t('Configs');
+export function configsNode(
+  owner: ConfigOwner,
+  known: KnownConfigs | undefined,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  const label = l10n.t('Configs');
   const failure = known instanceof KafkaError ? known : undefined;
   const configs = known instanceof KafkaError ? undefined : known;
   const isChanged = ({ source }: ConfigEntry): boolean => owner.changed.includes(source);
   const changed = configs?.filter(isChanged).length;
   const description =
     changed === undefined
-      ? failure && words.t('cannot be read')
+      ? failure && l10n.t('cannot be read')
       : changed === 0
-        ? words.t('all defaults')
-        : words.t('{0} changed', changed);
+        ? l10n.t('all defaults')
+        : l10n.t('{0} changed', changed);
   const sorted = configs?.toSorted(
     (one, other) => Number(isChanged(other)) - Number(isChanged(one)) || (one.name < other.name ? -1 : 1),
   );
@@ -46,8 +50,8 @@ export function configsNode(owner: ConfigOwner, known: KnownConfigs | undefined,
       spoken: joined([label, description]),
     },
     children:
-      sorted?.map((entry) => configNode(owner, entry, words)) ??
-      (failure === undefined ? [readingNode(owner, words)] : [failureNode(owner, failure, words)]),
+      sorted?.map((entry) => configNode(owner, entry, l10n)) ??
+      (failure === undefined ? [readingNode(owner, l10n)] : [failureNode(owner, failure, l10n)]),
   };
 }
 
@@ -56,11 +60,11 @@ function contextOf({ target }: ConfigOwner): string {
   return target.topic === undefined ? 'brokerConfig' : 'config';
 }
 
-function configNode(owner: ConfigOwner, entry: ConfigEntry, words: Words): TreeNode {
+function configNode(owner: ConfigOwner, entry: ConfigEntry, l10n: FormattingLocalizer): TreeNode {
   const isChanged = owner.changed.includes(entry.source);
   const before = entry.synonyms.find(({ source }) => !owner.changed.includes(source))?.value;
-  const value = entry.sensitive ? words.t('hidden') : (entry.value ?? '');
-  const description = isChanged ? words.t('{0} (default: {1})', value, before ?? words.t('none')) : value;
+  const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
+  const description = isChanged ? l10n.t('{0} (default: {1})', value, before ?? l10n.t('none')) : value;
   return {
     id: `config ${owner.id} ${entry.name}`,
     target: owner.target,
@@ -76,9 +80,9 @@ function configNode(owner: ConfigOwner, entry: ConfigEntry, words: Words): TreeN
   };
 }
 
-function failureNode(owner: ConfigOwner, { name, message }: KafkaError, words: Words): TreeNode {
+function failureNode(owner: ConfigOwner, { name, message }: KafkaError, l10n: FormattingLocalizer): TreeNode {
   const label =
-    name === 'TOPIC_AUTHORIZATION_FAILED' ? words.t('needs DescribeConfigs on {0}', owner.id) : message;
+    name === 'TOPIC_AUTHORIZATION_FAILED' ? l10n.t('needs DescribeConfigs on {0}', owner.id) : message;
   return {
     id: `${configsId(owner)} failure`,
     target: {},
@@ -87,8 +91,8 @@ function failureNode(owner: ConfigOwner, { name, message }: KafkaError, words: W
   };
 }
 
-function readingNode(owner: ConfigOwner, words: Words): TreeNode {
-  const label = words.t('Loading configs…');
+function readingNode(owner: ConfigOwner, l10n: FormattingLocalizer): TreeNode {
+  const label = l10n.t('Loading configs…');
   return {
     id: `${configsId(owner)} reading`,
     target: {},

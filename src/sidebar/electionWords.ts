@@ -1,6 +1,6 @@
 /** What an election of preferred leaders came to, in words. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
 import { list } from './labels.ts';
@@ -15,23 +15,23 @@ export interface ElectionText {
 
 export function electionText(
   { items, failures }: PartitionParts<TopicPartition>,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): ElectionText {
   if (items.length === 0 && failures.length === 0) {
-    return { text: words.t('Every partition already has its preferred leader.'), isWarning: false };
+    return { text: l10n.t('Every partition already has its preferred leader.'), isWarning: false };
   }
   const absent = failures.filter(isAbsent);
   const other = failures.find((failure) => !isAbsent(failure));
   const sentences = [
     ...(items.length === 0
       ? []
-      : [words.t('Partitions led by their preferred leader again: {0}.', words.count(items.length))]),
+      : [l10n.t('Partitions led by their preferred leader again: {0}.', l10n.count(items.length))]),
     ...(absent.length === 0
       ? []
       : [
-          words.t(
+          l10n.t(
             'The preferred leader is down or not in sync: {0}. Start its broker, or try again when it is in sync.',
-            namesOf(absent, words),
+            namesOf(absent, l10n),
           ),
         ]),
     ...(other === undefined ? [] : [`${nameOf(other)}: ${other.error.name}: ${other.error.message}`]),
@@ -43,10 +43,10 @@ function isAbsent({ error }: PartitionFailure): boolean {
   return error.name === 'PREFERRED_LEADER_NOT_AVAILABLE';
 }
 
-function namesOf(partitions: readonly TopicPartition[], words: Words): string {
+function namesOf(partitions: readonly TopicPartition[], l10n: FormattingLocalizer): string {
   const named = list(partitions.slice(0, mostNames).map(nameOf));
   const more = partitions.length - mostNames;
-  return more > 0 ? words.t('{0} and {1} more', named, words.count(more)) : named;
+  return more > 0 ? l10n.t('{0} and {1} more', named, l10n.count(more)) : named;
 }
 
 function nameOf({ topic, partition }: TopicPartition): string {

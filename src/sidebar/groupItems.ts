@@ -1,6 +1,6 @@
 /** Rows of consumer groups: their members, who owns what, and how far behind. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import { totalLag } from '../client/groups/lag.ts';
 import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
@@ -21,17 +21,21 @@ import type { TreeNode } from './tree.ts';
 import { waitText, withWait } from './waitWords.ts';
 
 /** @param held partitions whose readers wait for a transaction */
-export function groupNode(group: KnownGroup, held: readonly HeldPartition[], words: Words): TreeNode {
+export function groupNode(
+  group: KnownGroup,
+  held: readonly HeldPartition[],
+  l10n: FormattingLocalizer,
+): TreeNode {
   const { groupId, members } = group;
   const total = totalLag(group.partitions);
   const idle = members.filter((member) => isIdle(group, member)).length;
   const isLastKnown = group.lastKnown === true;
-  const wait = members.length === 0 ? undefined : waitText(waitOf(group.partitions, held), words);
+  const wait = members.length === 0 ? undefined : waitText(waitOf(group.partitions, held), l10n);
   const described = [
-    knownLagText(total, words),
-    kindText(group, words),
-    group.failure === undefined ? membersText(members.length, words) : unknownText(group.failure, words),
-    idle === 0 ? undefined : words.t('{0} idle', words.count(idle)),
+    knownLagText(total, l10n),
+    kindText(group, l10n),
+    group.failure === undefined ? membersText(members.length, l10n) : unknownText(group.failure, l10n),
+    idle === 0 ? undefined : l10n.t('{0} idle', l10n.count(idle)),
     wait,
   ];
   const unowned = group.partitions.filter((partition) => partition.memberId === undefined);
@@ -40,61 +44,59 @@ export function groupNode(group: KnownGroup, held: readonly HeldPartition[], wor
     target: { group: groupId },
     view: {
       label: groupId,
-      description: joined([...described, unusualState(group, words)]),
-      tooltip: withWait(groupTooltip(group, idle, words), wait),
+      description: joined([...described, unusualState(group, l10n)]),
+      tooltip: withWait(groupTooltip(group, idle, l10n), wait),
       icon: isLastKnown ? 'history' : stateIcon(group.state),
       ...(isLastKnown ? { color: 'disabledForeground' } : {}),
       context: groupContext(group),
       collapsible: group.failure === undefined ? 'collapsed' : 'none',
-      spoken: joined([words.t('group {0}', groupId), stateText(group, words), ...described]),
+      spoken: joined([l10n.t('group {0}', groupId), stateText(group, l10n), ...described]),
     },
     children: [
-      ...members.toSorted(byName).map((member) => memberNode(group, member, words)),
-      ...unowned.map((partition) => lagNode(group, partition, words)),
+      ...members.toSorted(byName).map((member) => memberNode(group, member, l10n)),
+      ...unowned.map((partition) => lagNode(group, partition, l10n)),
     ],
   };
 }
 
-function stateText({ state, lastKnown }: KnownGroup, words: Words): string {
-  return lastKnown === true ? words.t('last known: {0}', state) : state;
+function stateText({ state, lastKnown }: KnownGroup, l10n: FormattingLocalizer): string {
+  return lastKnown === true ? l10n.t('last known: {0}', state) : state;
 }
 
 /**
  * Of most groups the number of members says the same; of one that cannot be asked it matters more how old it
  * is.
  */
-export function unusualState(group: KnownGroup, words: Words): string | undefined {
+export function unusualState(group: KnownGroup, l10n: FormattingLocalizer): string | undefined {
   const { state, lastKnown, at } = group;
-  if (lastKnown === true) return at === undefined ? stateText(group, words) : asOfText(at, words);
+  if (lastKnown === true) return at === undefined ? stateText(group, l10n) : asOfText(at, l10n);
   return state === 'Stable' || state === 'Empty' ? undefined : state;
 }
 
-function unknownText({ name }: NonNullable<GroupDetail['failure']>, words: Words): string {
+function unknownText({ name }: NonNullable<GroupDetail['failure']>, l10n: FormattingLocalizer): string {
   return name === 'GROUP_AUTHORIZATION_FAILED'
-    ? words.t('members not known: needs Describe on the group')
-    : words.t('members not known');
+    ? l10n.t('members not known: needs Describe on the group')
+    : l10n.t('members not known');
 }
 
 /** Nothing for groups of consumers, which most are. */
-function kindText({ type }: KnownGroup, words: Words): string | undefined {
-  if (type === 'share') return words.t('share group');
-  return type === 'streams' ? words.t('Kafka Streams') : undefined;
+function kindText({ type }: KnownGroup, l10n: FormattingLocalizer): string | undefined {
+  if (type === 'share') return l10n.t('share group');
+  return type === 'streams' ? l10n.t('Kafka Streams') : undefined;
 }
 
-function groupTooltip(group: KnownGroup, idle: number, words: Words): string {
+function groupTooltip(group: KnownGroup, idle: number, l10n: FormattingLocalizer): string {
   return [
-    group.state === '' ? group.groupId : words.t('Group {0}: {1}', group.groupId, group.state),
+    group.state === '' ? group.groupId : l10n.t('Group {0}: {1}', group.groupId, group.state),
     ...(group.lastKnown === true
-      ? [words.t('The group coordinator is not responding. This is the last known state.')]
+      ? [l10n.t('The group coordinator is not responding. This is the last known state.')]
       : []),
-    words.t('Coordinator: broker {0}', group.coordinator),
-    ...kindNotes(group, words),
-    ...(group.protocol === '' ? [] : [words.t('Assignor: {0}', group.protocol)]),
-    ...(group.members.length === 0 ? [group.failure?.message ?? words.t('No active consumers.')] : []),
-    ...(idle === 0
-      ? []
-      : [words.t('Idle members: {0}. The group has more consumers than partitions.', idle)]),
-    ...lagNotes(group.partitions, words),
+    l10n.t('Coordinator: broker {0}', group.coordinator),
+    ...kindNotes(group, l10n),
+    ...(group.protocol === '' ? [] : [l10n.t('Assignor: {0}', group.protocol)]),
+    ...(group.members.length === 0 ? [group.failure?.message ?? l10n.t('No active consumers.')] : []),
+    ...(idle === 0 ? [] : [l10n.t('Idle members: {0}. The group has more consumers than partitions.', idle)]),
+    ...lagNotes(group.partitions, l10n),
   ].join('\n');
 }
 
@@ -122,11 +124,11 @@ function byName(a: GroupMember, b: GroupMember): number {
   return a.clientId === b.clientId ? (a.memberId < b.memberId ? -1 : 1) : a.clientId < b.clientId ? -1 : 1;
 }
 
-function memberNode(group: GroupDetail, member: GroupMember, words: Words): TreeNode {
+function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLocalizer): TreeNode {
   const owned = group.partitions.filter((partition) => reads(member, partition));
   const idle = isIdle(group, member);
   const described =
-    member.tasks === undefined ? memberWords(owned, idle, words) : taskWords(member.tasks, words);
+    member.tasks === undefined ? memberWords(owned, idle, l10n) : taskWords(member.tasks, l10n);
   return {
     id: `member ${group.groupId} ${member.memberId}`,
     target: { group: group.groupId, member: member.memberId },
@@ -135,49 +137,49 @@ function memberNode(group: GroupDetail, member: GroupMember, words: Words): Tree
       description: joined(described),
       tooltip: [
         member.memberId,
-        words.t('Client {0} at {1}', member.clientId, member.host),
-        ...memberNotes(member, words),
+        l10n.t('Client {0} at {1}', member.clientId, member.host),
+        ...memberNotes(member, l10n),
       ].join('\n'),
       icon: idle ? 'debug-pause' : owned.length === 0 ? 'sync' : 'person',
       context: memberContext(group, member),
       collapsible: owned.length === 0 ? 'none' : 'collapsed',
-      spoken: joined([words.t('consumer {0}', shortClientId(member.clientId)), ...described]),
+      spoken: joined([l10n.t('consumer {0}', shortClientId(member.clientId)), ...described]),
     },
-    children: owned.map((partition) => lagNode(group, partition, words)),
+    children: owned.map((partition) => lagNode(group, partition, l10n)),
   };
 }
 
 function memberWords(
   owned: readonly GroupPartition[],
   idle: boolean,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): readonly (string | undefined)[] {
   const [first, ...others] = owned;
   if (first === undefined) {
-    return [idle ? words.t('idle: no partition assigned') : words.t('waiting for partitions')];
+    return [idle ? l10n.t('idle: no partition assigned') : l10n.t('waiting for partitions')];
   }
   const partitions =
     others.length === 0
-      ? words.t('partition {0}', first.partition)
-      : words.t('partitions {0}', list(owned.map((partition) => partition.partition)));
-  return [knownLagText(totalLag(owned), words), partitions];
+      ? l10n.t('partition {0}', first.partition)
+      : l10n.t('partitions {0}', list(owned.map((partition) => partition.partition)));
+  return [knownLagText(totalLag(owned), l10n), partitions];
 }
 
-function lagNode(group: GroupDetail, partition: GroupPartition, words: Words): TreeNode {
+function lagNode(group: GroupDetail, partition: GroupPartition, l10n: FormattingLocalizer): TreeNode {
   const { topic, end } = partition;
   const position = partition.committed ?? partition.startOffset;
   const total = totalLag([partition]);
   const offsets = [
-    positionText(group, partition, words),
-    end === undefined ? words.t('no leader') : words.t('end offset {0}', String(end)),
-    partition.memberId === undefined ? words.t('no consumer') : undefined,
+    positionText(group, partition, l10n),
+    end === undefined ? l10n.t('no leader') : l10n.t('end offset {0}', String(end)),
+    partition.memberId === undefined ? l10n.t('no consumer') : undefined,
   ];
   const described =
     position === undefined || end === undefined
       ? offsets.slice(0, 2)
-      : [lagText(total, words), words.t('{0} of {1}', String(position), String(end))];
+      : [lagText(total, l10n), l10n.t('{0} of {1}', String(position), String(end))];
   const readsOthers = group.partitions.some((other) => other.topic !== topic);
-  const label = words.t('Partition {0}', partition.partition);
+  const label = l10n.t('Partition {0}', partition.partition);
   return {
     id: `lag ${group.groupId} ${topic}/${partition.partition}`,
     target: { group: group.groupId, topic, partition: partition.partition },
@@ -187,14 +189,14 @@ function lagNode(group: GroupDetail, partition: GroupPartition, words: Words): T
       tooltip: [
         `${topic}, ${label}`,
         // What the row says in short, the notes say in sentences.
-        lagText({ ...total, removed: 0, beyondEnd: 0 }, words),
+        lagText({ ...total, removed: 0, beyondEnd: 0 }, l10n),
         ...offsets.filter((text) => text !== undefined),
-        ...lagNotes([partition], words),
+        ...lagNotes([partition], l10n),
       ].join('\n'),
       icon: 'list-ordered',
       context: 'groupPartition',
       collapsible: 'none',
-      spoken: joined([label, lagText(total, words), ...offsets, topic]),
+      spoken: joined([label, lagText(total, l10n), ...offsets, topic]),
     },
     children: [],
   };

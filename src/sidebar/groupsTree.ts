@@ -2,7 +2,7 @@
  * The view of consumer groups, which stands below the topics, however many there are: its rows, and what its
  * title says. Pure.
  */
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import { matcher } from './arrangement.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { groupNode } from './groupItems.ts';
@@ -19,22 +19,22 @@ export interface GroupsTree {
 /** Without a group it is empty, so that the view says what one is. */
 export function groupsTree(
   { reading, failure, arrangement }: Pick<ExplorerState, 'reading' | 'failure' | 'arrangement'>,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): GroupsTree {
   if (reading === undefined) {
-    const waiting = notice('groups', { label: words.t('Loading the cluster…'), icon: 'loading~spin' });
-    const silent = notice('groups', { label: words.t('The cluster is not responding'), icon: 'error' });
+    const waiting = notice('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
+    const silent = notice('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
     return { rows: [failure === undefined ? waiting : silent], description: '' };
   }
   const { groups, at, transactions } = reading;
   const isWanted = matcher(arrangement.filter);
   const wanted = groups.filter(({ groupId }) => isWanted(groupId));
-  const rows = wanted.map((group) => groupNode(group, transactions?.held ?? [], words));
+  const rows = wanted.map((group) => groupNode(group, transactions?.held ?? [], l10n));
   const count =
     wanted.length === groups.length
-      ? words.count(groups.length)
-      : words.t('{0} of {1}, filtered', words.count(wanted.length), words.count(groups.length));
+      ? l10n.count(groups.length)
+      : l10n.t('{0} of {1}, filtered', l10n.count(wanted.length), l10n.count(groups.length));
   return failure === undefined
     ? { rows, description: groups.length === 0 ? '' : count }
-    : { rows: rows.map((row) => muted(row)), description: joined([asOfText(at, words), count]) };
+    : { rows: rows.map((row) => muted(row)), description: joined([asOfText(at, l10n), count]) };
 }

@@ -3,63 +3,64 @@
  * over them. Pure.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
 import { joined, list } from './labels.ts';
 
 /** Of a group's tooltip. */
-export function kindNotes(group: GroupDetail, words: Words): readonly string[] {
+export function kindNotes(group: GroupDetail, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, topology = [], members } = group;
   const revoking = members.filter((member) => (member.revoking?.length ?? 0) > 0).length;
   const internal = topology.flatMap((part) => [...part.repartitionTopics, ...part.changelogTopics]);
   return [
-    ...(epoch === undefined ? [] : [words.t('Epoch: {0}', epoch)]),
-    ...(revoking === 0 ? [] : [words.t('Members that still have to revoke partitions: {0}', revoking)]),
-    ...(topology.length === 0 ? [] : [words.t('Subtopologies: {0}', topology.length)]),
-    ...(internal.length === 0 ? [] : [words.t('Internal topics: {0}', internal.join(', '))]),
+    ...(epoch === undefined ? [] : [l10n.t('Epoch: {0}', epoch)]),
+    ...(revoking === 0 ? [] : [l10n.t('Members that still have to revoke partitions: {0}', revoking)]),
+    ...(topology.length === 0 ? [] : [l10n.t('Subtopologies: {0}', topology.length)]),
+    ...(internal.length === 0 ? [] : [l10n.t('Internal topics: {0}', internal.join(', '))]),
   ];
 }
 
 /** Of a member's tooltip. */
-export function memberNotes(member: GroupMember, words: Words): readonly string[] {
+export function memberNotes(member: GroupMember, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, revoking = [], subscribedPattern, isClassic, endpoint } = member;
   return [
-    ...(epoch === undefined ? [] : [words.t('Epoch: {0}', epoch)]),
-    ...revoking.map(({ topic, partitions }) => words.t('Revoking {0} of {1}', list(partitions), topic)),
+    ...(epoch === undefined ? [] : [l10n.t('Epoch: {0}', epoch)]),
+    ...revoking.map(({ topic, partitions }) => l10n.t('Revoking {0} of {1}', list(partitions), topic)),
     ...(subscribedPattern === undefined
       ? []
-      : [words.t('Subscribed to the regular expression {0}', subscribedPattern)]),
-    ...(isClassic === true ? [words.t('Uses the classic protocol')] : []),
-    ...(endpoint === undefined ? [] : [words.t('Endpoint {0}', endpoint)]),
+      : [l10n.t('Subscribed to the regular expression {0}', subscribedPattern)]),
+    ...(isClassic === true ? [l10n.t('Uses the classic protocol')] : []),
+    ...(endpoint === undefined ? [] : [l10n.t('Endpoint {0}', endpoint)]),
   ];
 }
 
 /** Of a member's row, for an application of Kafka Streams. */
-export function taskWords({ active, standby, warmup }: StreamsTasks, words: Words): readonly string[] {
+export function taskWords(
+  { active, standby, warmup }: StreamsTasks,
+  l10n: FormattingLocalizer,
+): readonly string[] {
   const parts = [
-    active.length === 0 ? undefined : words.t('active {0}', active.join(', ')),
-    standby.length === 0 ? undefined : words.t('standby {0}', standby.join(', ')),
-    warmup.length === 0 ? undefined : words.t('warm-up {0}', warmup.join(', ')),
+    active.length === 0 ? undefined : l10n.t('active {0}', active.join(', ')),
+    standby.length === 0 ? undefined : l10n.t('standby {0}', standby.join(', ')),
+    warmup.length === 0 ? undefined : l10n.t('warm-up {0}', warmup.join(', ')),
   ].filter((part) => part !== undefined);
-  return parts.length === 0 ? [words.t('no task')] : [joined(parts)];
+  return parts.length === 0 ? [l10n.t('no task')] : [joined(parts)];
 }
 
 /** How far a group is in a partition. A share group commits nothing. */
 export function positionText(
   group: GroupDetail,
   { committed, startOffset }: GroupPartition,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): string {
   if (group.type === 'share') {
     return startOffset === undefined
-      ? words.t('no start offset')
-      : words.t('start offset {0}', String(startOffset));
+      ? l10n.t('no start offset')
+      : l10n.t('start offset {0}', String(startOffset));
   }
-  return committed === undefined
-    ? words.t('no committed offset')
-    : words.t('committed {0}', String(committed));
+  return committed === undefined ? l10n.t('no committed offset') : l10n.t('committed {0}', String(committed));
 }
 
 /** Several consumers of a share group read one partition. */

@@ -1,13 +1,13 @@
 /** Short texts that several rows and dialogs share. */
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 
-export function noMajorityText(words: Words): string {
-  return words.t('No majority: no leader can be elected');
+export function noMajorityText(l10n: FormattingLocalizer): string {
+  return l10n.t('No majority: no leader can be elected');
 }
 
 /** Marks data that could not be refreshed since the given time. */
-export function asOfText(at: number, words: Words): string {
-  return words.t('as of {0}', words.time(at));
+export function asOfText(at: number, l10n: FormattingLocalizer): string {
+  return l10n.t('as of {0}', l10n.time(at));
 }
 
 /** Joins the parts that are not empty with the sidebar's separator. */
@@ -15,26 +15,26 @@ export function joined(parts: readonly (string | undefined)[]): string {
   return parts.filter((part) => part !== undefined && part !== '').join(' · ');
 }
 
-export function partitionsText(count: number, words: Words): string {
-  return count === 1 ? words.t('1 partition') : words.t('{0} partitions', words.count(count));
+export function partitionsText(count: number, l10n: FormattingLocalizer): string {
+  return count === 1 ? l10n.t('1 partition') : l10n.t('{0} partitions', l10n.count(count));
 }
 
 /**
  * The number of messages between two offsets. It is an upper bound, because compaction, transactions and
  * recovery leave offsets without a message, and a client cannot detect that.
  */
-export function messagesText(distance: number, words: Words): string {
-  if (distance === 0) return words.t('0 messages');
-  return distance === 1 ? words.t('up to 1 message') : words.t('up to {0} messages', words.count(distance));
+export function messagesText(distance: number, l10n: FormattingLocalizer): string {
+  if (distance === 0) return l10n.t('0 messages');
+  return distance === 1 ? l10n.t('up to 1 message') : l10n.t('up to {0} messages', l10n.count(distance));
 }
 
 /** The short form for rows. Their tooltips explain that the number is an upper bound. */
-export function shortMessagesText(distance: number, words: Words): string {
-  return distance === 1 ? words.t('1 message') : words.t('{0} messages', words.count(distance));
+export function shortMessagesText(distance: number, l10n: FormattingLocalizer): string {
+  return distance === 1 ? l10n.t('1 message') : l10n.t('{0} messages', l10n.count(distance));
 }
 
-export function membersText(count: number, words: Words): string {
-  return count === 1 ? words.t('1 member') : words.t('{0} members', words.count(count));
+export function membersText(count: number, l10n: FormattingLocalizer): string {
+  return count === 1 ? l10n.t('1 member') : l10n.t('{0} members', l10n.count(count));
 }
 
 export function list(values: readonly (number | string)[]): string {

@@ -2,48 +2,54 @@
  * A group's lag in words: short for rows and links, in sentences for tooltips. Pure: the language comes in.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import { isBeyondEnd, type TotalLag, totalLag } from '../client/groups/lag.ts';
 import type { GroupPartition } from '../client/model.ts';
 
 /** `lag 50, 50 removed unread`; while a partition has no leader, `lag 50 in 2 of 3 partitions`. */
-export function lagText({ lag, counted, withoutEnd, removed, beyondEnd }: TotalLag, words: Words): string {
-  const sum = lag === undefined ? undefined : words.t('lag {0}', words.count(lag));
+export function lagText(
+  { lag, counted, withoutEnd, removed, beyondEnd }: TotalLag,
+  l10n: FormattingLocalizer,
+): string {
+  const sum = lag === undefined ? undefined : l10n.t('lag {0}', l10n.count(lag));
   const known =
     sum === undefined || withoutEnd === 0
       ? sum
-      : words.t('{0} in {1} of {2} partitions', sum, counted, counted + withoutEnd);
+      : l10n.t('{0} in {1} of {2} partitions', sum, counted, counted + withoutEnd);
   const parts = [
-    known ?? (beyondEnd === 0 ? words.t('lag unknown') : undefined),
-    removed === 0 ? undefined : words.t('{0} removed unread', words.count(removed)),
-    beyondEnd === 0 ? undefined : words.t('offset beyond the end'),
+    known ?? (beyondEnd === 0 ? l10n.t('lag unknown') : undefined),
+    removed === 0 ? undefined : l10n.t('{0} removed unread', l10n.count(removed)),
+    beyondEnd === 0 ? undefined : l10n.t('offset beyond the end'),
   ];
   return parts.filter((part) => part !== undefined).join(', ');
 }
 
 /** For rows that say more than lag: nothing where nobody can say what it is. */
-export function knownLagText(total: TotalLag, words: Words): string | undefined {
-  return total.lag === undefined && total.beyondEnd === 0 ? undefined : lagText(total, words);
+export function knownLagText(total: TotalLag, l10n: FormattingLocalizer): string | undefined {
+  return total.lag === undefined && total.beyondEnd === 0 ? undefined : lagText(total, l10n);
 }
 
 /** What lag alone does not say; nothing for most groups. */
-export function lagNotes(partitions: readonly GroupPartition[], words: Words): readonly string[] {
+export function lagNotes(
+  partitions: readonly GroupPartition[],
+  l10n: FormattingLocalizer,
+): readonly string[] {
   const { removed, beyondEnd } = totalLag(partitions);
   if (removed === 0 && beyondEnd === 0) return [];
   return [
-    ...(removed === 0 ? [] : [words.t('{0} removed before they were read.', words.count(removed))]),
+    ...(removed === 0 ? [] : [l10n.t('{0} removed before they were read.', l10n.count(removed))]),
     ...partitions
       .filter(isBeyondEnd)
       .slice(0, mostNamed)
       .map(({ partition, committed, end }) =>
-        words.t(
+        l10n.t(
           'Partition {0}: committed offset {1} is beyond the end, {2}.',
           partition,
           String(committed),
           String(end),
         ),
       ),
-    words.t('auto.offset.reset determines where its consumers continue.'),
+    l10n.t('auto.offset.reset determines where its consumers continue.'),
   ];
 }
 

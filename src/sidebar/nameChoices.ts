@@ -3,7 +3,7 @@
  * better one. Pure. It blocks only what Kafka would refuse, and the convention when that is enforced.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { Finding } from '../naming/convention.ts';
 import { gapIn } from '../naming/legality.ts';
 import { isDeparture } from '../naming/policy.ts';
@@ -26,60 +26,68 @@ export interface NameRules {
   check(name: string, existing: readonly string[]): readonly Finding[];
 }
 
-export function nameChoices(typed: string, rules: NameRules, words: Words): readonly NameChoice[] {
+export function nameChoices(
+  typed: string,
+  rules: NameRules,
+  l10n: FormattingLocalizer,
+): readonly NameChoice[] {
   const name = typed.trim();
   if (name === '') {
     return [];
   }
   if (rules.existing.includes(name)) {
-    const description = words.t('already exists');
+    const description = l10n.t('already exists');
     return [{ action: 'refuse', name, icon: 'error', description, detail: undefined }];
   }
-  if (gapIn(name) !== undefined) return [suggested(name, words)];
+  if (gapIn(name) !== undefined) return [suggested(name, l10n)];
   const findings = rules.check(name, rules.existing);
   const grave = findings.find((finding) => finding.level !== 'convention');
   const departs = findings.find((finding) => finding.level === 'convention' && isDeparture(finding));
-  const suggestions = suggestionsOf(findings, name, words);
+  const suggestions = suggestionsOf(findings, name, l10n);
   if (grave !== undefined) {
-    return [refused(name, grave, words.t('not a valid topic name'), words), ...suggestions];
+    return [refused(name, grave, l10n.t('not a valid topic name'), l10n), ...suggestions];
   }
   if (departs === undefined) {
-    const detail = findings[0] === undefined ? undefined : said(findings[0], words);
+    const detail = findings[0] === undefined ? undefined : said(findings[0], l10n);
     return [
-      { action: 'take', name, icon: 'pass', description: words.t('follows the naming convention'), detail },
+      { action: 'take', name, icon: 'pass', description: l10n.t('follows the naming convention'), detail },
     ];
   }
   if (rules.enforce) {
-    return [...suggestions, refused(name, departs, words.t('not allowed by the naming convention'), words)];
+    return [...suggestions, refused(name, departs, l10n.t('not allowed by the naming convention'), l10n)];
   }
-  const description = words.t('create anyway');
+  const description = l10n.t('create anyway');
   return [
-    { action: 'take', name, icon: 'warning', description, detail: said(departs, words) },
+    { action: 'take', name, icon: 'warning', description, detail: said(departs, l10n) },
     ...suggestions,
   ];
 }
 
 /** A finding in the user's language. */
-export function said(finding: Finding, words: Words): string {
-  return words.t(finding.sentence.template, ...finding.sentence.values);
+export function said(finding: Finding, l10n: FormattingLocalizer): string {
+  return l10n.t(finding.sentence.template, ...finding.sentence.values);
 }
 
-function refused(name: string, finding: Finding, description: string, words: Words): NameChoice {
-  return { action: 'refuse', name, icon: 'error', description, detail: said(finding, words) };
+function refused(name: string, finding: Finding, description: string, l10n: FormattingLocalizer): NameChoice {
+  return { action: 'refuse', name, icon: 'error', description, detail: said(finding, l10n) };
 }
 
-function suggestionsOf(findings: readonly Finding[], typed: string, words: Words): readonly NameChoice[] {
+function suggestionsOf(
+  findings: readonly Finding[],
+  typed: string,
+  l10n: FormattingLocalizer,
+): readonly NameChoice[] {
   const suggestions = new Set(
     findings.flatMap(({ suggestion }) => (suggestion === undefined ? [] : [suggestion])),
   );
   suggestions.delete(typed);
-  return [...suggestions].map((name) => suggested(name, words));
+  return [...suggestions].map((name) => suggested(name, l10n));
 }
 
-function suggested(name: string, words: Words): NameChoice {
+function suggested(name: string, l10n: FormattingLocalizer): NameChoice {
   const isComplete = gapIn(name) === undefined;
   const description = isComplete
-    ? words.t('suggested')
-    : words.t('suggested: replace the text in angle brackets');
+    ? l10n.t('suggested')
+    : l10n.t('suggested: replace the text in angle brackets');
   return { action: isComplete ? 'take' : 'edit', name, icon: 'lightbulb', description, detail: undefined };
 }

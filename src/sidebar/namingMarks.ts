@@ -3,7 +3,7 @@
  * cluster or the convention change, since the tree asks for every topic at every reading.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { Finding } from '../naming/convention.ts';
 import { isDeparture } from '../naming/policy.ts';
 import { said } from './nameChoices.ts';
@@ -11,14 +11,17 @@ import type { NamingMark } from './topicItems.ts';
 
 export class NamingMarks {
   readonly #check: (name: string, existing: readonly string[]) => readonly Finding[];
-  readonly #words: Words;
+  readonly #l10n: FormattingLocalizer;
   readonly #known = new Map<string, NamingMark | undefined>();
   #names: readonly string[] = [];
   #signature = '';
 
-  constructor(check: (name: string, existing: readonly string[]) => readonly Finding[], words: Words) {
+  constructor(
+    check: (name: string, existing: readonly string[]) => readonly Finding[],
+    l10n: FormattingLocalizer,
+  ) {
     this.#check = check;
-    this.#words = words;
+    this.#l10n = l10n;
   }
 
   /** `all` are the names on the cluster, `topic` among them; the same array at one reading. */
@@ -49,8 +52,8 @@ export class NamingMarks {
     }
     const { suggestion } = finding;
     const word =
-      finding.level === 'collision' ? this.#words.t('name collision') : this.#words.t('naming issue');
-    const explanation = said(finding, this.#words);
+      finding.level === 'collision' ? this.#l10n.t('name collision') : this.#l10n.t('naming issue');
+    const explanation = said(finding, this.#l10n);
     return suggestion === undefined ? { word, explanation } : { word, explanation, suggestion };
   }
 }

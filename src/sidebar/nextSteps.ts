@@ -1,6 +1,6 @@
 /** What to do with an empty cluster, as rows above its brokers. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { schemasTopic } from '../clusters/live/registryWatch.ts';
 import { joined } from './labels.ts';
@@ -11,30 +11,30 @@ export function nextSteps(
   topics: readonly TopicInfo[],
   bootstrapServers: readonly string[],
   isSecured: boolean,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) return [];
   const servers = bootstrapServers.join(',');
   return [
     step('create', {
-      label: words.t('Create a topic'),
+      label: l10n.t('Create a topic'),
       icon: 'add',
       command: 'eddy.topic.create',
     }),
     step('connect', {
-      label: words.t('Connect your application'),
+      label: l10n.t('Connect your application'),
       // The servers alone are not enough where clients have to log in.
       ...(isSecured
         ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
         : {
-            tooltip: words.t('Copies {0}. Your application needs them as bootstrap.servers.', servers),
+            tooltip: l10n.t('Copies {0}. Your application needs them as bootstrap.servers.', servers),
             icon: 'copy',
             command: 'eddy.cluster.copyBootstrapServers',
           }),
     }),
     step('example', {
-      label: words.t('Start with an example'),
-      tooltip: words.t('Creates a topic with 20 messages/s and a slow consumer.'),
+      label: l10n.t('Start with an example'),
+      tooltip: l10n.t('Creates a topic with 20 messages/s and a slow consumer.'),
       icon: 'play',
       command: 'eddy.example.start',
     }),

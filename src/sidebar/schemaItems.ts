@@ -1,7 +1,7 @@
 /** Rows of a schema registry: subjects, their versions, and what those refer to. Pure. */
 
 import { addTo } from '../base/multimap.ts';
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicOfSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
@@ -16,7 +16,11 @@ export const schemasId = 'schemas';
 const opens = { command: 'eddy.schemas.open', passesTarget: true } as const;
 const warns = { icon: 'warning', color: 'list.warningForeground' } as const;
 
-export function schemasNode(known: KnownRegistry, { filter, most }: Arrangement, words: Words): TreeNode {
+export function schemasNode(
+  known: KnownRegistry,
+  { filter, most }: Arrangement,
+  l10n: FormattingLocalizer,
+): TreeNode {
   const { url, list, failure } = known;
   const { subjects = [], deleted = [], level } = list ?? {};
   const matching = subjects.filter(matcher(filter));
@@ -25,41 +29,41 @@ export function schemasNode(known: KnownRegistry, { filter, most }: Arrangement,
     .slice(0, most)
     .map((subject, index) =>
       index < matching.length
-        ? subjectNode(subject, known, words)
-        : deletedNode(`subject ${subject}`, { subject }, subject, words),
+        ? subjectNode(subject, known, l10n)
+        : deletedNode(`subject ${subject}`, { subject }, subject, l10n),
     );
   const count =
     matching.length === subjects.length
-      ? words.count(subjects.length)
-      : words.t('{0} of {1}, filtered', words.count(matching.length), words.count(subjects.length));
+      ? l10n.count(subjects.length)
+      : l10n.t('{0} of {1}, filtered', l10n.count(matching.length), l10n.count(subjects.length));
   const view = {
-    label: words.t('Schemas'),
+    label: l10n.t('Schemas'),
     description: joined([list && count, url.replace(/^https?:\/\//, '')]),
     tooltip: lines(
-      words.t('Schema registry: {0}', url),
-      level && words.t('Default compatibility level: {0}', level),
+      l10n.t('Schema registry: {0}', url),
+      level && l10n.t('Default compatibility level: {0}', level),
       failure?.message,
     ),
     icon: 'symbol-structure',
     context: 'schemas',
   };
   if (failure !== undefined) {
-    const children = [failureNode(schemasId, failure, words), ...rows.map((one) => muted(one))];
-    return row(schemasId, {}, { ...view, ...warns, description: words.t('cannot be read') }, children);
+    const children = [failureNode(schemasId, failure, l10n), ...rows.map((one) => muted(one))];
+    return row(schemasId, {}, { ...view, ...warns, description: l10n.t('cannot be read') }, children);
   }
-  if (list === undefined) return row(schemasId, {}, view, [loadingNode(schemasId, words)]);
+  if (list === undefined) return row(schemasId, {}, view, [loadingNode(schemasId, l10n)]);
   return row(schemasId, {}, view, [
-    ...(subjects.length === 0 ? firstSteps(words) : []),
+    ...(subjects.length === 0 ? firstSteps(l10n) : []),
     ...rows,
-    ...(names.length > most ? [moreNode(names.length - most, words)] : []),
+    ...(names.length > most ? [moreNode(names.length - most, l10n)] : []),
   ]);
 }
 
-export function takenPortNode(port: number, words: Words): TreeNode {
+export function takenPortNode(port: number, l10n: FormattingLocalizer): TreeNode {
   return notice('registry port', {
-    label: words.t('Schemas'),
-    description: words.t('port {0} is in use', port),
-    tooltip: words.t(
+    label: l10n.t('Schemas'),
+    description: l10n.t('port {0} is in use', port),
+    tooltip: l10n.t(
       'The schema registry did not start because another program uses port {0}. Select to change the port.',
       port,
     ),
@@ -72,7 +76,7 @@ export function takenPortNode(port: number, words: Words): TreeNode {
 /** The rows below a topic: the subjects that its name leads to. */
 export function subjectsOfTopics(
   known: KnownRegistry | undefined,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): (topic: string) => readonly TreeNode[] {
   const byTopic = new Map<string, string[]>();
   for (const subject of known?.list?.subjects ?? []) {
@@ -82,32 +86,31 @@ export function subjectsOfTopics(
   return (topic) =>
     (byTopic.get(topic) ?? []).map((subject) => {
       const rest = subject.slice(topic.length + 1);
-      const label =
-        rest === 'value' ? words.t('Value schema') : rest === 'key' ? words.t('Key schema') : rest;
+      const label = rest === 'value' ? l10n.t('Value schema') : rest === 'key' ? l10n.t('Key schema') : rest;
       const view = { label, tooltip: subject, icon: 'symbol-structure', context: 'subject', ...opens };
       return row(`schema of topic ${subject}`, { subject }, view);
     });
 }
 
-function subjectNode(subject: string, { details, list }: KnownRegistry, words: Words): TreeNode {
+function subjectNode(subject: string, { details, list }: KnownRegistry, l10n: FormattingLocalizer): TreeNode {
   const id = `subject ${subject}`;
   const view = { label: subject, icon: 'json', context: 'subject' };
   const detail = details.get(subject);
-  if (detail === undefined) return row(id, { subject }, view, [loadingNode(id, words)]);
+  if (detail === undefined) return row(id, { subject }, view, [loadingNode(id, l10n)]);
   if (detail instanceof Error)
-    return row(id, { subject }, { ...view, ...warns }, [failureNode(id, detail, words)]);
+    return row(id, { subject }, { ...view, ...warns }, [failureNode(id, detail, l10n)]);
   const present = detail.versions.filter(({ isDeleted }) => !isDeleted);
   const latest = present[0]?.schema;
-  const summary = latest && joined([kindNames[latest.kind], words.t('version {0}', latest.version)]);
+  const summary = latest && joined([kindNames[latest.kind], l10n.t('version {0}', latest.version)]);
   const level =
     detail.level === undefined
-      ? list?.level && words.t('Default compatibility level: {0}', list.level)
-      : words.t('Compatibility level: {0}', detail.level);
+      ? list?.level && l10n.t('Default compatibility level: {0}', list.level)
+      : l10n.t('Compatibility level: {0}', detail.level);
   return row(
     id,
     { subject },
     { ...view, description: joined([summary, detail.level]), tooltip: lines(subject, summary, level) },
-    detail.versions.map((one) => versionNode(subject, one, one === present.at(-1), words)),
+    detail.versions.map((one) => versionNode(subject, one, one === present.at(-1), l10n)),
   );
 }
 
@@ -115,22 +118,26 @@ function versionNode(
   subject: string,
   { version, isDeleted, schema }: KnownVersion,
   isFirst: boolean,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): TreeNode {
   const id = `version ${version} ${subject}`;
-  const label = words.t('Version {0}', version);
-  if (isDeleted) return deletedNode(id, { subject, version }, label, words);
+  const label = l10n.t('Version {0}', version);
+  if (isDeleted) return deletedNode(id, { subject, version }, label, l10n);
   const description = schema === undefined ? '' : `ID ${schema.id}`;
   return row(
     id,
     { subject, version },
     { label, description, icon: 'file-code', context: isFirst ? 'version' : 'version.later', ...opens },
-    schema?.references.map((one, index) => referenceNode(`reference ${index} ${id}`, one, words)),
+    schema?.references.map((one, index) => referenceNode(`reference ${index} ${id}`, one, l10n)),
   );
 }
 
-function referenceNode(id: string, { name, subject, version }: SubjectReference, words: Words): TreeNode {
-  const description = joined([subject === name ? undefined : subject, words.t('version {0}', version)]);
+function referenceNode(
+  id: string,
+  { name, subject, version }: SubjectReference,
+  l10n: FormattingLocalizer,
+): TreeNode {
+  const description = joined([subject === name ? undefined : subject, l10n.t('version {0}', version)]);
   return row(
     id,
     { subject, version },
@@ -138,12 +145,12 @@ function referenceNode(id: string, { name, subject, version }: SubjectReference,
   );
 }
 
-function deletedNode(id: string, target: Target, label: string, words: Words): TreeNode {
-  const tooltip = words.t('Soft-deleted. Messages that use its schema can still be read.');
+function deletedNode(id: string, target: Target, label: string, l10n: FormattingLocalizer): TreeNode {
+  const tooltip = l10n.t('Soft-deleted. Messages that use its schema can still be read.');
   return muted(
     row(id, target, {
       label,
-      description: words.t('deleted'),
+      description: l10n.t('deleted'),
       tooltip,
       icon: 'circle-slash',
       context: 'deletedSchema',
@@ -152,33 +159,33 @@ function deletedNode(id: string, target: Target, label: string, words: Words): T
   );
 }
 
-function firstSteps(words: Words): readonly TreeNode[] {
+function firstSteps(l10n: FormattingLocalizer): readonly TreeNode[] {
   return [
-    notice('register', { label: words.t('Register a schema…'), icon: 'add', command: 'eddy.schemas.add' }),
+    notice('register', { label: l10n.t('Register a schema…'), icon: 'add', command: 'eddy.schemas.add' }),
     notice('registry', {
-      label: words.t('Copy the registry URL'),
+      label: l10n.t('Copy the registry URL'),
       icon: 'copy',
       command: 'eddy.schemas.copyUrl',
     }),
   ];
 }
 
-function moreNode(left: number, words: Words): TreeNode {
+function moreNode(left: number, l10n: FormattingLocalizer): TreeNode {
   return notice('more subjects', {
-    label: words.t('More subjects: {0}', words.count(left)),
-    description: words.t('select to show more, or use the filter'),
+    label: l10n.t('More subjects: {0}', l10n.count(left)),
+    description: l10n.t('select to show more, or use the filter'),
     icon: 'ellipsis',
     command: 'eddy.explorer.showMore',
   });
 }
 
-function loadingNode(parent: string, words: Words): TreeNode {
-  return notice(parent, { label: words.t('Loading…'), icon: 'loading~spin' });
+function loadingNode(parent: string, l10n: FormattingLocalizer): TreeNode {
+  return notice(parent, { label: l10n.t('Loading…'), icon: 'loading~spin' });
 }
 
-function failureNode(parent: string, { message }: Error, words: Words): TreeNode {
+function failureNode(parent: string, { message }: Error, l10n: FormattingLocalizer): TreeNode {
   return notice(parent, {
-    label: words.t('Try again'),
+    label: l10n.t('Try again'),
     description: message,
     tooltip: message,
     icon: 'refresh',

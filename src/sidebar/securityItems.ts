@@ -1,14 +1,14 @@
 /** Rows of a secured embedded cluster: how clients connect, and who they may be. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
 import { joined } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** None while everybody on this machine is served. */
-export function securityNodes(settings: SecuritySettings, words: Words): readonly TreeNode[] {
+export function securityNodes(settings: SecuritySettings, l10n: FormattingLocalizer): readonly TreeNode[] {
   if (settings.protocol === 'PLAINTEXT') return [];
-  const label = words.t('Security');
+  const label = l10n.t('Security');
   const users = hasUsers(settings) ? settings.users : [];
   return [
     {
@@ -17,7 +17,7 @@ export function securityNodes(settings: SecuritySettings, words: Words): readonl
       view: {
         label,
         description: settings.protocol,
-        tooltip: words.t(
+        tooltip: l10n.t(
           'How clients connect to this cluster. Select a user to copy the settings for your application.',
         ),
         icon: 'lock',
@@ -26,24 +26,24 @@ export function securityNodes(settings: SecuritySettings, words: Words): readonl
         spoken: joined([label, settings.protocol]),
       },
       children: [
-        ...users.map((user) => userNode(user, settings, words)),
-        ...(settings.protocol.endsWith('SSL') ? [certificateNode(words)] : []),
+        ...users.map((user) => userNode(user, settings, l10n)),
+        ...(settings.protocol.endsWith('SSL') ? [certificateNode(l10n)] : []),
       ],
     },
   ];
 }
 
-function userNode(user: string, { protocol }: SecuritySettings, words: Words): TreeNode {
+function userNode(user: string, { protocol }: SecuritySettings, l10n: FormattingLocalizer): TreeNode {
   return {
     id: `security user ${user}`,
     target: { user },
     view: {
       label: user,
-      tooltip: words.t('Select to show the client configuration of {0}.', user),
+      tooltip: l10n.t('Select to show the client configuration of {0}.', user),
       icon: 'person',
       context: protocol === 'SSL' ? 'security.certified' : 'security.user',
       collapsible: 'none',
-      spoken: joined([words.t('user'), user]),
+      spoken: joined([l10n.t('user'), user]),
       command: 'eddy.cluster.showClientSetup',
       argument: user,
     },
@@ -51,14 +51,14 @@ function userNode(user: string, { protocol }: SecuritySettings, words: Words): T
   };
 }
 
-function certificateNode(words: Words): TreeNode {
-  const label = words.t('CA certificate');
+function certificateNode(l10n: FormattingLocalizer): TreeNode {
+  const label = l10n.t('CA certificate');
   return {
     id: 'security certificate',
     target: {},
     view: {
       label,
-      tooltip: words.t('Select to open the PEM file that clients need to trust the brokers.'),
+      tooltip: l10n.t('Select to open the PEM file that clients need to trust the brokers.'),
       icon: 'verified',
       context: 'security.certificate',
       collapsible: 'none',

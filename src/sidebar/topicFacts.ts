@@ -1,6 +1,6 @@
 /** What the cluster knows of a topic that a source file names, and how it is said in one line. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import { joined, messagesText, partitionsText } from './labels.ts';
@@ -39,25 +39,21 @@ export function factsOf({ cluster, offsets, groups }: ClusterReading): ReadonlyM
 }
 
 /** `billing: lag 12 · shipping: lag 0`. */
-export function readersText({ groups, mayHaveMore }: TopicFacts, words: Words): string {
+export function readersText({ groups, mayHaveMore }: TopicFacts, l10n: FormattingLocalizer): string {
   if (groups.length === 0) {
-    return mayHaveMore ? words.t('no known consumer group') : words.t('no consumer group');
+    return mayHaveMore ? l10n.t('no known consumer group') : l10n.t('no consumer group');
   }
   const left = groups.length - mostGroups;
   return joined([
-    ...groups.slice(0, mostGroups).map((one) => words.t('{0}: {1}', one.group.groupId, lagText(one, words))),
-    left <= 0
-      ? undefined
-      : left === 1
-        ? words.t('1 more group')
-        : words.t('{0} more groups', words.count(left)),
+    ...groups.slice(0, mostGroups).map((one) => l10n.t('{0}: {1}', one.group.groupId, lagText(one, l10n))),
+    left <= 0 ? undefined : left === 1 ? l10n.t('1 more group') : l10n.t('{0} more groups', l10n.count(left)),
   ]);
 }
 
 /** `3 partitions · up to 120 messages`. */
-export function sizeText({ partitions, messages }: TopicFacts, words: Words): string {
+export function sizeText({ partitions, messages }: TopicFacts, l10n: FormattingLocalizer): string {
   return joined([
-    partitionsText(partitions, words),
-    messages === undefined ? undefined : messagesText(messages, words),
+    partitionsText(partitions, l10n),
+    messages === undefined ? undefined : messagesText(messages, l10n),
   ]);
 }

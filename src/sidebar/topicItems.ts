@@ -3,7 +3,7 @@
  * name's mark. Pure.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { PartitionMove } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
@@ -45,22 +45,22 @@ export interface TopicsInput {
   mark(topic: string): NamingMark | undefined;
 }
 
-export function topicsNode(input: TopicsInput, words: Words): TreeNode {
+export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeNode {
   const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
   const messages = messagesByTopic(input.offsets);
   const wanted = input.topics.filter((topic) => input.showInternal || !topic.internal);
   const { shown, left, all } = arrangeTopics(wanted, input.arrangement, (name) => messages.get(name));
   const groups = groupsByTopic(input.groups);
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
-  const children = shown.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, words));
-  const label = words.t('Topics');
+  const children = shown.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
+  const label = l10n.t('Topics');
   const matching = shown.length + left;
   const count =
     matching === all
-      ? words.count(all)
-      : words.t('{0} of {1}, filtered', words.count(matching), words.count(all));
+      ? l10n.count(all)
+      : l10n.t('{0} of {1}, filtered', l10n.count(matching), l10n.count(all));
   const misnamed = shown.filter(({ name, internal }) => !internal && input.mark(name) !== undefined).length;
-  const description = joined([count, misnamed === 0 ? undefined : misnamedText(misnamed, words)]);
+  const description = joined([count, misnamed === 0 ? undefined : misnamedText(misnamed, l10n)]);
   return {
     id: 'topics',
     target: {},
@@ -69,19 +69,19 @@ export function topicsNode(input: TopicsInput, words: Words): TreeNode {
       description,
       ...(misnamed === 0
         ? {}
-        : { tooltip: words.t('To see which names break the convention, select Audit Topic Names.') }),
+        : { tooltip: l10n.t('To see which names break the convention, select Audit Topic Names.') }),
       icon: 'list-tree',
       context: misnamed === 0 ? 'topics' : 'topics.misnamed',
       collapsible: 'expanded',
       spoken: joined([label, description]),
     },
-    children: left === 0 ? children : [...children, moreNode(left, words)],
+    children: left === 0 ? children : [...children, moreNode(left, l10n)],
   };
 }
 
 /** One number for all of them: a mark on each says nothing more, and drowns what has failed. */
-function misnamedText(count: number, words: Words): string {
-  return count === 1 ? words.t('1 naming issue') : words.t('{0} naming issues', words.count(count));
+function misnamedText(count: number, l10n: FormattingLocalizer): string {
+  return count === 1 ? l10n.t('1 naming issue') : l10n.t('{0} naming issues', l10n.count(count));
 }
 
 /** How many messages each topic can have (`messagesText`), as far as its offsets were read. */
@@ -92,9 +92,9 @@ export function messagesByTopic(offsets: readonly PartitionOffsets[]): ReadonlyM
 }
 
 /** VS Code draws every row of a folder that opens: the rest comes when it is asked for. */
-function moreNode(left: number, words: Words): TreeNode {
-  const label = words.t('{0} more topics', words.count(left));
-  const description = words.t('select to show more, or use the filter');
+function moreNode(left: number, l10n: FormattingLocalizer): TreeNode {
+  const label = l10n.t('{0} more topics', l10n.count(left));
+  const description = l10n.t('select to show more, or use the filter');
   return {
     id: 'topics more',
     target: {},
@@ -118,7 +118,7 @@ interface Surroundings
   readonly moves: ReadonlyMap<string, PartitionMove>;
 }
 
-function topicNode(topic: TopicInfo, input: Surroundings, words: Words): TreeNode {
+function topicNode(topic: TopicInfo, input: Surroundings, l10n: FormattingLocalizer): TreeNode {
   const { name, partitions } = topic;
   const { offsets } = input;
   const mark = input.mark(name);
@@ -129,17 +129,17 @@ function topicNode(topic: TopicInfo, input: Surroundings, words: Words): TreeNod
   const known = ranges.filter((range) => range !== undefined);
   const messages = known.reduce((sum, range) => sum + range.high - range.low, 0);
   const goals = partitions.map(({ partition }) => input.moves.get(`${name}/${partition}`)?.to ?? []);
-  const health = healthOf(partitions, goals, input.unreachable, words);
+  const health = healthOf(partitions, goals, input.unreachable, l10n);
   const wait = waitText(
     input.held.find((one) => one.topic === name),
-    words,
+    l10n,
   );
   const naming = topic.internal ? undefined : mark;
-  const size = (text: string) => sizeText(text, known.length, partitions.length, words);
-  const [short, exact] = [size(shortMessagesText(messages, words)), size(messagesText(messages, words))];
+  const size = (text: string) => sizeText(text, known.length, partitions.length, l10n);
+  const [short, exact] = [size(shortMessagesText(messages, l10n)), size(messagesText(messages, l10n))];
   const spoken = [
-    isPinned ? words.t('pinned') : undefined,
-    topic.internal ? words.t('internal') : undefined,
+    isPinned ? l10n.t('pinned') : undefined,
+    topic.internal ? l10n.t('internal') : undefined,
     health?.word,
     exact,
     wait,
@@ -153,7 +153,7 @@ function topicNode(topic: TopicInfo, input: Surroundings, words: Words): TreeNod
       description: joined(
         health?.icon === 'error' ? [health.word, short, wait] : [short, health?.word, wait],
       ),
-      tooltip: withWait(topicTooltip(topic, exact, naming, health, words), wait),
+      tooltip: withWait(topicTooltip(topic, exact, naming, health, l10n), wait),
       ...topicIcon(topic, health, wait !== undefined, isPinned),
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
       collapsible: 'collapsed',
@@ -161,50 +161,50 @@ function topicNode(topic: TopicInfo, input: Surroundings, words: Words): TreeNod
     },
     children: [
       ...partitions.map((partition, index) =>
-        partitionNode(name, partition, ranges[index], goals[index] ?? [], input.unreachable, words),
+        partitionNode(name, partition, ranges[index], goals[index] ?? [], input.unreachable, l10n),
       ),
-      ...groups.map((group) => readerNode(name, group, words)),
+      ...groups.map((group) => readerNode(name, group, l10n)),
       ...input.schemas(name),
-      configsNode(owner, input.configs(owner), words),
+      configsNode(owner, input.configs(owner), l10n),
     ],
   };
 }
 
 /** While a broker is gone, its partitions do not say how many they have. */
-function sizeText(messages: string, known: number, all: number, words: Words): string {
-  const partitions = partitionsText(all, words);
+function sizeText(messages: string, known: number, all: number, l10n: FormattingLocalizer): string {
+  const partitions = partitionsText(all, l10n);
   if (known === 0) return partitions;
   return known === all
     ? joined([messages, partitions])
-    : words.t('{0} in {1} of {2} partitions', messages, known, all);
+    : l10n.t('{0} in {1} of {2} partitions', messages, known, all);
 }
 
 /** A group beside the topic that it reads. */
-function readerNode(topic: string, reader: GroupOfTopic, words: Words): TreeNode {
+function readerNode(topic: string, reader: GroupOfTopic, l10n: FormattingLocalizer): TreeNode {
   const { group } = reader;
-  const description = readerText(reader, words);
+  const description = readerText(reader, l10n);
   return {
     id: `reader ${topic} ${group.groupId}`,
     target: { topic, group: group.groupId },
     view: {
       label: group.groupId,
       description,
-      tooltip: [group.groupId, description, ...lagNotes(reader.partitions, words)].join('\n'),
+      tooltip: [group.groupId, description, ...lagNotes(reader.partitions, l10n)].join('\n'),
       icon: 'organization',
       context: groupContext(group),
       collapsible: 'none',
-      spoken: joined([words.t('read by {0}', group.groupId), description]),
+      spoken: joined([l10n.t('read by {0}', group.groupId), description]),
     },
     children: [],
   };
 }
 
 /** `lag 12 · 2 members`. */
-export function readerText(reader: GroupOfTopic, words: Words): string {
+export function readerText(reader: GroupOfTopic, l10n: FormattingLocalizer): string {
   return joined([
-    knownLagText(reader, words),
-    membersText(reader.members, words),
-    unusualState(reader.group, words),
+    knownLagText(reader, l10n),
+    membersText(reader.members, l10n),
+    unusualState(reader.group, l10n),
   ]);
 }
 
@@ -213,16 +213,16 @@ function topicTooltip(
   size: string,
   mark: NamingMark | undefined,
   health: Health | undefined,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): string {
   const replicas = topic.partitions[0]?.replicas.length ?? 0;
   return [
     topic.name,
     size,
-    words.t('Replication factor: {0}', words.count(replicas)),
+    l10n.t('Replication factor: {0}', l10n.count(replicas)),
     ...(health === undefined ? [] : [health.explanation]),
     ...(mark === undefined ? [] : [`${mark.word}: ${mark.explanation}`]),
-    ...(mark?.suggestion === undefined ? [] : [words.t('Suggested: {0}', mark.suggestion)]),
+    ...(mark?.suggestion === undefined ? [] : [l10n.t('Suggested: {0}', mark.suggestion)]),
   ].join('\n');
 }
 
@@ -246,18 +246,18 @@ function partitionNode(
   range: PartitionOffsets | undefined,
   goals: readonly number[],
   unreachable: ReadonlySet<number>,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): TreeNode {
-  const health = healthOf([partition], [goals], unreachable, words);
-  const leader = partition.leader < 0 ? words.t('no leader') : words.t('leader {0}', partition.leader);
+  const health = healthOf([partition], [goals], unreachable, l10n);
+  const leader = partition.leader < 0 ? l10n.t('no leader') : l10n.t('leader {0}', partition.leader);
   const isr = partition.isr.toSorted((a, b) => a - b);
-  const inSync = isr.length === 0 ? undefined : words.t('ISR {0}', list(isr));
+  const inSync = isr.length === 0 ? undefined : l10n.t('ISR {0}', list(isr));
   const offsets =
-    range === undefined ? undefined : words.t('offsets {0} to {1}', String(range.low), String(range.high));
-  const messages = range === undefined ? undefined : messagesText(range.high - range.low, words);
+    range === undefined ? undefined : l10n.t('offsets {0} to {1}', String(range.low), String(range.high));
+  const messages = range === undefined ? undefined : messagesText(range.high - range.low, l10n);
   const short =
-    range && joined([shortMessagesText(range.high - range.low, words), `${range.low}–${range.high}`]);
-  const label = words.t('Partition {0}', partition.partition);
+    range && joined([shortMessagesText(range.high - range.low, l10n), `${range.low}–${range.high}`]);
+  const label = l10n.t('Partition {0}', partition.partition);
   const word = health?.word === leader ? undefined : health?.word;
   return {
     id: `partition ${topic}/${partition.partition}`,
@@ -270,9 +270,9 @@ function partitionNode(
       tooltip: [
         `${topic}, ${label}`,
         ...(offsets === undefined ? [] : [joined([offsets, messages])]),
-        words.t('Replicas: {0} (preferred leader first)', list(partition.replicas)),
-        words.t('In-sync replicas (ISR): {0}', isr.length === 0 ? words.t('none') : list(isr)),
-        words.t('Leader epoch: {0}', partition.leaderEpoch),
+        l10n.t('Replicas: {0} (preferred leader first)', list(partition.replicas)),
+        l10n.t('In-sync replicas (ISR): {0}', isr.length === 0 ? l10n.t('none') : list(isr)),
+        l10n.t('Leader epoch: {0}', partition.leaderEpoch),
         ...(health === undefined ? [] : [health.explanation]),
         ...(partition.error === undefined ? [] : [partition.error]),
       ].join('\n'),
@@ -300,20 +300,20 @@ function healthOf(
   partitions: readonly PartitionInfo[],
   goals: readonly (readonly number[])[],
   unreachable: ReadonlySet<number>,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Health | undefined {
   if (partitions.some((partition) => partition.leader < 0)) {
     return {
-      word: words.t('no leader'),
-      explanation: words.t('Partitions without a leader cannot be written to or read from.'),
+      word: l10n.t('no leader'),
+      explanation: l10n.t('Partitions without a leader cannot be written to or read from.'),
       icon: 'error',
       color: 'list.errorForeground',
     };
   }
   if (partitions.some((partition) => unreachable.has(partition.leader))) {
     return {
-      word: words.t('leader unreachable'),
-      explanation: words.t('The cluster lists its leader, but it cannot be reached from here.'),
+      word: l10n.t('leader unreachable'),
+      explanation: l10n.t('The cluster lists its leader, but it cannot be reached from here.'),
       icon: 'error',
       color: 'list.errorForeground',
     };
@@ -323,8 +323,8 @@ function healthOf(
   );
   if (behind.some(({ moves }) => moves !== true)) {
     return {
-      word: words.t('under-replicated'),
-      explanation: words.t('Some replicas are out of sync because a broker is down or lags behind.'),
+      word: l10n.t('under-replicated'),
+      explanation: l10n.t('Some replicas are out of sync because a broker is down or lags behind.'),
       icon: 'issues',
       color: 'list.warningForeground',
     };
@@ -336,8 +336,8 @@ function healthOf(
     );
     if (isDown) {
       return {
-        word: words.t('move to broker {0} waits', list(brokers)),
-        explanation: words.t(
+        word: l10n.t('move to broker {0} waits', list(brokers)),
+        explanation: l10n.t(
           'The new replica is on a broker that is down. Start the broker, or cancel the move.',
         ),
         icon: 'arrow-swap',
@@ -345,8 +345,8 @@ function healthOf(
       };
     }
     return {
-      word: words.t('moving to broker {0}', list(brokers)),
-      explanation: words.t(
+      word: l10n.t('moving to broker {0}', list(brokers)),
+      explanation: l10n.t(
         'The new replica fetches what there is. Until then the partition has one more than it will.',
       ),
       icon: 'arrow-swap',

@@ -1,11 +1,11 @@
 /** What a row says while a transaction holds up readers. Pure. */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import type { HeldPartition } from '../clusters/live/transactionReading.ts';
 
-export function waitText(held: HeldPartition | undefined, words: Words): string | undefined {
+export function waitText(held: HeldPartition | undefined, l10n: FormattingLocalizer): string | undefined {
   return (
-    held && words.t('waits for transaction of {0}, open for {1}', held.transactionalId, ageText(held.seconds))
+    held && l10n.t('waits for transaction of {0}, open for {1}', held.transactionalId, ageText(held.seconds))
   );
 }
 

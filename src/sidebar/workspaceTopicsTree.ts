@@ -3,7 +3,7 @@
  * file. Pure.
  */
 
-import type { Words } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/words.ts';
 import {
   type MappedTopic,
   servicesOf,
@@ -30,42 +30,42 @@ type Topic = MappedTopic<ShownPlace>;
 export function workspaceTopicsTree(
   places: readonly ShownPlace[],
   isOnCluster: (topic: string) => boolean,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const unknown = unknownTopics(places);
   return [
-    ...topicMap(places).map((topic) => topicNode(topic, isOnCluster(topic.name), words)),
-    ...(unknown === undefined ? [] : [unknownTopicsNode(unknown, words)]),
+    ...topicMap(places).map((topic) => topicNode(topic, isOnCluster(topic.name), l10n)),
+    ...(unknown === undefined ? [] : [unknownTopicsNode(unknown, l10n)]),
   ];
 }
 
-function topicNode(topic: Topic, isOnCluster: boolean, words: Words): TreeNode {
+function topicNode(topic: Topic, isOnCluster: boolean, l10n: FormattingLocalizer): TreeNode {
   const { name } = topic;
   const details = [
-    ...usageTexts(topic, words),
-    ...(isOnCluster ? [words.t('Exists on the connected cluster')] : []),
+    ...usageTexts(topic, l10n),
+    ...(isOnCluster ? [l10n.t('Exists on the connected cluster')] : []),
   ];
   return {
     id: `topic ${name}`,
     target: { topic: name },
     view: {
       label: name,
-      description: joined([flowText(topic, words), isOnCluster ? words.t('on the cluster') : undefined]),
+      description: joined([flowText(topic, l10n), isOnCluster ? l10n.t('on the cluster') : undefined]),
       tooltip: [name, ...details].join('\n'),
       icon: 'layers',
       context: 'workspaceTopic',
       collapsible: 'collapsed',
       spoken: joined([name, ...details]),
     },
-    children: [...serviceNodes(topic, words), ...referenceNodes(topic, words)],
+    children: [...serviceNodes(topic, l10n), ...referenceNodes(topic, l10n)],
   };
 }
 
-function unknownTopicsNode(topic: Topic, words: Words): TreeNode {
-  const label = words.t('Unknown topics');
-  const details = usageTexts(topic, words);
-  const reason = words.t('The topic names are set at run time, or Eddy could not determine them.');
-  return groupNode('unknown topics', serviceNodes(topic, words), {
+function unknownTopicsNode(topic: Topic, l10n: FormattingLocalizer): TreeNode {
+  const label = l10n.t('Unknown topics');
+  const details = usageTexts(topic, l10n);
+  const reason = l10n.t('The topic names are set at run time, or Eddy could not determine them.');
+  return groupNode('unknown topics', serviceNodes(topic, l10n), {
     label,
     description: list(servicesOf([...topic.writes, ...topic.reads])),
     tooltip: [reason, ...details].join('\n'),
@@ -75,27 +75,27 @@ function unknownTopicsNode(topic: Topic, words: Words): TreeNode {
   });
 }
 
-function flowText({ writes, reads, unknown }: Topic, words: Words): string {
+function flowText({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): string {
   const arrow = `${list(servicesOf(writes))} → ${list(servicesOf(reads))}`.trim();
   return joined([
     writes.length + reads.length === 0 ? undefined : arrow,
-    unknown.length === 0 ? undefined : words.t('direction unknown: {0}', list(servicesOf(unknown))),
+    unknown.length === 0 ? undefined : l10n.t('direction unknown: {0}', list(servicesOf(unknown))),
   ]);
 }
 
-function usageTexts({ writes, reads, unknown }: Topic, words: Words): readonly string[] {
+function usageTexts({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): readonly string[] {
   return [
-    ...(writes.length === 0 ? [] : [words.t('Published by {0}', list(servicesOf(writes)))]),
-    ...(reads.length === 0 ? [] : [words.t('Read by {0}', list(servicesOf(reads)))]),
-    ...(unknown.length === 0 ? [] : [words.t('Used by {0}, direction unknown', list(servicesOf(unknown)))]),
+    ...(writes.length === 0 ? [] : [l10n.t('Published by {0}', list(servicesOf(writes)))]),
+    ...(reads.length === 0 ? [] : [l10n.t('Read by {0}', list(servicesOf(reads)))]),
+    ...(unknown.length === 0 ? [] : [l10n.t('Used by {0}, direction unknown', list(servicesOf(unknown)))]),
   ];
 }
 
-function serviceNodes(topic: Topic, words: Words): readonly TreeNode[] {
+function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNode[] {
   const groups = [
-    { act: 'writes', description: words.t('publishes'), icon: 'send' },
-    { act: 'reads', description: words.t('reads'), icon: 'eye' },
-    { act: 'unknown', description: words.t('direction unknown'), icon: 'question' },
+    { act: 'writes', description: l10n.t('publishes'), icon: 'send' },
+    { act: 'reads', description: l10n.t('reads'), icon: 'eye' },
+    { act: 'unknown', description: l10n.t('direction unknown'), icon: 'question' },
   ] as const;
   return groups.flatMap(({ act, ...view }) =>
     servicesOf(topic[act]).map((service) =>
@@ -108,12 +108,12 @@ function serviceNodes(topic: Topic, words: Words): readonly TreeNode[] {
 }
 
 /** Omits the files that are already listed with an unknown direction. */
-function referenceNodes({ name, named, unknown }: Topic, words: Words): readonly TreeNode[] {
+function referenceNodes({ name, named, unknown }: Topic, l10n: FormattingLocalizer): readonly TreeNode[] {
   const listed = new Set(unknown.map(({ uri }) => uri.toString()));
   const nodes = named
     .filter(({ uri }) => !listed.has(uri.toString()))
     .map((place) => placeNode(place, place.path));
-  const view = { label: words.t('Other references'), icon: 'references' };
+  const view = { label: l10n.t('Other references'), icon: 'references' };
   return nodes.length === 0 ? [] : [groupNode(`${name} named`, nodes, view)];
 }
 

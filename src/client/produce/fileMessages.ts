@@ -3,7 +3,7 @@
  * no dialogs.
  */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
@@ -80,9 +80,9 @@ const shownRows = 5;
 const shownLength = 90;
 
 /** The first messages, one a line. */
-export function firstRows(messages: readonly MessageToSend[], words: Words): string {
+export function firstRows(messages: readonly MessageToSend[], l10n: FormattingLocalizer): string {
   const rows = messages.slice(0, shownRows).map(({ key, value }) => {
-    const text = value === null ? words.t('(tombstone)') : shown(value);
+    const text = value === null ? l10n.t('(tombstone)') : shown(value);
     return key === undefined ? text : `${shown(key)} → ${text}`;
   });
   return [...rows, ...(messages.length > shownRows ? ['…'] : [])].join('\n');

@@ -8,18 +8,18 @@ import { type SavedCluster, usesSasl } from '../../connection/savedCluster.ts';
 import { askChoice, askText, type Choice } from '../common/steps.ts';
 import { type ClusterStep, changed, secretStep } from './clusterStep.ts';
 
-export function awsSteps(words: Localizer): readonly ClusterStep[] {
+export function awsSteps(l10n: Localizer): readonly ClusterStep[] {
   const hasKeys = (draft: ClusterDraft): boolean => isNeeded(draft) && draft.saved.hasAwsKeys === true;
   const token = {
-    prompt: words.t('Session token of temporary keys; leave empty for others'),
-    none: words.t('No session token'),
+    prompt: l10n.t('Session token of temporary keys; leave empty for others'),
+    none: l10n.t('No session token'),
   };
   return [
-    sourceStep(words),
-    secretStep('accessKeyId', { prompt: words.t('Access key ID') }, hasKeys, words),
-    secretStep('secretAccessKey', { prompt: words.t('Secret access key') }, hasKeys, words),
-    secretStep('sessionToken', token, hasKeys, words),
-    regionStep(words),
+    sourceStep(l10n),
+    secretStep('accessKeyId', { prompt: l10n.t('Access key ID') }, hasKeys, l10n),
+    secretStep('secretAccessKey', { prompt: l10n.t('Secret access key') }, hasKeys, l10n),
+    secretStep('sessionToken', token, hasKeys, l10n),
+    regionStep(l10n),
   ];
 }
 
@@ -32,7 +32,7 @@ interface Source {
   readonly hasAwsKeys: boolean;
 }
 
-function sourceStep(words: Localizer): ClusterStep {
+function sourceStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded,
     ask: async (draft, place) => {
@@ -40,18 +40,18 @@ function sourceStep(words: Localizer): ClusterStep {
       const profiles = [...(await readProfiles().catch(() => new Map())).keys()];
       const choices: readonly Choice<Source>[] = [
         {
-          label: words.t('Environment'),
-          detail: words.t('AWS_ACCESS_KEY_ID or AWS_PROFILE, otherwise the default profile'),
+          label: l10n.t('Environment'),
+          detail: l10n.t('AWS_ACCESS_KEY_ID or AWS_PROFILE, otherwise the default profile'),
           value: { awsProfile: undefined, hasAwsKeys: false },
         },
         {
-          label: words.t('Access keys'),
-          detail: words.t('Entered next, and kept in the secret storage of the editor'),
+          label: l10n.t('Access keys'),
+          detail: l10n.t('Entered next, and kept in the secret storage of the editor'),
           value: { awsProfile: undefined, hasAwsKeys: true },
         },
         ...profiles.map((name) => ({
           label: name,
-          description: words.t('Profile'),
+          description: l10n.t('Profile'),
           value: { awsProfile: name, hasAwsKeys: false },
         })),
       ];
@@ -59,22 +59,22 @@ function sourceStep(words: Localizer): ClusterStep {
       const now = choices.find(
         ({ value }) => value.awsProfile === awsProfile && value.hasAwsKeys === hasAwsKeys,
       );
-      const placeholder = words.t('AWS credentials');
+      const placeholder = l10n.t('AWS credentials');
       const answer = await askChoice(placeholder, choices, now?.value, place);
       return changed(draft, answer, (source) => ({ ...source }));
     },
   };
 }
 
-function regionStep(words: Localizer): ClusterStep {
+function regionStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded: (draft) =>
       isNeeded(draft) && draft.saved.bootstrapServers.every((server) => regionOf(server) === undefined),
     ask: async (draft, place) => {
       const problem = (text: string) =>
-        /^[a-z]+(-[a-z]+)+-\d+$/.test(text) ? undefined : words.t('Enter a region, for example eu-west-1.');
+        /^[a-z]+(-[a-z]+)+-\d+$/.test(text) ? undefined : l10n.t('Enter a region, for example eu-west-1.');
       const question = {
-        prompt: words.t('AWS region of the cluster'),
+        prompt: l10n.t('AWS region of the cluster'),
         value: draft.saved.awsRegion ?? '',
         problem,
       };

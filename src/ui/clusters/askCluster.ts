@@ -12,52 +12,52 @@ import { type ClusterStep, changed } from './clusterStep.ts';
 export function askForCluster(
   draft: ClusterDraft,
   isNew: boolean,
-  words: Localizer,
+  l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  const title = isNew ? words.t('Connect to Kafka Cluster') : words.t('Edit Cluster {0}', draft.saved.name);
-  return askSteps(title, stepsFor(words), draft);
+  const title = isNew ? l10n.t('Connect to Kafka Cluster') : l10n.t('Edit Cluster {0}', draft.saved.name);
+  return askSteps(title, stepsFor(l10n), draft);
 }
 
 /** Of a cluster whose address and login are known. */
 export function askNameAndRights(
   draft: ClusterDraft,
   _isNew: boolean,
-  words: Localizer,
+  l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  return askSteps(words.t('Import Cluster'), [nameStep(words), readOnlyStep(words)], draft);
+  return askSteps(l10n.t('Import Cluster'), [nameStep(l10n), readOnlyStep(l10n)], draft);
 }
 
 export function askForRegistry(
   draft: ClusterDraft,
   _isNew: boolean,
-  words: Localizer,
+  l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  return askSteps(draft.saved.name, registrySteps(words), draft);
+  return askSteps(draft.saved.name, registrySteps(l10n), draft);
 }
 
-function stepsFor(words: Localizer): readonly ClusterStep[] {
+function stepsFor(l10n: Localizer): readonly ClusterStep[] {
   return [
-    serversStep(words),
-    nameStep(words),
-    protocolStep(words),
-    ...loginSteps(words),
-    ...tlsSteps(words),
-    ...registrySteps(words),
-    readOnlyStep(words),
+    serversStep(l10n),
+    nameStep(l10n),
+    protocolStep(l10n),
+    ...loginSteps(l10n),
+    ...tlsSteps(l10n),
+    ...registrySteps(l10n),
+    readOnlyStep(l10n),
   ];
 }
 
-function serversStep(words: Localizer): ClusterStep {
+function serversStep(l10n: Localizer): ClusterStep {
   return {
     ask: async (draft, place) => {
       const answer = await askText(
         {
-          prompt: words.t('Bootstrap servers: one or more host:port addresses, separated by commas'),
+          prompt: l10n.t('Bootstrap servers: one or more host:port addresses, separated by commas'),
           placeholder: 'kafka-1.example.com:9092,kafka-2.example.com:9092',
           value: draft.saved.bootstrapServers.join(','),
           problem: (text) =>
             parseServers(text) === undefined
-              ? words.t('Enter each server as host:port, for example localhost:9092.')
+              ? l10n.t('Enter each server as host:port, for example localhost:9092.')
               : undefined,
         },
         place,
@@ -67,49 +67,49 @@ function serversStep(words: Localizer): ClusterStep {
   };
 }
 
-function nameStep(words: Localizer): ClusterStep {
+function nameStep(l10n: Localizer): ClusterStep {
   return {
     ask: async (draft, place) => {
       const value = draft.saved.name === '' ? (draft.saved.bootstrapServers[0] ?? '') : draft.saved.name;
-      const prompt = words.t('Display name of the cluster');
-      const problem = (text: string) => (text === '' ? words.t('Enter a name.') : undefined);
+      const prompt = l10n.t('Display name of the cluster');
+      const problem = (text: string) => (text === '' ? l10n.t('Enter a name.') : undefined);
       return changed(draft, await askText({ prompt, value, problem }, place), (name) => ({ name }));
     },
   };
 }
 
-function protocolStep(words: Localizer): ClusterStep {
+function protocolStep(l10n: Localizer): ClusterStep {
   const choices: readonly { label: SecurityProtocol; detail: string; value: SecurityProtocol }[] = [
-    { label: 'PLAINTEXT', value: 'PLAINTEXT', detail: words.t('No encryption, no authentication') },
-    { label: 'SSL', value: 'SSL', detail: words.t('TLS encryption, optionally with a client certificate') },
-    { label: 'SASL_SSL', value: 'SASL_SSL', detail: words.t('TLS encryption with SASL authentication') },
+    { label: 'PLAINTEXT', value: 'PLAINTEXT', detail: l10n.t('No encryption, no authentication') },
+    { label: 'SSL', value: 'SSL', detail: l10n.t('TLS encryption, optionally with a client certificate') },
+    { label: 'SASL_SSL', value: 'SASL_SSL', detail: l10n.t('TLS encryption with SASL authentication') },
     {
       label: 'SASL_PLAINTEXT',
       value: 'SASL_PLAINTEXT',
-      detail: words.t('SASL authentication without encryption. PLAIN passwords can be intercepted.'),
+      detail: l10n.t('SASL authentication without encryption. PLAIN passwords can be intercepted.'),
     },
   ];
   return {
     ask: async (draft, place) => {
-      const placeholder = words.t('Security protocol (security.protocol)');
+      const placeholder = l10n.t('Security protocol (security.protocol)');
       const answer = await askChoice(placeholder, choices, draft.saved.protocol, place);
       return changed(draft, answer, (protocol) => ({ protocol }));
     },
   };
 }
 
-function readOnlyStep(words: Localizer): ClusterStep {
+function readOnlyStep(l10n: Localizer): ClusterStep {
   return {
     ask: async (draft, place) => {
       const choices = [
-        { label: words.t('$(edit) Read and write'), value: false },
+        { label: l10n.t('$(edit) Read and write'), value: false },
         {
-          label: words.t('$(lock) Read-only'),
-          detail: words.t('Recommended for production. You cannot publish, change, or delete anything.'),
+          label: l10n.t('$(lock) Read-only'),
+          detail: l10n.t('Recommended for production. You cannot publish, change, or delete anything.'),
           value: true,
         },
       ];
-      const placeholder = words.t('Access mode');
+      const placeholder = l10n.t('Access mode');
       const answer = await askChoice(placeholder, choices, draft.saved.readOnly, place);
       return changed(draft, answer, (readOnly) => ({ readOnly }));
     },

@@ -14,22 +14,22 @@ import { credentialSteps } from './askLogin.ts';
 import { authorityStep, identitySteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
-export function registrySteps(words: Localizer): readonly ClusterStep[] {
+export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
   const asOfCluster = [
-    ...credentialSteps(words),
-    authorityStep(words),
-    ...identitySteps(words.t('Client certificate, if the registry requires one'), words),
+    ...credentialSteps(l10n),
+    authorityStep(l10n),
+    ...identitySteps(l10n.t('Client certificate, if the registry requires one'), l10n),
   ];
   return [
-    urlStep(words),
-    authStep(words),
+    urlStep(l10n),
+    authStep(l10n),
     ...asOfCluster.map(ofRegistry),
-    cloudStep('logicalCluster', words.t('ID of the registry in Confluent Cloud (lsrc-…)')),
-    cloudStep('identityPool', words.t('ID of the identity pool (pool-…)')),
-    idStep(words),
+    cloudStep('logicalCluster', l10n.t('ID of the registry in Confluent Cloud (lsrc-…)')),
+    cloudStep('identityPool', l10n.t('ID of the identity pool (pool-…)')),
+    idStep(l10n),
   ].map((step) => ({
     ...step,
-    ask: (draft, place) => step.ask(draft, { ...place, title: words.t('{0}: Schema Registry', place.title) }),
+    ask: (draft, place) => step.ask(draft, { ...place, title: l10n.t('{0}: Schema Registry', place.title) }),
   }));
 }
 
@@ -41,14 +41,14 @@ function ofRegistry(step: ClusterStep): ClusterStep {
   };
 }
 
-function urlStep(words: Localizer): ClusterStep {
+function urlStep(l10n: Localizer): ClusterStep {
   const question = {
-    prompt: words.t('Schema registry URL. Leave it empty if there is none.'),
+    prompt: l10n.t('Schema registry URL. Leave it empty if there is none.'),
     placeholder: 'https://registry.example.com:8081',
     problem: (text: string) =>
       text === '' || parseRegistryUrl(text) !== undefined
         ? undefined
-        : words.t('Enter a URL such as http://localhost:8081. The login follows in the next step.'),
+        : l10n.t('Enter a URL such as http://localhost:8081. The login follows in the next step.'),
   };
   return {
     ask: async (draft, place) => {
@@ -58,30 +58,30 @@ function urlStep(words: Localizer): ClusterStep {
   };
 }
 
-function authStep(words: Localizer): ClusterStep {
+function authStep(l10n: Localizer): ClusterStep {
   return fieldStep(
     'auth',
     () => true,
     ({ url, auth }, place) => {
       const description =
-        endpointProblem(url) === 'unencrypted' ? words.t('can be intercepted without https://') : '';
+        endpointProblem(url) === 'unencrypted' ? l10n.t('can be intercepted without https://') : '';
       const choices = [
-        { label: words.t('None'), value: undefined },
+        { label: l10n.t('None'), value: undefined },
         {
-          label: words.t('User name and password'),
+          label: l10n.t('User name and password'),
           description,
-          detail: words.t('Also used for API keys of hosted registries.'),
+          detail: l10n.t('Also used for API keys of hosted registries.'),
           value: 'basic',
         },
         {
-          label: words.t('Bearer token'),
+          label: l10n.t('Bearer token'),
           description,
-          detail: words.t('Uses a token that you paste or that a token endpoint issues.'),
+          detail: l10n.t('Uses a token that you paste or that a token endpoint issues.'),
           value: 'bearer',
         },
       ] as const;
       return askChoice<SavedRegistry['auth']>(
-        words.t('Authentication of the schema registry'),
+        l10n.t('Authentication of the schema registry'),
         choices,
         auth,
         place,
@@ -99,12 +99,12 @@ function cloudStep(field: 'logicalCluster' | 'identityPool', prompt: string): Cl
   );
 }
 
-function idStep(words: Localizer): ClusterStep {
+function idStep(l10n: Localizer): ClusterStep {
   const choices = [
-    { label: words.t('{0} bytes', 4), detail: 'Apicurio 3, Confluent', value: undefined },
-    { label: words.t('{0} bytes', 8), detail: 'Apicurio 2', value: 8 },
+    { label: l10n.t('{0} bytes', 4), detail: 'Apicurio 3, Confluent', value: undefined },
+    { label: l10n.t('{0} bytes', 8), detail: 'Apicurio 2', value: 8 },
   ] as const;
-  const placeholder = words.t('Length of the schema ID that your serializers write');
+  const placeholder = l10n.t('Length of the schema ID that your serializers write');
   return fieldStep(
     'idBytes',
     ({ url }) => isApicurio(url),

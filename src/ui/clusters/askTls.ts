@@ -7,26 +7,26 @@ import { usesTls } from '../../connection/savedCluster.ts';
 import { askChoice, askText, type StepPlace } from '../common/steps.ts';
 import { type ClusterAnswer, type ClusterStep, changed, secretStep } from './clusterStep.ts';
 
-export function tlsSteps(words: Localizer): readonly ClusterStep[] {
-  const certificate = words.t('Client certificate, if the brokers require one');
-  return [authorityStep(words), nameStep(hasTls, words), ...identitySteps(certificate, words)];
+export function tlsSteps(l10n: Localizer): readonly ClusterStep[] {
+  const certificate = l10n.t('Client certificate, if the brokers require one');
+  return [authorityStep(l10n), nameStep(hasTls, l10n), ...identitySteps(certificate, l10n)];
 }
 
-export function authorityStep(words: Localizer): ClusterStep {
-  const ask = words.t('Certificate authority (CA) to trust');
-  return pemStep('ca', { ask, none: words.t('CAs trusted by Node.js') }, hasTls, words);
+export function authorityStep(l10n: Localizer): ClusterStep {
+  const ask = l10n.t('Certificate authority (CA) to trust');
+  return pemStep('ca', { ask, none: l10n.t('CAs trusted by Node.js') }, hasTls, l10n);
 }
 
 /** The client's certificate, which is asked for in these words, and its key. */
-export function identitySteps(ask: string, words: Localizer): readonly ClusterStep[] {
+export function identitySteps(ask: string, l10n: Localizer): readonly ClusterStep[] {
   const hasCertificate = (draft: ClusterDraft): boolean => hasTls(draft) && holds(draft, 'cert');
   const hasKey = (draft: ClusterDraft): boolean => hasCertificate(draft) && holds(draft, 'key');
-  const passphrase = words.t('Private key passphrase. Leave it empty if there is none.');
-  const none = words.t('None');
+  const passphrase = l10n.t('Private key passphrase. Leave it empty if there is none.');
+  const none = l10n.t('None');
   return [
-    pemStep('cert', { ask, none }, hasTls, words),
-    pemStep('key', { ask: words.t('Private key of the client certificate'), none }, hasCertificate, words),
-    secretStep('passphrase', { prompt: passphrase, none: words.t('No passphrase') }, hasKey, words),
+    pemStep('cert', { ask, none }, hasTls, l10n),
+    pemStep('key', { ask: l10n.t('Private key of the client certificate'), none }, hasCertificate, l10n),
+    secretStep('passphrase', { prompt: passphrase, none: l10n.t('No passphrase') }, hasKey, l10n),
   ];
 }
 
@@ -38,32 +38,32 @@ function hasTls({ saved }: ClusterDraft): boolean {
  * Brokers behind a tunnel or a proxy have a certificate for another name than the address they are reached
  * by.
  */
-function nameStep(isNeeded: (draft: ClusterDraft) => boolean, words: Localizer): ClusterStep {
+function nameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localizer): ClusterStep {
   const choices = [
-    { label: words.t('Broker address'), value: 'address' },
+    { label: l10n.t('Broker address'), value: 'address' },
     {
-      label: words.t('Other name…'),
-      detail: words.t('For a tunnel or proxy. The name is also sent as the TLS server name (SNI).'),
+      label: l10n.t('Other name…'),
+      detail: l10n.t('For a tunnel or proxy. The name is also sent as the TLS server name (SNI).'),
       value: 'other',
     },
     {
-      label: words.t('Do not check the name'),
-      detail: words.t('Checks only the CA. Anyone with a certificate from this CA can impersonate a broker.'),
+      label: l10n.t('Do not check the name'),
+      detail: l10n.t('Checks only the CA. Anyone with a certificate from this CA can impersonate a broker.'),
       value: 'any',
     },
   ] as const;
   const ask = async (draft: ClusterDraft, place: StepPlace): Promise<ClusterAnswer> => {
     const { serverName, anyName } = draft.saved;
     const now = anyName === true ? 'any' : serverName === undefined ? 'address' : 'other';
-    const placeholder = words.t('Expected name in the broker certificate');
+    const placeholder = l10n.t('Expected name in the broker certificate');
     const choice = await askChoice<'address' | 'other' | 'any'>(placeholder, choices, now, place);
     if (choice.kind !== 'next' || choice.value !== 'other') {
       const anyNameThen = choice.kind === 'next' && choice.value === 'any' ? true : undefined;
       return changed(draft, choice, () => ({ serverName: undefined, anyName: anyNameThen }));
     }
-    const needed = words.t('Enter a name.');
+    const needed = l10n.t('Enter a name.');
     const problem = (text: string) => (text === '' ? needed : undefined);
-    const prompt = words.t('Name in the certificate, for example kafka.example.com');
+    const prompt = l10n.t('Name in the certificate, for example kafka.example.com');
     const name = await askText({ prompt, value: serverName ?? '', problem }, place);
     if (name.kind === 'back') return await ask(draft, place);
     return changed(draft, name, (text) => ({ serverName: text, anyName: undefined }));
@@ -86,20 +86,20 @@ function pemStep(
   pem: Pem,
   { ask: placeholder, none }: { readonly ask: string; readonly none: string },
   isNeeded: (draft: ClusterDraft) => boolean,
-  words: Localizer,
+  l10n: Localizer,
 ): ClusterStep {
   const ask = async (draft: ClusterDraft, place: StepPlace): Promise<ClusterAnswer> => {
     const file = draft.saved[`${pem}File`];
-    const kept = file ?? (holdsText(draft, pem) ? words.t('Use the imported one') : undefined);
+    const kept = file ?? (holdsText(draft, pem) ? l10n.t('Use the imported one') : undefined);
     const choices = [
       { label: none, value: 'none' },
-      { label: words.t('Select PEM file…'), value: 'choose' },
+      { label: l10n.t('Select PEM file…'), value: 'choose' },
       ...(kept === undefined ? [] : [{ label: kept, value: 'keep' }]),
     ];
     const answer = await askChoice(placeholder, choices, kept === undefined ? 'none' : 'keep', place);
     if (answer.kind !== 'next') return answer;
     if (answer.value === 'keep') return { kind: 'next', value: {} };
-    const chosen = answer.value === 'choose' ? await chooseFile(words) : undefined;
+    const chosen = answer.value === 'choose' ? await chooseFile(l10n) : undefined;
     if (answer.value === 'choose' && chosen === undefined) return await ask(draft, place);
     return { kind: 'next', value: replaced(draft, pem, chosen) };
   };
@@ -119,10 +119,10 @@ function replaced(
   return { saved: withoutText };
 }
 
-async function chooseFile(words: Localizer): Promise<string | undefined> {
+async function chooseFile(l10n: Localizer): Promise<string | undefined> {
   const [file] =
     (await vscode.window.showOpenDialog({
-      title: words.t('Select PEM File'),
+      title: l10n.t('Select PEM File'),
       defaultUri: vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir()),
       filters: { PEM: ['pem', 'crt', 'cer', 'key'] },
     })) ?? [];

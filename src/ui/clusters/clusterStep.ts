@@ -51,13 +51,13 @@ export function secretStep(
   field: SecretField,
   asked: SecretWords,
   isNeeded: (draft: ClusterDraft) => boolean,
-  words: Localizer,
+  l10n: Localizer,
 ): ClusterStep {
   const isRequired = asked.none === undefined;
   const ask = async (draft: ClusterDraft, place: StepPlace): Promise<ClusterAnswer> => {
     const question = secretQuestion(draft.secrets, field, draft.stored.has(field), isRequired);
     if (question.kind === 'choice') {
-      const choice = await askStored(asked, place, words);
+      const choice = await askStored(asked, place, l10n);
       if (choice.kind !== 'next') return choice;
       const { [field]: _, ...others } = draft.secrets;
       if (choice.value === 'keep') return { kind: 'next', value: { secrets: others } };
@@ -65,7 +65,7 @@ export function secretStep(
         return { kind: 'next', value: { secrets: { ...others, [field]: null } } };
     }
     const { value, mayBeEmpty } = question.kind === 'text' ? question : { value: '', mayBeEmpty: false };
-    const needed = words.t('Required to log in.');
+    const needed = l10n.t('Required to log in.');
     const problem = (text: string) =>
       normalizeSecret(field, text) === '' && !mayBeEmpty ? needed : undefined;
     const answer = await askText({ prompt: asked.prompt, password: true, value, problem }, place);
@@ -80,11 +80,11 @@ export function secretStep(
 function askStored(
   { prompt, none }: SecretWords,
   place: StepPlace,
-  words: Localizer,
+  l10n: Localizer,
 ): Promise<Answer<'keep' | 'change' | 'forget'>> {
   const choices = [
-    { label: words.t('Keep the saved value'), value: 'keep' },
-    { label: words.t('Enter a new value…'), value: 'change' },
+    { label: l10n.t('Keep the saved value'), value: 'keep' },
+    { label: l10n.t('Enter a new value…'), value: 'change' },
     ...(none === undefined ? [] : [{ label: none, value: 'forget' } as const]),
   ] as const;
   return askChoice<'keep' | 'change' | 'forget'>(prompt, choices, 'keep', place);

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import { joined } from '../../sidebar/labels.ts';
 import { sizeText, type TopicFacts } from '../../sidebar/topicFacts.ts';
 import { readerText } from '../../sidebar/topicItems.ts';
@@ -16,7 +16,7 @@ import type { TopicWatch } from './topicWatch.ts';
 export class TopicHover implements vscode.HoverProvider {
   readonly #sources: NameSources;
   readonly #watch: TopicWatch;
-  readonly #words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
+  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
 
   constructor(sources: NameSources, watch: TopicWatch) {
     this.#sources = sources;
@@ -41,21 +41,21 @@ export class TopicHover implements vscode.HoverProvider {
 
   #found(topic: string, { name, path }: NonNullable<NamedPlace['through']>): vscode.MarkdownString {
     const file = path.slice(path.lastIndexOf('/') + 1);
-    const text = this.#words.t('Topic {0}, found through {1} in {2}', topic, name, file);
+    const text = this.#l10n.t('Topic {0}, found through {1} in {2}', topic, name, file);
     return new vscode.MarkdownString().appendText(text);
   }
 
   #text(topic: string, cluster: string, facts: TopicFacts): vscode.MarkdownString {
     const text = new vscode.MarkdownString(undefined, true);
-    const caveat = this.#watch.caveat(this.#words);
-    text.appendText(joined([this.#words.t('{0} on {1}', topic, cluster), caveat]));
+    const caveat = this.#watch.caveat(this.#l10n);
+    text.appendText(joined([this.#l10n.t('{0} on {1}', topic, cluster), caveat]));
     text.appendMarkdown('\n\n');
-    text.appendText(sizeText(facts, this.#words));
+    text.appendText(sizeText(facts, this.#l10n));
     text.appendMarkdown('\n\n');
-    if (facts.groups.length === 0) text.appendText(this.#words.t('No consumer group reads this topic.'));
+    if (facts.groups.length === 0) text.appendText(this.#l10n.t('No consumer group reads this topic.'));
     for (const reader of facts.groups) {
       text.appendMarkdown('\n- ');
-      text.appendText(this.#words.t('{0}: {1}', reader.group.groupId, readerText(reader, this.#words)));
+      text.appendText(this.#l10n.t('{0}: {1}', reader.group.groupId, readerText(reader, this.#l10n)));
     }
     return text;
   }

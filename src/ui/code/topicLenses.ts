@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import type { PlacedName } from '../../lint/control.ts';
 import { joined } from '../../sidebar/labels.ts';
 import { readersText } from '../../sidebar/topicFacts.ts';
@@ -21,7 +21,7 @@ const mostLinks = 500;
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #watch: TopicWatch;
-  readonly #words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
+  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
   /** What is on the screen, to draw again only what has changed. */
@@ -89,15 +89,15 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const facts = this.#watch.facts(topic);
     const said =
       facts === undefined
-        ? this.#words.t('Topic not found on {0}: create it', cluster)
-        : readersText(facts, this.#words);
-    const title = joined([this.#watch.caveat(this.#words), said]);
+        ? this.#l10n.t('Topic not found on {0}: create it', cluster)
+        : readersText(facts, this.#l10n);
+    const title = joined([this.#watch.caveat(this.#l10n), said]);
     return {
-      title: isAlone ? title : this.#words.t('{0}: {1}', topic, title),
+      title: isAlone ? title : this.#l10n.t('{0}: {1}', topic, title),
       tooltip:
         facts === undefined
-          ? this.#words.t('Create topic {0}', topic)
-          : this.#words.t('Show topic {0} in the Kafka view', topic),
+          ? this.#l10n.t('Create topic {0}', topic)
+          : this.#l10n.t('Show topic {0} in the Kafka view', topic),
       command: facts === undefined ? 'eddy.topic.create' : 'eddy.topic.reveal',
       arguments: [topic],
     };

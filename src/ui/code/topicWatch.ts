@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { Disposable } from '../../base/disposable.ts';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { asOfText, noMajorityText } from '../../sidebar/labels.ts';
 import { factsOf, type TopicFacts } from '../../sidebar/topicFacts.ts';
@@ -36,11 +36,11 @@ export class TopicWatch implements vscode.Disposable {
   }
 
   /** Why facts are worth less than they seem; undefined while all is well. */
-  caveat(words: Words): string | undefined {
+  caveat(l10n: FormattingLocalizer): string | undefined {
     const { reading, failure } = this.#live;
     if (reading === undefined) return undefined;
-    if (failure !== undefined) return asOfText(reading.at, words);
-    return reading.withoutMajority ? noMajorityText(words) : undefined;
+    if (failure !== undefined) return asOfText(reading.at, l10n);
+    return reading.withoutMajority ? noMajorityText(l10n) : undefined;
   }
 
   /** undefined when the cluster has no such topic, or has not answered. */

@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import { asyncApiDocument } from '../../naming/asyncApiDocument.ts';
 import { mermaidDiagram } from '../../naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';
@@ -26,7 +26,7 @@ export interface Neighbour {
 export class WorkspaceTopics implements vscode.Disposable {
   readonly #sources: NameSources;
   readonly #pane = new TreePane(viewId);
-  readonly #words = wordsFor(vscode.l10n, vscode.env.language);
+  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   readonly #disposables = new DisposableStore();
 
   readonly commands = {
@@ -84,10 +84,10 @@ export class WorkspaceTopics implements vscode.Disposable {
     // Names change with every pause in typing.
     if (!this.#pane.view.visible) return;
     const onCluster = new Set(topics.current);
-    const rows = workspaceTopicsTree(names.topicPlaces, (topic) => onCluster.has(topic), this.#words);
+    const rows = workspaceTopicsTree(names.topicPlaces, (topic) => onCluster.has(topic), this.#l10n);
     this.#pane.show(rows);
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
-    this.#pane.view.description = count === 0 ? '' : this.#words.count(count);
+    this.#pane.view.description = count === 0 ? '' : this.#l10n.count(count);
   }
 }
 

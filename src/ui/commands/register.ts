@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../commands/entry.ts';
@@ -57,9 +57,9 @@ async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, 
   if (writes && connection !== undefined && !mayWrite(connection.service)) return undefined;
   let target: unknown;
   if (type !== undefined) {
-    const words = wordsFor(vscode.l10n, vscode.env.language);
+    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
     target = await (isConnected(type)
-      ? connection && connectedResolvers[type](readRow(args[0]), connection, words)
+      ? connection && connectedResolvers[type](readRow(args[0]), connection, l10n)
       : argumentResolvers[type](args, host.remotes.list));
     if (target === undefined) return undefined;
   }

@@ -3,7 +3,7 @@
  * call a command, so arguments are validated. A resolver returns undefined if the command must not run.
  */
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { ConnectedTarget, TargetType } from '../../commands/entry.ts';
@@ -27,21 +27,21 @@ export class NoRegistryError extends Error {}
 
 /** Targets in the selected cluster. The user is offered to start a cluster if none is running. */
 export const connectedResolvers = {
-  cluster: (row, { service }, words) => ({ ...row, service, words }),
-  async topic(row, { service }, words) {
+  cluster: (row, { service }, l10n) => ({ ...row, service, l10n }),
+  async topic(row, { service }, l10n) {
     const topic = row.topic ?? (await pickTopic(service));
-    return topic === undefined ? undefined : { ...row, service, words, topic };
+    return topic === undefined ? undefined : { ...row, service, l10n, topic };
   },
-  async group(row, { service }, words) {
+  async group(row, { service }, l10n) {
     const group = row.group ?? (await pickGroup(service));
-    return group === undefined ? undefined : { ...row, service, words, group };
+    return group === undefined ? undefined : { ...row, service, l10n, group };
   },
   registry: registryTarget,
   subject: subjectTarget,
   /** A schema ID, or else a subject. */
   schema: async (row, connection) =>
     row.id === undefined ? await subjectTarget(row, connection) : registryTarget(row, connection),
-} satisfies Record<ConnectedTarget, (row: Row, connection: Connection, words: Words) => unknown>;
+} satisfies Record<ConnectedTarget, (row: Row, connection: Connection, l10n: FormattingLocalizer) => unknown>;
 
 /** Targets that need no connection. */
 export const argumentResolvers = {

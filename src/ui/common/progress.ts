@@ -1,7 +1,7 @@
 /** Work that takes a while and can be cancelled, as a notification. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 
 type Progress = vscode.Progress<{ readonly message: string; readonly increment: number }>;
 
@@ -46,11 +46,11 @@ export async function withLateProgress<Result>(
 }
 
 /** Says "3 of 12" when it hears of 3. */
-export function counting(progress: Progress, all: number, words: Words): (done: number) => void {
+export function counting(progress: Progress, all: number, l10n: FormattingLocalizer): (done: number) => void {
   let reported = 0;
   return (done) => {
     const percent = (done / all) * 100;
-    const message = words.t('{0} of {1}', words.count(done), words.count(all));
+    const message = l10n.t('{0} of {1}', l10n.count(done), l10n.count(all));
     progress.report({ message, increment: percent - reported });
     reported = percent;
   };

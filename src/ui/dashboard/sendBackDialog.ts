@@ -3,7 +3,7 @@
  * them.
  */
 import * as vscode from 'vscode';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import type {
   Route,
   SendBackDialogs,
@@ -13,16 +13,14 @@ import type {
 import { mayWrite } from '../commands/mayWrite.ts';
 import { counting, withProgress } from '../common/progress.ts';
 
-const words = wordsFor(vscode.l10n, vscode.env.language);
+const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
 
 export const sendBackDialogs: SendBackDialogs = {
   mayWrite,
   chooseTopic,
   confirmSendBack,
   whileSending: (count, work) =>
-    withProgress(words.t('Sending back'), (signal, progress) =>
-      work(signal, counting(progress, count, words)),
-    ),
+    withProgress(l10n.t('Sending back'), (signal, progress) => work(signal, counting(progress, count, l10n))),
   saySentBack,
 };
 
@@ -36,17 +34,17 @@ async function chooseTopic(
   topics: readonly string[],
 ): Promise<string | null | undefined> {
   const stay: TopicItem = {
-    label: words.t('Leave them out'),
+    label: l10n.t('Leave them out'),
     iconPath: new vscode.ThemeIcon('circle-slash'),
     topic: null,
   };
   const items = topics.toSorted().map((topic): TopicItem => ({ label: topic, topic }));
   const chosen = await vscode.window.showQuickPick(count < all ? [stay, ...items] : items, {
-    title: words.t('Send Back to Original Topic'),
-    placeHolder: words.t(
+    title: l10n.t('Send Back to Original Topic'),
+    placeHolder: l10n.t(
       'No header names the original topic (messages: {0} of {1}). Select a topic for them',
-      words.count(count),
-      words.count(all),
+      l10n.count(count),
+      l10n.count(all),
     ),
   });
   return chosen?.topic;
@@ -56,20 +54,20 @@ async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsErro
   const { cluster, routes, again, tellsOfError } = plan;
   const stay = whatStays(plan);
   if (routes.length === 0) {
-    void vscode.window.showWarningMessage([words.t('Nothing was sent.'), ...stay].join(' '));
+    void vscode.window.showWarningMessage([l10n.t('Nothing was sent.'), ...stay].join(' '));
     return undefined;
   }
   const question = again
-    ? words.t('Already sent back. Send again on {0}?', cluster)
-    : words.t('Send messages back to their original topics on {0}?', cluster);
+    ? l10n.t('Already sent back. Send again on {0}?', cluster)
+    : l10n.t('Send messages back to their original topics on {0}?', cluster);
   const detail = [
     routes.map(routeText).join('\n'),
     ...(stay.length > 0 ? [stay.join('\n')] : []),
-    ...(plan.isPart ? [words.t('Only messages in the list are sent. The topic can contain more.')] : []),
-    ...(tellsOfError ? [words.t('The headers about the error are removed unless you keep them.')] : []),
+    ...(plan.isPart ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
+    ...(tellsOfError ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
   ].join('\n\n');
-  const send = words.t('Send Back');
-  const keep = words.t('Send Back, Keep Error Headers');
+  const send = l10n.t('Send Back');
+  const keep = l10n.t('Send Back, Keep Error Headers');
   const actions = tellsOfError ? [send, keep] : [send];
   const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
   return answer === undefined ? undefined : { keepsError: answer === keep };
@@ -79,43 +77,43 @@ async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsErro
 function whatStays({ missing, homeless, already, again }: SendBackPlan): readonly string[] {
   return [
     ...missing.map(({ topic, count }) =>
-      words.t('Left out: {0}. Topic {1} does not exist. Create it first.', words.count(count), topic),
+      l10n.t('Left out: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic),
     ),
     ...(homeless > 0
-      ? [words.t('Left out: {0}. No header names the original topic.', words.count(homeless))]
+      ? [l10n.t('Left out: {0}. No header names the original topic.', l10n.count(homeless))]
       : []),
-    ...(already > 0 && !again ? [words.t('Left out: {0}. Already sent back.', words.count(already))] : []),
+    ...(already > 0 && !again ? [l10n.t('Left out: {0}. Already sent back.', l10n.count(already))] : []),
   ];
 }
 
 function routeText({ topic, count }: Route): string {
-  return words.t('{0} to {1}', words.count(count), topic);
+  return l10n.t('{0} to {1}', l10n.count(count), topic);
 }
 
 function saySentBack(outcomes: readonly SendBackOutcome[]): void {
   const sent = outcomes.filter((outcome) => outcome.sent > 0);
   const routes = sent.map((outcome) => routeText({ topic: outcome.topic, count: outcome.sent })).join(', ');
   const summary =
-    sent.length === 0 ? words.t('Nothing was sent.') : words.t('Messages sent back: {0}.', routes);
+    sent.length === 0 ? l10n.t('Nothing was sent.') : l10n.t('Messages sent back: {0}.', routes);
   const failures = outcomes.flatMap(({ topic, count, sent: done, failure }) =>
     failure === undefined
       ? []
       : [
-          words.t(
+          l10n.t(
             'Not sent to {0}: {1}, because of an error: {2}',
             topic,
-            words.count(count - done),
+            l10n.count(count - done),
             failure.message,
           ),
           ...(failure.unsure > 0
-            ? [words.t('Of the next {0}, some may have arrived.', words.count(failure.unsure))]
+            ? [l10n.t('Of the next {0}, some may have arrived.', l10n.count(failure.unsure))]
             : []),
         ],
   );
   if (failures.length > 0) {
     void vscode.window.showErrorMessage([summary, ...failures].join(' '));
   } else if (outcomes.some((outcome) => outcome.sent < outcome.count)) {
-    void vscode.window.showInformationMessage(`${words.t('Cancelled.')} ${summary}`);
+    void vscode.window.showInformationMessage(`${l10n.t('Cancelled.')} ${summary}`);
   } else {
     void vscode.window.showInformationMessage(summary);
   }

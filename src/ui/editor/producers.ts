@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopic } from '../../connection/failure.ts';
@@ -113,7 +113,11 @@ export class Producers implements vscode.Disposable {
         vscode.l10n.t('Publishing to {0}', topic),
         (signal, progress) => {
           const all = count * (ready.rows?.length ?? 1);
-          const onProgress = counting(progress, all, wordsFor(vscode.l10n, vscode.env.language));
+          const onProgress = counting(
+            progress,
+            all,
+            createFormattingLocalizer(vscode.l10n, vscode.env.language),
+          );
           return this.#send(reference, ready, { count, signal, onProgress });
         },
       );

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { BrokerInfo } from '../../client/model.ts';
 import { allBrokers, brokerOwner, type ConfigOwner } from '../../sidebar/configOwner.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -12,21 +12,21 @@ import { editConfigs } from './editConfigs.ts';
 
 type Item = vscode.QuickPickItem & { readonly owner: ConfigOwner };
 
-export async function editBrokerConfigs({ service, broker, words }: TargetOf<'cluster'>): Promise<void> {
+export async function editBrokerConfigs({ service, broker, l10n }: TargetOf<'cluster'>): Promise<void> {
   const chosen =
-    broker === undefined ? await pick((await service.metadata()).brokers, words) : itemOf(broker, words);
+    broker === undefined ? await pick((await service.metadata()).brokers, l10n) : itemOf(broker, l10n);
   if (chosen === undefined) return;
-  await editConfigs(service.admin, chosen.owner, words.t('Configs of {0}', chosen.label), words);
+  await editConfigs(service.admin, chosen.owner, l10n.t('Configs of {0}', chosen.label), l10n);
 }
 
-async function pick(brokers: readonly BrokerInfo[], words: Words): Promise<Item | undefined> {
+async function pick(brokers: readonly BrokerInfo[], l10n: FormattingLocalizer): Promise<Item | undefined> {
   const [first] = brokers;
   if (first === undefined) return undefined;
-  const all = { label: words.t('All brokers'), owner: allBrokers(first.id) };
-  const items = [all, ...brokers.map(({ id }) => itemOf(id, words))];
-  return await vscode.window.showQuickPick(items, { title: words.t('Select whose configs to change') });
+  const all = { label: l10n.t('All brokers'), owner: allBrokers(first.id) };
+  const items = [all, ...brokers.map(({ id }) => itemOf(id, l10n))];
+  return await vscode.window.showQuickPick(items, { title: l10n.t('Select whose configs to change') });
 }
 
-function itemOf(broker: number, words: Words): Item {
-  return { label: words.t('Broker {0}', broker), owner: brokerOwner(broker) };
+function itemOf(broker: number, l10n: FormattingLocalizer): Item {
+  return { label: l10n.t('Broker {0}', broker), owner: brokerOwner(broker) };
 }

@@ -1,7 +1,7 @@
 /** Lists the partitions that are being moved to other brokers, and cancels the selected moves. */
 
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
 import { list } from '../../sidebar/labels.ts';
 import { readOnlyReason } from '../commands/mayWrite.ts';
@@ -18,34 +18,34 @@ export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
 /** The move of the clicked partition comes first, and is preselected. A read-only cluster only lists them. */
 async function choose(
   moves: readonly PartitionMove[],
-  { service, topic, partition, words }: TargetOf<'cluster'>,
+  { service, topic, partition, l10n }: TargetOf<'cluster'>,
 ): Promise<readonly PartitionMove[]> {
   if (moves.length === 0) {
-    void vscode.window.showInformationMessage(words.t('No partition is being moved.'));
+    void vscode.window.showInformationMessage(l10n.t('No partition is being moved.'));
     return [];
   }
   const items = moves.map((move) => ({
-    label: `${move.topic} · ${words.t('Partition {0}', move.partition)}`,
-    description: routeText(move, words),
+    label: `${move.topic} · ${l10n.t('Partition {0}', move.partition)}`,
+    description: routeText(move, l10n),
     picked: move.topic === topic && move.partition === partition,
     move,
   }));
   items.sort((a, b) => Number(b.picked) - Number(a.picked));
-  const title = words.t('Partitions That Are Being Moved');
+  const title = l10n.t('Partitions That Are Being Moved');
   const { readOnly, name } = service.profile;
   if (readOnly === true) {
     await vscode.window.showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
     return [];
   }
-  const placeHolder = words.t('Select the moves to cancel');
+  const placeHolder = l10n.t('Select the moves to cancel');
   const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
   return chosen?.map(({ move }) => move) ?? [];
 }
 
 /** The number of replicas may change with a move: then brokers only get them, or only lose them. */
-function routeText({ from, to }: PartitionMove, words: Words): string {
-  if (from.length === 0) return words.t('new replica on broker {0}', list(to));
+function routeText({ from, to }: PartitionMove, l10n: FormattingLocalizer): string {
+  if (from.length === 0) return l10n.t('new replica on broker {0}', list(to));
   return to.length === 0
-    ? words.t('no longer on broker {0}', list(from))
-    : words.t('from broker {0} to {1}', list(from), list(to));
+    ? l10n.t('no longer on broker {0}', list(from))
+    : l10n.t('from broker {0} to {1}', list(from), list(to));
 }

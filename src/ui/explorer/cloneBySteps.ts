@@ -3,7 +3,7 @@
  * progress.
  */
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { messagesText } from '../../sidebar/labels.ts';
@@ -13,7 +13,7 @@ import { askChoice, askText } from '../common/steps.ts';
 interface Source {
   readonly service: ClusterService;
   readonly topic: string;
-  readonly words: Words;
+  readonly l10n: FormattingLocalizer;
 }
 
 /**
@@ -21,12 +21,12 @@ interface Source {
  * stays
  */
 export async function cloneBySteps(clusters: ClusterAccess, source: Source): Promise<void> {
-  const { words, topic } = source;
+  const { l10n, topic } = source;
   const id = await askCluster(clusters, source);
   if (id === undefined) return;
   const target = await targetOf(clusters, source, id);
   if (target === undefined) {
-    void vscode.window.showWarningMessage(words.t('The embedded cluster is not running. Start it first.'));
+    void vscode.window.showWarningMessage(l10n.t('The embedded cluster is not running. Start it first.'));
     return;
   }
   try {
@@ -34,8 +34,8 @@ export async function cloneBySteps(clusters: ClusterAccess, source: Source): Pro
     if (name === undefined) return;
     const { records, cancelled } = await copyWithProgress(source, { service: target.service, topic: name });
     const said = cancelled
-      ? words.t('Stopped. Copied {0} messages from {1} to {2}.', words.count(records), topic, name)
-      : words.t('Copied {0} messages to {1}.', words.count(records), name);
+      ? l10n.t('Stopped. Copied {0} messages from {1} to {2}.', l10n.count(records), topic, name)
+      : l10n.t('Copied {0} messages to {1}.', l10n.count(records), name);
     void vscode.window.showInformationMessage(said);
   } finally {
     await target.close();
@@ -43,16 +43,16 @@ export async function cloneBySteps(clusters: ClusterAccess, source: Source): Pro
 }
 
 /** Only asks where there is a choice; a cluster that is read-only is none. */
-async function askCluster({ choices }: ClusterAccess, { topic, words }: Source): Promise<string | undefined> {
+async function askCluster({ choices }: ClusterAccess, { topic, l10n }: Source): Promise<string | undefined> {
   const open = choices.all.filter(({ readOnly }) => !readOnly);
   if (open.length < 2 && open[0]?.id === choices.selected) return choices.selected;
   const items = open.map(({ id, name }) => ({
     label: name,
     value: id,
-    ...(id === choices.selected ? { description: words.t('same cluster') } : {}),
+    ...(id === choices.selected ? { description: l10n.t('same cluster') } : {}),
   }));
-  const place = { title: words.t('Clone {0}', topic), step: 1, total: 2 };
-  const answer = await askChoice(words.t('Select the target cluster'), items, choices.selected, place);
+  const place = { title: l10n.t('Clone {0}', topic), step: 1, total: 2 };
+  const answer = await askChoice(l10n.t('Select the target cluster'), items, choices.selected, place);
   return answer.kind === 'next' ? answer.value : undefined;
 }
 
@@ -67,7 +67,7 @@ async function targetOf(
 
 async function askName(
   target: ClusterService,
-  { service, topic, words }: Source,
+  { service, topic, l10n }: Source,
   isSame: boolean,
 ): Promise<string | undefined> {
   const existing = new Set((await target.metadata()).topics.map(({ name }) => name));
@@ -75,28 +75,26 @@ async function askName(
   const messages = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
   const answer = await askText(
     {
-      prompt: words.t(
+      prompt: l10n.t(
         'Name of the copy. It gets the same partitions and changed configs, and {0}.',
-        messagesText(messages, words),
+        messagesText(messages, l10n),
       ),
       value: isSame ? `${topic}.copy` : topic,
       problem: (text) =>
-        text === '' || existing.has(text)
-          ? words.t('Enter a topic name that does not exist yet.')
-          : undefined,
+        text === '' || existing.has(text) ? l10n.t('Enter a topic name that does not exist yet.') : undefined,
     },
-    { title: words.t('Clone {0}', topic), step: isSame ? 1 : 2, total: isSame ? 1 : 2 },
+    { title: l10n.t('Clone {0}', topic), step: isSame ? 1 : 2, total: isSame ? 1 : 2 },
   );
   return answer.kind === 'next' ? answer.value : undefined;
 }
 
 async function copyWithProgress(
-  { service, topic, words }: Source,
+  { service, topic, l10n }: Source,
   target: { readonly service: ClusterService; readonly topic: string },
 ): Promise<CloneResult> {
   const options = {
     location: vscode.ProgressLocation.Notification,
-    title: words.t('Copying {0}', topic),
+    title: l10n.t('Copying {0}', topic),
     cancellable: true,
   };
   return await vscode.window.withProgress(options, (progress, token) => {
@@ -110,7 +108,7 @@ async function copyWithProgress(
       onProgress: ({ records, total }) => {
         const percent = total === 0 ? 100 : (records / total) * 100;
         progress.report({
-          message: words.t('{0} of {1}', words.count(records), messagesText(total, words)),
+          message: l10n.t('{0} of {1}', l10n.count(records), messagesText(total, l10n)),
           increment: percent - reported,
         });
         reported = percent;

@@ -3,7 +3,7 @@
  * nothing is created before the last one. It only asks: the caller creates.
  */
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import { configText, parseConfigs } from '../../client/admin/configText.ts';
 import type { NewTopic } from '../../client/model.ts';
 import { gapIn } from '../../naming/legality.ts';
@@ -24,7 +24,7 @@ export interface CreateTopicOptions {
   readonly rules: NameRules;
   readonly brokers: number;
   readonly defaults: Pick<NewTopic, 'partitions' | 'replicationFactor'>;
-  readonly words: Words;
+  readonly l10n: FormattingLocalizer;
   /** What stands in the field at first. */
   readonly name: string;
   /** Why the cluster would not create the topic. */
@@ -35,16 +35,11 @@ const mostPartitions = 1_000;
 
 /** undefined = the user changed their mind. */
 export async function askForTopic(options: CreateTopicOptions): Promise<NewTopic | undefined> {
-  const { brokers, defaults, name, words } = options;
+  const { brokers, defaults, name, l10n } = options;
   const { partitions } = defaults;
   const replicationFactor = Math.min(defaults.replicationFactor, brokers);
-  const steps = [
-    nameStep(options),
-    partitionsStep(words),
-    replicasStep(brokers, words),
-    configsStep(options),
-  ];
-  return await askSteps<NewTopic>(words.t('Create Topic'), steps, { name, partitions, replicationFactor });
+  const steps = [nameStep(options), partitionsStep(l10n), replicasStep(brokers, l10n), configsStep(options)];
+  return await askSteps<NewTopic>(l10n.t('Create Topic'), steps, { name, partitions, replicationFactor });
 }
 
 function nameStep(options: CreateTopicOptions): Step<NewTopic> {
@@ -54,26 +49,26 @@ function nameStep(options: CreateTopicOptions): Step<NewTopic> {
   };
 }
 
-function partitionsStep(words: Words): Step<NewTopic> {
-  const prompt = words.t(
+function partitionsStep(l10n: FormattingLocalizer): Step<NewTopic> {
+  const prompt = l10n.t(
     'Number of partitions. This is the maximum number of consumers per group that can read at the same time.',
   );
   return {
     ask: async ({ partitions: value }, place) =>
-      mapped(await askNumber({ prompt, value, most: mostPartitions }, words, place), (partitions) => ({
+      mapped(await askNumber({ prompt, value, most: mostPartitions }, l10n, place), (partitions) => ({
         partitions,
       })),
   };
 }
 
-function replicasStep(brokers: number, words: Words): Step<NewTopic> {
-  const prompt = words.t(
+function replicasStep(brokers: number, l10n: FormattingLocalizer): Step<NewTopic> {
+  const prompt = l10n.t(
     'Replication factor: copies of each partition, each on its own broker (brokers: {0})',
     brokers,
   );
   return {
     ask: async ({ replicationFactor: value }, place) =>
-      mapped(await askNumber({ prompt, value, most: brokers }, words, place), (replicationFactor) => ({
+      mapped(await askNumber({ prompt, value, most: brokers }, l10n, place), (replicationFactor) => ({
         replicationFactor,
       })),
   };
@@ -83,17 +78,17 @@ function replicasStep(brokers: number, words: Words): Step<NewTopic> {
  * The cluster knows best which configs there are and what they take: what it refuses stays in the field, with
  * its reason.
  */
-function configsStep({ words, refusal }: CreateTopicOptions): Step<NewTopic> {
+function configsStep({ l10n, refusal }: CreateTopicOptions): Step<NewTopic> {
   return {
     ask: async (topic, place) => {
       const answer = await askText(
         {
-          prompt: words.t('Topic configs to change. Leave it empty to use the defaults.'),
+          prompt: l10n.t('Topic configs to change. Leave it empty to use the defaults.'),
           placeholder: 'cleanup.policy=compact, retention.ms=3600000',
           value: configText(topic.configs ?? {}),
           problem: (text) =>
             parseConfigs(text) === undefined
-              ? words.t('Enter configs as name=value, separated by commas.')
+              ? l10n.t('Enter configs as name=value, separated by commas.')
               : undefined,
           refusal: (text) => refusal({ ...topic, configs: parseConfigs(text) ?? {} }),
         },
@@ -119,21 +114,21 @@ async function askName(
     gapIn(start) === undefined ? await pickName(start, options, place) : { kind: 'next', value: start };
   if (chosen.kind !== 'next' || gapIn(chosen.value) === undefined) return chosen;
   return await completeName(chosen.value, place, (name) => {
-    const choice = nameChoices(name, options.rules, options.words).find((one) => one.name === name);
+    const choice = nameChoices(name, options.rules, options.l10n).find((one) => one.name === name);
     return choice?.action === 'refuse' ? (choice.detail ?? choice.description) : undefined;
   });
 }
 
 function pickName(
   start: string,
-  { rules, words }: CreateTopicOptions,
+  { rules, l10n }: CreateTopicOptions,
   place: StepPlace,
 ): Promise<Answer<string>> {
   const picker = vscode.window.createQuickPick<ChoiceItem>();
   present(picker, place);
-  picker.placeholder = words.t('Topic name, for example ecommerce.order.event.created.v1');
+  picker.placeholder = l10n.t('Topic name, for example ecommerce.order.event.created.v1');
   const offer = (typed: string): void => {
-    picker.items = nameChoices(typed, rules, words).map(toItem);
+    picker.items = nameChoices(typed, rules, l10n).map(toItem);
   };
   picker.value = start;
   offer(start);
@@ -158,12 +153,12 @@ function toItem(choice: NameChoice): ChoiceItem {
 
 async function askNumber(
   { prompt, value, most }: { readonly prompt: string; readonly value: number; readonly most: number },
-  words: Words,
+  l10n: FormattingLocalizer,
   place: StepPlace,
 ): Promise<Answer<number>> {
   const problem = (text: string): string | undefined =>
     /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= most
       ? undefined
-      : words.t('Enter a whole number from 1 to {0}.', most);
+      : l10n.t('Enter a whole number from 1 to {0}.', most);
   return mapped(await askText({ prompt, value: String(value), problem }, place), Number);
 }

@@ -3,7 +3,7 @@
  * a field to change it.
  */
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { ConfigOwner } from '../../sidebar/configOwner.ts';
@@ -16,14 +16,14 @@ export async function editConfigs(
   admin: AdminService,
   owner: ConfigOwner,
   title: string,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<void> {
   for (let last: string | undefined; ; ) {
     const entries = await owner.read(admin, { documentation: true });
-    const chosen = await pickConfig(entries, owner, { title, last }, words);
+    const chosen = await pickConfig(entries, owner, { title, last }, l10n);
     if (chosen === undefined) return;
     last = chosen.name;
-    await changeConfig(admin, owner, chosen, words);
+    await changeConfig(admin, owner, chosen, l10n);
   }
 }
 
@@ -31,20 +31,20 @@ function pickConfig(
   entries: readonly ConfigEntry[],
   owner: ConfigOwner,
   { title, last }: { readonly title: string; readonly last: string | undefined },
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<ConfigEntry | undefined> {
   const changed = entries.filter(({ source }) => owner.changed.includes(source));
   const others = entries.filter(({ source }) => !owner.changed.includes(source));
   const separator = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator }) as Item;
   const items: readonly Item[] = [
-    ...(changed.length === 0 ? [] : [separator(words.t('changed from default'))]),
-    ...changed.map((entry) => toItem(entry, owner, words)),
-    separator(words.t('default')),
-    ...others.map((entry) => toItem(entry, owner, words)),
+    ...(changed.length === 0 ? [] : [separator(l10n.t('changed from default'))]),
+    ...changed.map((entry) => toItem(entry, owner, l10n)),
+    separator(l10n.t('default')),
+    ...others.map((entry) => toItem(entry, owner, l10n)),
   ];
   const picker = vscode.window.createQuickPick<Item>();
   picker.title = title;
-  picker.placeholder = words.t('Select a config to change');
+  picker.placeholder = l10n.t('Select a config to change');
   picker.matchOnDetail = true;
   picker.matchOnDescription = true;
   picker.items = items;
@@ -62,14 +62,14 @@ function pickConfig(
   });
 }
 
-function toItem(entry: ConfigEntry, owner: ConfigOwner, words: Words): Item {
+function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): Item {
   const isChanged = owner.changed.includes(entry.source);
   const icon = entry.readOnly ? 'lock' : isChanged ? 'circle-filled' : 'circle-outline';
-  const value = entry.sensitive ? words.t('hidden') : (entry.value ?? '');
+  const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
   return {
     label: `$(${icon}) ${entry.name}`,
     description: isChanged
-      ? words.t('{0} (default: {1})', value, defaultOf(entry, owner) ?? words.t('none'))
+      ? l10n.t('{0} (default: {1})', value, defaultOf(entry, owner) ?? l10n.t('none'))
       : value,
     detail: firstSentence(entry),
     entry,
@@ -89,23 +89,23 @@ async function changeConfig(
   admin: AdminService,
   owner: ConfigOwner,
   entry: ConfigEntry,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<void> {
   if (entry.readOnly) {
-    const why = words.t('{0} cannot be changed while the broker runs.', entry.name);
+    const why = l10n.t('{0} cannot be changed while the broker runs.', entry.name);
     return void (await vscode.window.showInformationMessage(why, { modal: true }));
   }
   const place = { title: entry.name, step: 1, total: 1 };
   if (entry.source === owner.own) {
     const choices = [
-      { label: words.t('Change value…'), value: false },
-      { label: words.t('Reset to default: {0}', below(entry, owner) ?? ''), value: true },
+      { label: l10n.t('Change value…'), value: false },
+      { label: l10n.t('Reset to default: {0}', below(entry, owner) ?? ''), value: true },
     ];
     const reset = await askChoice(entry.value ?? '', choices, false, place);
     if (reset.kind !== 'next') return;
     if (reset.value) return await attempt(() => owner.alter(admin, { delete: [entry.name] }));
   }
-  const value = await askValue(admin, owner, entry, words);
+  const value = await askValue(admin, owner, entry, l10n);
   if (value !== undefined) {
     await attempt(() => owner.alter(admin, { set: { [entry.name]: value } }));
   }
@@ -115,14 +115,14 @@ async function askValue(
   admin: AdminService,
   owner: ConfigOwner,
   entry: ConfigEntry,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<string | undefined> {
   const place = { title: entry.name, step: 1, total: 1 };
   const before = entry.value ?? '';
   const boolean = ['true', 'false'].map((one) => ({ label: one, value: one }));
   const answer =
     entry.type === 'boolean'
-      ? await askChoice(words.t('Value of {0}', entry.name), boolean, before, place)
+      ? await askChoice(l10n.t('Value of {0}', entry.name), boolean, before, place)
       : await askText({ prompt: firstSentence(entry), value: before, refusal }, place);
   return answer.kind === 'next' ? answer.value : undefined;
 

@@ -7,7 +7,7 @@
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { pollUntil } from '../../base/retry.ts';
-import { type Words, wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/words.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
@@ -48,7 +48,11 @@ export class Explorer implements vscode.Disposable {
   readonly #naming: TopicNaming;
   readonly #activities: Activities;
   readonly #memory: vscode.Memento;
-  readonly #words: Words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
+  readonly #l10n: FormattingLocalizer = createFormattingLocalizer(
+    vscode.l10n,
+    vscode.env.language,
+    zoneOptions,
+  );
   readonly #clusterPane = new TreePane(viewId);
   readonly #groupPane = new TreePane(groupsViewId);
   readonly #disposed = new AbortController();
@@ -262,8 +266,8 @@ export class Explorer implements vscode.Disposable {
       configs: (owner) => this.#configs.get(configsId(owner)),
       mark: (topic, all) => this.#naming.mark(topic, all),
     };
-    this.#clusterPane.show(clusterTree(state, this.#words));
-    const { rows, description } = groupsTree(state, this.#words);
+    this.#clusterPane.show(clusterTree(state, this.#l10n));
+    const { rows, description } = groupsTree(state, this.#l10n);
     this.#groupPane.show(rows);
     this.#groupPane.view.description = description;
   }

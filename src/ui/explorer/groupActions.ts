@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { isRemovable } from '../../client/groups/members.ts';
@@ -28,10 +28,10 @@ export const groupActions = {
   'eddy.group.delete': deleteGroup,
 } satisfies Handlers;
 
-async function resetOffsets({ service, group, topic: given, words }: Chosen): Promise<void> {
+async function resetOffsets({ service, group, topic: given, l10n }: Chosen): Promise<void> {
   const detail = await service.describeGroup(group);
   if (detail.members.length > 0) {
-    const why = words.t(
+    const why = l10n.t(
       '{0} has {1} active members. Stop its consumers before you reset offsets.',
       group,
       detail.members.length,
@@ -39,13 +39,13 @@ async function resetOffsets({ service, group, topic: given, words }: Chosen): Pr
     await vscode.window.showWarningMessage(why, { modal: true });
     return;
   }
-  const title = words.t('Reset Offsets of {0}', group);
-  const topic = given ?? (await topicOf(detail, title, words));
+  const title = l10n.t('Reset Offsets of {0}', group);
+  const topic = given ?? (await topicOf(detail, title, l10n));
   if (topic === undefined) return;
-  const target = await askTarget(title, words);
+  const target = await askTarget(title, l10n);
   if (target === undefined) return;
   const rows = await previewOf(service, detail, topic, target);
-  const chosen = await confirm(rows, title, words);
+  const chosen = await confirm(rows, title, l10n);
   if (chosen === undefined || chosen.length === 0) return;
   const offsets = chosen.map(({ partition, to }) => ({ topic, partition, offset: to }));
   const { admin } = service;
@@ -54,31 +54,31 @@ async function resetOffsets({ service, group, topic: given, words }: Chosen): Pr
       ? await admin.alterShareOffsets(group, offsets)
       : await admin.alterGroupOffsets(group, offsets);
   if (failures[0] !== undefined) throw failures[0].error;
-  void vscode.window.showInformationMessage(words.t('Offsets were reset for {0} partitions.', chosen.length));
+  void vscode.window.showInformationMessage(l10n.t('Offsets were reset for {0} partitions.', chosen.length));
 }
 
-async function askTarget(title: string, words: Words): Promise<ResetTarget | undefined> {
+async function askTarget(title: string, l10n: FormattingLocalizer): Promise<ResetTarget | undefined> {
   const kinds = [
     {
-      label: words.t('Earliest'),
-      detail: words.t('Read all available messages again'),
+      label: l10n.t('Earliest'),
+      detail: l10n.t('Read all available messages again'),
       value: 'earliest',
     },
-    { label: words.t('Latest'), detail: words.t('Skip all messages not read yet'), value: 'latest' },
+    { label: l10n.t('Latest'), detail: l10n.t('Skip all messages not read yet'), value: 'latest' },
     {
-      label: words.t('Date and time…'),
-      detail: words.t('Start at the first message at or after this time'),
+      label: l10n.t('Date and time…'),
+      detail: l10n.t('Start at the first message at or after this time'),
       value: 'time',
     },
-    { label: words.t('Offset…'), detail: words.t('Use the same offset in all partitions'), value: 'offset' },
+    { label: l10n.t('Offset…'), detail: l10n.t('Use the same offset in all partitions'), value: 'offset' },
     {
-      label: words.t('Move by…'),
-      detail: words.t('Move forward or back by a number of messages'),
+      label: l10n.t('Move by…'),
+      detail: l10n.t('Move forward or back by a number of messages'),
       value: 'shift',
     },
   ] as const;
   const kind = await askChoice<ResetTarget['kind']>(
-    words.t('Select the new position of the group'),
+    l10n.t('Select the new position of the group'),
     kinds,
     'earliest',
     {
@@ -94,24 +94,24 @@ async function askTarget(title: string, words: Words): Promise<ResetTarget | und
     case 'latest':
       return { kind: kind.value };
     case 'time': {
-      const prompt = words.t('Date and time, for example {0}', new Date().toISOString());
+      const prompt = l10n.t('Date and time, for example {0}', new Date().toISOString());
       const problem = (text: string) =>
-        Number.isNaN(Date.parse(text)) ? words.t('Enter a valid date and time.') : undefined;
+        Number.isNaN(Date.parse(text)) ? l10n.t('Enter a valid date and time.') : undefined;
       const answer = await askText({ prompt, value: new Date().toISOString(), problem }, place);
       return targetOf(answer, (text) => ({ kind: 'time', timestamp: Date.parse(text) }));
     }
     case 'offset': {
-      const problem = whole(/^\d+$/, words.t('Enter 0 or a higher whole number.'));
-      const answer = await askText({ prompt: words.t('Offset'), value: '0', problem }, place);
+      const problem = whole(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
+      const answer = await askText({ prompt: l10n.t('Offset'), value: '0', problem }, place);
       return targetOf(answer, (text) => ({ kind: 'offset', offset: Number(text) }));
     }
     case 'shift': {
       const problem = whole(
         /^[+-]?\d+$/,
-        words.t('Enter a whole number. Use a negative number to move back.'),
+        l10n.t('Enter a whole number. Use a negative number to move back.'),
       );
       const answer = await askText(
-        { prompt: words.t('Number of messages to move by'), value: '-10', problem },
+        { prompt: l10n.t('Number of messages to move by'), value: '-10', problem },
         place,
       );
       return targetOf(answer, (text) => ({ kind: 'shift', by: Number(text) }));
@@ -154,51 +154,51 @@ async function previewOf(
 async function confirm(
   rows: readonly ResetRow[],
   title: string,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<readonly ResetRow[] | undefined> {
   const items = rows.map((row) => {
     const difference = row.to - (row.from ?? row.to);
     const sign = difference > 0 ? '+' : '';
     return {
-      label: words.t('Partition {0}', row.partition),
-      description: `${row.from === undefined ? words.t('none') : String(row.from)} → ${row.to}   ${
-        difference === 0 ? words.t('no change') : `${sign}${difference}`
-      }   ${words.t('lag {0}', words.count(row.lag))}`,
-      ...(row.clamped ? { detail: words.t('Limited to the offsets available in this partition') } : {}),
+      label: l10n.t('Partition {0}', row.partition),
+      description: `${row.from === undefined ? l10n.t('none') : String(row.from)} → ${row.to}   ${
+        difference === 0 ? l10n.t('no change') : `${sign}${difference}`
+      }   ${l10n.t('lag {0}', l10n.count(row.lag))}`,
+      ...(row.clamped ? { detail: l10n.t('Limited to the offsets available in this partition') } : {}),
       picked: row.from !== row.to,
       row,
     };
   });
-  const placeHolder = words.t('Review the changes. Select OK to reset the selected partitions.');
+  const placeHolder = l10n.t('Review the changes. Select OK to reset the selected partitions.');
   const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
   return chosen?.map(({ row }) => row);
 }
 
 /** The group forgets one topic, and keeps what it has committed for the others. */
-async function deleteOffsets({ service, group, topic: given, words }: Chosen): Promise<void> {
+async function deleteOffsets({ service, group, topic: given, l10n }: Chosen): Promise<void> {
   const detail = await service.describeGroup(group);
   const isShare = detail.type === 'share';
   const committed = detail.partitions.filter((partition) => positionOf(partition) !== undefined);
-  const title = words.t('Delete Offsets of {0}', group);
-  const topic = given ?? (await topicOf({ ...detail, partitions: committed }, title, words));
+  const title = l10n.t('Delete Offsets of {0}', group);
+  const topic = given ?? (await topicOf({ ...detail, partitions: committed }, title, l10n));
   if (topic === undefined) return;
-  const action = words.t('Delete');
+  const action = l10n.t('Delete');
   const question = isShare
-    ? words.t('Delete the start offsets of {0} for topic {1}?', group, topic)
-    : words.t('Delete the committed offsets of {0} for topic {1}?', group, topic);
+    ? l10n.t('Delete the start offsets of {0} for topic {1}?', group, topic)
+    : l10n.t('Delete the committed offsets of {0} for topic {1}?', group, topic);
   const explained = isShare
-    ? words.t('When its consumers start again, share.auto.offset.reset determines where they start.')
-    : words.t('When its consumers start again, auto.offset.reset determines where they start.');
+    ? l10n.t('When its consumers start again, share.auto.offset.reset determines where they start.')
+    : l10n.t('When its consumers start again, auto.offset.reset determines where they start.');
   if (
     (await vscode.window.showWarningMessage(question, { modal: true, detail: explained }, action)) !== action
   )
     return;
-  if (isShare) return await deleteShareOffsets(service, group, topic, words);
+  if (isShare) return await deleteShareOffsets(service, group, topic, l10n);
   const partitions = committed.filter((partition) => partition.topic === topic);
   const { failures } = await service.admin.deleteGroupOffsets(group, partitions);
   const error = failures[0]?.error;
   if (error?.name === 'GROUP_SUBSCRIBED_TO_TOPIC') {
-    const why = words.t('Consumers of {0} still read {1}. Stop them first.', group, topic);
+    const why = l10n.t('Consumers of {0} still read {1}. Stop them first.', group, topic);
     await vscode.window.showWarningMessage(why, { modal: true });
   } else if (error !== undefined) throw error;
 }
@@ -207,21 +207,21 @@ async function deleteShareOffsets(
   { admin }: ClusterService,
   group: string,
   topic: string,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<void> {
   try {
     await admin.deleteShareOffsets(group, [topic]);
   } catch (error) {
     if (toKafkaError(error).name !== 'NON_EMPTY_GROUP') throw error;
-    await sayInUse(group, words);
+    await sayInUse(group, l10n);
   }
 }
 
-async function removeMember({ service, group, member, words }: Chosen): Promise<void> {
+async function removeMember({ service, group, member, l10n }: Chosen): Promise<void> {
   const detail = await service.describeGroup(group);
   const members = detail.members.filter((one) => isRemovable(detail, one));
   if (members.length === 0 && detail.members.length > 0) {
-    const why = words.t('Kafka does not remove members of this kind of group. Stop the application instead.');
+    const why = l10n.t('Kafka does not remove members of this kind of group. Stop the application instead.');
     await vscode.window.showWarningMessage(why, { modal: true });
     return;
   }
@@ -231,14 +231,14 @@ async function removeMember({ service, group, member, words }: Chosen): Promise<
     memberId,
     groupInstanceId,
   }));
-  const title = words.t('Remove Member from {0}', group);
+  const title = l10n.t('Remove Member from {0}', group);
   const chosen =
     items.find(({ memberId }) => memberId === member) ??
     (await vscode.window.showQuickPick(items, { title }));
   if (chosen === undefined) return;
-  const action = words.t('Remove');
-  const question = words.t('Remove {0} from {1}?', chosen.label, group);
-  const explained = words.t(
+  const action = l10n.t('Remove');
+  const question = l10n.t('Remove {0} from {1}?', chosen.label, group);
+  const explained = l10n.t(
     'Its partitions are assigned to the other members. If the consumer is still running, it rejoins the group automatically.',
   );
   if (
@@ -249,26 +249,26 @@ async function removeMember({ service, group, member, words }: Chosen): Promise<
   if (failed !== undefined) throw failed.error;
 }
 
-async function deleteGroup({ service, group, words }: Chosen): Promise<void> {
+async function deleteGroup({ service, group, l10n }: Chosen): Promise<void> {
   const { type } = await service.describeGroup(group);
-  const action = words.t('Delete');
-  const question = words.t('Delete consumer group {0}?', group);
+  const action = l10n.t('Delete');
+  const question = l10n.t('Delete consumer group {0}?', group);
   const detail =
     type === 'share'
-      ? words.t(
+      ? l10n.t(
           'Its start offsets are deleted. When its consumers start again, share.auto.offset.reset determines where they start.',
         )
-      : words.t(
+      : l10n.t(
           'Its committed offsets are deleted. When its consumers start again, auto.offset.reset determines where they start.',
         );
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
   const error = (await service.admin.deleteGroups([group])).get(group);
-  if (error?.name === 'NON_EMPTY_GROUP') await sayInUse(group, words);
+  if (error?.name === 'NON_EMPTY_GROUP') await sayInUse(group, l10n);
   else if (error !== undefined) throw error;
 }
 
-async function sayInUse(group: string, words: Words): Promise<void> {
-  const why = words.t('{0} has active members. Stop its consumers first.', group);
+async function sayInUse(group: string, l10n: FormattingLocalizer): Promise<void> {
+  const why = l10n.t('{0} has active members. Stop its consumers first.', group);
   await vscode.window.showWarningMessage(why, { modal: true });
 }
 
@@ -281,16 +281,16 @@ function positionOf(partition: GroupPartition | undefined): number | undefined {
 async function topicOf(
   { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
   title: string,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<string | undefined> {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   if (topics.length === 0) {
     const why =
       type === 'share'
-        ? words.t('{0} has no start offsets.', groupId)
-        : words.t('{0} has no committed offsets.', groupId);
+        ? l10n.t('{0} has no start offsets.', groupId)
+        : l10n.t('{0} has no committed offsets.', groupId);
     void vscode.window.showInformationMessage(why);
   }
   if (topics.length <= 1) return topics[0];
-  return await vscode.window.showQuickPick(topics, { title, placeHolder: words.t('Select a topic') });
+  return await vscode.window.showQuickPick(topics, { title, placeHolder: l10n.t('Select a topic') });
 }

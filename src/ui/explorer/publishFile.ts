@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { type DecodedText, decodeText, encodingNames } from '../../base/decodeText.ts';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { firstRows, type Outcome, readMessages, sendMessages } from '../../client/produce/fileMessages.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
@@ -20,31 +20,31 @@ const largest = 256;
 interface Target {
   readonly service: ClusterService;
   readonly topic: string;
-  readonly words: Words;
+  readonly l10n: FormattingLocalizer;
 }
 
 export async function publishFile(target: Target): Promise<void> {
-  const { topic, words } = target;
+  const { topic, l10n } = target;
   const [uri] =
     (await vscode.window.showOpenDialog({
-      title: words.t('Publish Messages from a File to {0}', topic),
-      openLabel: words.t('Read the File'),
+      title: l10n.t('Publish Messages from a File to {0}', topic),
+      openLabel: l10n.t('Read the File'),
       filters: { 'JSON Lines, JSON, CSV': ['jsonl', 'ndjson', 'json', 'csv', 'tsv', 'txt'], '*': ['*'] },
     })) ?? [];
   if (uri === undefined) return;
   const name = basename(uri.path);
   if ((await vscode.workspace.fs.stat(uri)).size > largest * 1024 * 1024) {
-    return say(words.t('{0} is larger than {1} MB. Split it first.', name, largest));
+    return say(l10n.t('{0} is larger than {1} MB. Split it first.', name, largest));
   }
   const decoded = decodeText(await vscode.workspace.fs.readFile(uri));
-  if (decoded === undefined) return say(words.t('{0} is not a text file.', name));
-  const read = await withProgress(words.t('Reading {0}', name), (signal) =>
+  if (decoded === undefined) return say(l10n.t('{0} is not a text file.', name));
+  const read = await withProgress(l10n.t('Reading {0}', name), (signal) =>
     readMessages(decoded.text, signal),
   );
   if (read === undefined) return;
-  if ('refusal' in read) return await sayWhere(uri, name, read, words);
+  if ('refusal' in read) return await sayWhere(uri, name, read, l10n);
   const { messages } = read;
-  if (messages.length === 0) return say(words.t('{0} has no messages.', name));
+  if (messages.length === 0) return say(l10n.t('{0} has no messages.', name));
   const keepsPartitions = await confirm(target, name, decoded, messages);
   if (keepsPartitions === undefined) return;
   sayOutcome(await send(target, messages, keepsPartitions), messages.length, target);
@@ -54,11 +54,11 @@ async function sayWhere(
   uri: vscode.Uri,
   name: string,
   { line, refusal }: { readonly line: number; readonly refusal: Refusal },
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<void> {
-  const why = words.t(refusal.template, ...refusal.values);
-  const open = words.t('Open the File');
-  const text = words.t('{0}, line {1}: {2} Nothing was sent.', name, line, sentence(why));
+  const why = l10n.t(refusal.template, ...refusal.values);
+  const open = l10n.t('Open the File');
+  const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, line, sentence(why));
   if ((await vscode.window.showErrorMessage(text, open)) !== open) return;
   const start = new vscode.Position(line - 1, 0);
   await vscode.window.showTextDocument(uri, { selection: new vscode.Range(start, start) });
@@ -70,7 +70,7 @@ function sentence(text: string): string {
 
 /** Whether messages go to the partitions that the file names; undefined = nowhere. */
 async function confirm(
-  { service, topic, words }: Target,
+  { service, topic, l10n }: Target,
   name: string,
   { encoding, isGuessed }: DecodedText,
   messages: readonly MessageToSend[],
@@ -78,43 +78,43 @@ async function confirm(
   const partitions =
     (await service.metadata()).topics.find((one) => one.name === topic)?.partitions.length ?? 0;
   const canKeep = messages.every(({ partition }) => partition !== undefined && partition < partitions);
-  const publish = words.t('Publish');
-  const keep = words.t('Publish, Keep Partitions');
-  const guess = words.t(
+  const publish = l10n.t('Publish');
+  const keep = l10n.t('Publish, Keep Partitions');
+  const guess = l10n.t(
     '{0} was read as {1}. If letters are wrong, save it as UTF-8 first.',
     name,
     encodingNames[encoding],
   );
   const question =
     messages.length === 1
-      ? words.t('Publish 1 message to {0} on {1}?', topic, service.profile.name)
-      : words.t(
+      ? l10n.t('Publish 1 message to {0} on {1}?', topic, service.profile.name)
+      : l10n.t(
           'Publish {0} messages to {1} on {2}?',
-          words.count(messages.length),
+          l10n.count(messages.length),
           topic,
           service.profile.name,
         );
-  const detail = [firstRows(messages, words), ...(isGuessed ? [guess] : [])].join('\n\n');
+  const detail = [firstRows(messages, l10n), ...(isGuessed ? [guess] : [])].join('\n\n');
   const actions = canKeep && partitions > 1 ? [publish, keep] : [publish];
   const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
   return answer === undefined ? undefined : answer === keep;
 }
 
 async function send(
-  { service, topic, words }: Target,
+  { service, topic, l10n }: Target,
   messages: readonly MessageToSend[],
   keepsPartitions: boolean,
 ): Promise<Outcome> {
-  return await withProgress(words.t('Publishing to {0}', topic), (signal, progress) => {
-    const onProgress = counting(progress, messages.length, words);
+  return await withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) => {
+    const onProgress = counting(progress, messages.length, l10n);
     return sendMessages({ service, topic, messages, keepsPartitions, signal, onProgress });
   });
 }
 
-function sayOutcome({ sent, failure }: Outcome, all: number, { topic, words }: Target): void {
-  const [done, total] = [words.count(sent), words.count(all)];
+function sayOutcome({ sent, failure }: Outcome, all: number, { topic, l10n }: Target): void {
+  const [done, total] = [l10n.count(sent), l10n.count(all)];
   if (failure !== undefined) {
-    const text = words.t(
+    const text = l10n.t(
       'Sent {0} of {1} messages to {2}, then it failed: {3}',
       done,
       total,
@@ -125,22 +125,22 @@ function sayOutcome({ sent, failure }: Outcome, all: number, { topic, words }: T
     const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
     const unsure =
       failure.acknowledged === 0
-        ? words.t('Of the next {0}, some may have arrived.', words.count(failure.unsure))
-        : words.t(
+        ? l10n.t('Of the next {0}, some may have arrived.', l10n.count(failure.unsure))
+        : l10n.t(
             'Of the messages {0} to {1}, only some were acknowledged.',
-            words.count(first),
-            words.count(last),
+            l10n.count(first),
+            l10n.count(last),
           );
     void vscode.window.showErrorMessage(`${text} ${unsure}`);
   } else if (sent < all) {
-    say(words.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));
+    say(l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));
   } else {
-    void offerToLook(words.t('Messages sent to {0}: {1}', topic, done), topic, words);
+    void offerToLook(l10n.t('Messages sent to {0}: {1}', topic, done), topic, l10n);
   }
 }
 
-async function offerToLook(text: string, topic: string, words: Words): Promise<void> {
-  const look = words.t('View Messages');
+async function offerToLook(text: string, topic: string, l10n: FormattingLocalizer): Promise<void> {
+  const look = l10n.t('View Messages');
   if ((await vscode.window.showInformationMessage(text, look)) === look) {
     await runCommand('eddy.topic.messages', { topic });
   }

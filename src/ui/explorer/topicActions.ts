@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { Words } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/words.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,
@@ -31,8 +31,8 @@ type Chosen = TargetOf<'topic'>;
 
 export function topicActions(clusters: ClusterAccess) {
   return {
-    'eddy.topic.editConfigs': ({ service, topic, words }) =>
-      editConfigs(service.admin, topicOwner(topic), words.t('Configs of {0}', topic), words),
+    'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
+      editConfigs(service.admin, topicOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': deleteRecords,
     'eddy.topic.publishFile': publishFile,
@@ -40,13 +40,13 @@ export function topicActions(clusters: ClusterAccess) {
     async 'eddy.topic.copyAsCommand'(chosen) {
       const { profile } = chosen.service;
       const shape = await shapeOf(chosen);
-      await copyText(kafkaTopicsCommand(shape, profile), chosen.words);
-      sayWhatIsMissing(shape, clientProperties(profile.security ?? {}), chosen.words);
+      await copyText(kafkaTopicsCommand(shape, profile), chosen.l10n);
+      sayWhatIsMissing(shape, clientProperties(profile.security ?? {}), chosen.l10n);
     },
     'eddy.topic.copyAsStrimzi': async (chosen) =>
-      copyText(strimziTopic(await shapeOf(chosen), chosen.service.profile.name), chosen.words),
+      copyText(strimziTopic(await shapeOf(chosen), chosen.service.profile.name), chosen.l10n),
     'eddy.topic.copyAsTerraform': async (chosen) =>
-      copyText(terraformTopic(await shapeOf(chosen)), chosen.words),
+      copyText(terraformTopic(await shapeOf(chosen)), chosen.l10n),
     'eddy.topic.cancelMoves': cancelMoves,
     'eddy.broker.editConfigs': editBrokerConfigs,
     'eddy.cluster.electLeaders': electLeaders,
@@ -54,18 +54,18 @@ export function topicActions(clusters: ClusterAccess) {
 }
 
 /** Without a topic, the election covers all partitions. */
-async function electLeaders({ service, topic, words }: TargetOf<'cluster'>): Promise<void> {
+async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
   const elected = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
-  const { text, isWarning } = electionText(elected, words);
+  const { text, isWarning } = electionText(elected, l10n);
   if (isWarning) void vscode.window.showWarningMessage(text);
   else void vscode.window.showInformationMessage(text);
 }
 
-async function addPartitions({ service, topic, words }: Chosen): Promise<void> {
+async function addPartitions({ service, topic, l10n }: Chosen): Promise<void> {
   const count = (await partitionsOf(service, topic)).length;
   const answer = await askText(
     {
-      prompt: words.t(
+      prompt: l10n.t(
         'New number of partitions (now {0}). Existing keys may go to other partitions, and you cannot reduce the number later.',
         count,
       ),
@@ -73,24 +73,24 @@ async function addPartitions({ service, topic, words }: Chosen): Promise<void> {
       problem: (text) =>
         /^\d+$/.test(text) && Number(text) > count
           ? undefined
-          : words.t('Enter a whole number above {0}.', count),
+          : l10n.t('Enter a whole number above {0}.', count),
     },
-    { title: words.t('Add Partitions to {0}', topic), step: 1, total: 1 },
+    { title: l10n.t('Add Partitions to {0}', topic), step: 1, total: 1 },
   );
   if (answer.kind === 'next') await service.admin.createPartitions(topic, Number(answer.value));
 }
 
-async function deleteRecords({ service, topic, partition: clicked, words }: Chosen): Promise<void> {
+async function deleteRecords({ service, topic, partition: clicked, l10n }: Chosen): Promise<void> {
   const ranges = (await service.offsets([topic])).toSorted((one, other) => one.partition - other.partition);
-  const title = words.t('Delete Messages from {0}', topic);
+  const title = l10n.t('Delete Messages from {0}', topic);
   const all = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
   const which = await askChoice<number | 'all'>(
-    words.t('Select a partition. The oldest messages are deleted first.'),
+    l10n.t('Select a partition. The oldest messages are deleted first.'),
     [
-      { label: words.t('All partitions: {0}', messagesText(all, words)), value: 'all' as const },
+      { label: l10n.t('All partitions: {0}', messagesText(all, l10n)), value: 'all' as const },
       ...ranges.map(({ partition, low, high }) => ({
-        label: words.t('Partition {0}', partition),
-        description: words.t('offsets {0} to {1}', String(low), String(high)),
+        label: l10n.t('Partition {0}', partition),
+        description: l10n.t('offsets {0} to {1}', String(low), String(high)),
         value: partition,
       })),
     ],
@@ -99,13 +99,13 @@ async function deleteRecords({ service, topic, partition: clicked, words }: Chos
   );
   if (which.kind !== 'next') return;
   const range = ranges.find(({ partition }) => partition === which.value);
-  const before = range === undefined ? -1 : await askOffset(range.low, range.high, title, words);
+  const before = range === undefined ? -1 : await askOffset(range.low, range.high, title, l10n);
   if (before === undefined) return;
   const chosen = ranges.filter(({ partition }) => which.value === 'all' || partition === which.value);
   const gone = chosen.reduce((sum, { low, high }) => sum + (before < 0 ? high : before) - low, 0);
-  const action = words.t('Delete');
-  const question = words.t('Delete {0} of {1}?', messagesText(gone, words), topic);
-  const detail = words.t('No consumer can read them afterwards. This cannot be undone.');
+  const action = l10n.t('Delete');
+  const question = l10n.t('Delete {0} of {1}?', messagesText(gone, l10n), topic);
+  const detail = l10n.t('No consumer can read them afterwards. This cannot be undone.');
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
   const offsets = chosen.map(({ partition }) => ({ topic, partition, offset: before }));
   const { failures } = await service.admin.deleteRecords(offsets);
@@ -116,16 +116,16 @@ async function askOffset(
   low: number,
   high: number,
   title: string,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<number | undefined> {
   const answer = await askText(
     {
-      prompt: words.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
+      prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
       value: String(high),
       problem: (text) =>
         /^\d+$/.test(text) && Number(text) >= low && Number(text) <= high
           ? undefined
-          : words.t('Enter a whole number from {0} to {1}.', String(low), String(high)),
+          : l10n.t('Enter a whole number from {0} to {1}.', String(low), String(high)),
     },
     { title, step: 2, total: 2 },
   );
@@ -150,21 +150,21 @@ async function partitionsOf(service: ClusterService, topic: string) {
   return (await service.metadata()).topics.find(({ name }) => name === topic)?.partitions ?? [];
 }
 
-async function copyText(text: string, words: Words): Promise<void> {
+async function copyText(text: string, l10n: FormattingLocalizer): Promise<void> {
   await vscode.env.clipboard.writeText(text);
-  vscode.window.setStatusBarMessage(words.t('Copied {0}', text.split('\n')[0] ?? ''), 3_000);
+  vscode.window.setStatusBarMessage(l10n.t('Copied {0}', text.split('\n')[0] ?? ''), 3_000);
 }
 
 /** What a copied command leaves to the one who runs it. */
-function sayWhatIsMissing(topic: TopicShape, settings: readonly string[], words: Words): void {
+function sayWhatIsMissing(topic: TopicShape, settings: readonly string[], l10n: FormattingLocalizer): void {
   const empty = Object.keys(topic.configs).filter((name) => topic.configs[name] === '');
   const sentences = [
     ...(settings.length === 0
       ? []
-      : [words.t('The command reads client.properties. Put these settings there: {0}', settings.join(', '))]),
+      : [l10n.t('The command reads client.properties. Put these settings there: {0}', settings.join(', '))]),
     ...(empty.length === 0
       ? []
-      : [words.t('kafka-topics.sh accepts no empty values. Left out: {0}', empty.join(', '))]),
+      : [l10n.t('kafka-topics.sh accepts no empty values. Left out: {0}', empty.join(', '))]),
   ];
   for (const sentence of sentences) void vscode.window.showInformationMessage(sentence);
 }

@@ -3,7 +3,7 @@
  */
 
 import * as vscode from 'vscode';
-import { type Words, wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/words.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -28,12 +28,12 @@ export interface TopicCommandDependencies {
 
 export function topicCommands(dependencies: TopicCommandDependencies) {
   const { explorer } = dependencies;
-  const words = wordsFor(vscode.l10n, vscode.env.language);
+  const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
   return {
     'eddy.refresh': () => explorer.refresh(),
     'eddy.explorer.showInternal': () => explorer.setShowInternal(true),
     'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
-    'eddy.explorer.filter': () => askFilter(explorer, words),
+    'eddy.explorer.filter': () => askFilter(explorer, l10n),
     'eddy.explorer.clearFilter': () => explorer.setFilter(''),
     'eddy.explorer.sortByName': () => explorer.setSort('name'),
     'eddy.explorer.sortByRecords': () => explorer.setSort('records'),
@@ -42,7 +42,7 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.topic.unpin': (topics) => explorer.setPinned(topics, false),
     'eddy.topic.create': (target, name) =>
       createTopic(dependencies, target, typeof name === 'string' ? name : ''),
-    'eddy.topic.delete': (topics) => deleteTopics(dependencies, topics, words),
+    'eddy.topic.delete': (topics) => deleteTopics(dependencies, topics, l10n),
     'eddy.topic.reveal': (name) => (typeof name === 'string' ? explorer.showTopic(name) : undefined),
     'eddy.topic.copyName': copyNames,
     'eddy.topic.messages': ({ topic }) => runCommand('eddy.panel.open', { view: 'messages', topic }),
@@ -52,11 +52,11 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
 }
 
 /** The tree follows each letter; Escape brings back what was there before. */
-async function askFilter(explorer: Explorer, words: Words): Promise<void> {
+async function askFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
   const before = explorer.filter;
   const input = vscode.window.createInputBox();
-  input.title = words.t('Filter Topics and Groups');
-  input.prompt = words.t('Enter parts of names, separated by spaces. Leave it empty to show all.');
+  input.title = l10n.t('Filter Topics and Groups');
+  input.prompt = l10n.t('Enter parts of names, separated by spaces. Leave it empty to show all.');
   input.value = before;
   await new Promise<void>((resolve) => {
     let isKept = false;
@@ -77,7 +77,7 @@ async function askFilter(explorer: Explorer, words: Words): Promise<void> {
 /** Returns the name of the topic that was created; undefined when there is none. */
 async function createTopic(
   { explorer, nameRules }: TopicCommandDependencies,
-  { service, words }: TargetOf<'cluster'>,
+  { service, l10n }: TargetOf<'cluster'>,
   name: string,
 ): Promise<string | undefined> {
   const cluster = await service.metadata();
@@ -86,7 +86,7 @@ async function createTopic(
     rules: { ...nameRules(), existing: cluster.topics.map(({ name }) => name) },
     brokers: cluster.brokers.length,
     defaults: { partitions: defaultPartitions, replicationFactor: defaultReplicationFactor },
-    words,
+    l10n,
     name,
     refusal: (topic) =>
       service.createTopic(topic, { validateOnly: true }).then(
@@ -105,22 +105,22 @@ async function createTopic(
 async function deleteTopics(
   { clusters, returns }: TopicCommandDependencies,
   names: readonly string[],
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<void> {
   const connection = clusters.current;
   const [first, ...others] = names;
   if (connection === undefined || first === undefined) return;
-  const action = words.t('Delete');
+  const action = l10n.t('Delete');
   const question =
-    others.length === 0 ? words.t('Delete topic {0}?', first) : words.t('Delete {0} topics?', names.length);
+    others.length === 0 ? l10n.t('Delete topic {0}?', first) : l10n.t('Delete {0} topics?', names.length);
   const detail = [
     ...(others.length === 0 ? [] : [names.join('\n')]),
-    words.t('All messages are deleted as well. You cannot undo this action.'),
+    l10n.t('All messages are deleted as well. You cannot undo this action.'),
   ].join('\n\n');
   const isSure =
     clusters.choices.selected === 'embedded'
       ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
-      : await typesIt(question, others.length === 0 ? first : String(names.length), words);
+      : await typesIt(question, others.length === 0 ? first : String(names.length), l10n);
   if (isSure) {
     returns.deleted(names);
     await withViewProgress(() => connection.service.deleteTopics(names));
@@ -128,12 +128,12 @@ async function deleteTopics(
 }
 
 /** On a cluster that others use, too, a press of a button is not enough. */
-async function typesIt(question: string, wanted: string, words: Words): Promise<boolean> {
-  const prompt = words.t(
+async function typesIt(question: string, wanted: string, l10n: FormattingLocalizer): Promise<boolean> {
+  const prompt = l10n.t(
     'All messages are deleted for everyone who uses this cluster. Type {0} to confirm.',
     wanted,
   );
-  const problem = (text: string) => (text === wanted ? undefined : words.t('Type {0} to confirm.', wanted));
+  const problem = (text: string) => (text === wanted ? undefined : l10n.t('Type {0} to confirm.', wanted));
   const answer = await askText({ prompt, value: '', problem }, { title: question, step: 1, total: 1 });
   return answer.kind === 'next';
 }

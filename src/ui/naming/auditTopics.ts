@@ -6,7 +6,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import { type Audit, auditing } from '../../naming/audit.ts';
 import { type AuditFormat, type AuditSource, auditText } from '../../naming/auditExport.ts';
 import { auditReport } from '../../naming/auditReport.ts';
@@ -63,7 +63,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       time: time.format(new Date(source.at)),
       template: source.convention.template,
     };
-    return auditReport(audit, head, wordsFor(vscode.l10n, language));
+    return auditReport(audit, head, createFormattingLocalizer(vscode.l10n, language));
   }
 
   dispose(): void {

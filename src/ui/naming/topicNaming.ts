@@ -3,7 +3,7 @@
  * the editor. What is right or wrong about a name is `naming/`'s matter.
  */
 import * as vscode from 'vscode';
-import { wordsFor } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/words.ts';
 import type { NameFinding } from '../../dashboard/panelProtocol.ts';
 import type { NameRules as PanelNameRules } from '../../dashboard/publish/draftFacts.ts';
 import { ruler } from '../../naming/check.ts';
@@ -26,8 +26,8 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
 
   constructor(conventions: Conventions) {
     this.#conventions = conventions;
-    const words = wordsFor(vscode.l10n, vscode.env.language);
-    this.#marks = new NamingMarks((name, existing) => conventions.check(name, existing), words);
+    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
+    this.#marks = new NamingMarks((name, existing) => conventions.check(name, existing), l10n);
     this.#listener = conventions.onDidChange(() => {
       this.#marks.forget();
       this.#changed.fire();

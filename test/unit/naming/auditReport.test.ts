@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { inEnglish as l10n } from '../../../src/base/localizer.ts';
-import { wordsFor } from '../../../src/base/words.ts';
+import { createFormattingLocalizer } from '../../../src/base/words.ts';
 import { type Audit, auditing } from '../../../src/naming/audit.ts';
 import { auditText } from '../../../src/naming/auditExport.ts';
 import { auditReport } from '../../../src/naming/auditReport.ts';
@@ -19,7 +19,7 @@ function audited(...names: readonly string[]): Audit {
   }
 }
 
-const reported = (audit: Audit) => auditReport(audit, head, wordsFor(l10n, 'en'));
+const reported = (audit: Audit) => auditReport(audit, head, createFormattingLocalizer(l10n, 'en'));
 
 describe('the report of an audit', () => {
   it('reads from the sum to the single name', () => {

@@ -5,13 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../src/base/localizer.ts';
-import { wordsFor } from '../../../src/base/words.ts';
+import { createFormattingLocalizer } from '../../../src/base/words.ts';
 import { check } from '../../../src/naming/check.ts';
 import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingGuard } from '../../../src/server/namingGuard.ts';
 import { nameChoices } from '../../../src/sidebar/nameChoices.ts';
 
-const english = wordsFor(inEnglish, 'en');
+const english = createFormattingLocalizer(inEnglish, 'en');
 
 function guarded(
   change: Partial<Convention> = {},

@@ -1,14 +1,14 @@
 /** From a registry to the rows of the tree, and how seldom it is asked for them. */
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../src/base/localizer.ts';
-import { wordsFor } from '../../../src/base/words.ts';
+import { createFormattingLocalizer } from '../../../src/base/words.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
 import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
 import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
 import { schemasNode, subjectsOfTopics } from '../../../src/sidebar/schemaItems.ts';
 import { indexTree } from '../../../src/sidebar/tree.ts';
 
-const words = wordsFor(inEnglish, 'en');
+const l10n = createFormattingLocalizer(inEnglish, 'en');
 
 function watching(...subjects: readonly string[]) {
   const state: { requests: number; failure?: Error | undefined } = { requests: 0 };
@@ -29,7 +29,7 @@ function watching(...subjects: readonly string[]) {
   watch.connect(registry as RegistryAdmin);
   const rows = (arrangement = plainArrangement): readonly string[] => {
     assert.ok(watch.known);
-    return [...indexTree([schemasNode(watch.known, arrangement, words)]).values()].map(
+    return [...indexTree([schemasNode(watch.known, arrangement, l10n)]).values()].map(
       ({ view }) => view.spoken,
     );
   };
@@ -103,7 +103,7 @@ describe('subjects in the tree', () => {
     );
     await watch.refresh();
     const labels = (topic: string) =>
-      subjectsOfTopics(watch.known, words)(topic).map(({ view }) => view.label);
+      subjectsOfTopics(watch.known, l10n)(topic).map(({ view }) => view.label);
     assert.deepEqual(['orders', 'orders-eu'].map(labels), [['shop.Order', 'Value schema'], ['Key schema']]);
   });
 });

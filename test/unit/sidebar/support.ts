@@ -1,12 +1,12 @@
 /** A cluster reading to draw trees from, and words without a language. */
 
 import { inEnglish } from '../../../src/base/localizer.ts';
-import { type Words, wordsFor } from '../../../src/base/words.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../../src/base/words.ts';
 import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
 import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
 import type { HeldPartition } from '../../../src/clusters/live/transactionReading.ts';
 
-export const words: Words = wordsFor(inEnglish, 'en');
+export const words: FormattingLocalizer = createFormattingLocalizer(inEnglish, 'en');
 
 export const orders = 'ecommerce.order.event.created.v1';
 

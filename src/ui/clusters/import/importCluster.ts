@@ -43,7 +43,7 @@ export async function importFromFile(
 ): Promise<ClusterDraft | undefined> {
   const uri = given ?? (await pickFile());
   if (uri === undefined) return undefined;
-  const words = vscode.l10n;
+  const l10n = vscode.l10n;
   const file = basename(uri.fsPath);
   const roots = (vscode.workspace.workspaceFolders ?? []).map((folder) => folder.uri.fsPath);
   const places = { directory: dirname(uri.fsPath), roots };
@@ -51,7 +51,7 @@ export async function importFromFile(
   if (opened === undefined) return undefined;
   const candidate = await pickCandidate(opened.candidates, file);
   if (candidate === undefined) return undefined;
-  const settings = await fillPlaceholders(candidate, words);
+  const settings = await fillPlaceholders(candidate, l10n);
   if (settings === undefined) return undefined;
   const name = [candidate.profile, candidate.role].filter((part) => part !== undefined).join(' ');
   const kindThere = (path: string) => kindOf(besides(uri, path));
@@ -62,7 +62,7 @@ export async function importFromFile(
   );
   const { connection, secrets } = imported;
   const notes = [...opened.notes, ...imported.notes, ...otherLetters(imported, opened.file, settings)];
-  const sentences = notes.map((note) => noteText(note, words, placeOf(note, candidate)));
+  const sentences = notes.map((note) => noteText(note, l10n, placeOf(note, candidate)));
   for (const sentence of sentences) log.info(`${file}: ${sentence}`);
   const isAllTaken = notes.every(({ kind }) => kind === 'notConnection');
   if (isAllTaken) for (const sentence of sentences) void vscode.window.showInformationMessage(sentence);
@@ -160,7 +160,7 @@ const secretSetting = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
 
 async function fillPlaceholders(
   { settings, file }: Candidate,
-  words: Localizer,
+  l10n: Localizer,
 ): Promise<Settings | undefined> {
   const typed = new Map<string, string>();
   // A file of a stranger could send what the environment holds to a server of its own.
@@ -171,8 +171,8 @@ async function fillPlaceholders(
     const next = resolved.missing.find(({ key }) => isOfConnection(key) || isOfRegistry(key));
     if (next === undefined) return resolved.settings;
     const value = await vscode.window.showInputBox({
-      title: words.t('Import Cluster'),
-      prompt: words.t(
+      title: l10n.t('Import Cluster'),
+      prompt: l10n.t(
         '{1} uses {0}, which is not defined in the file or the environment.',
         next.name,
         next.key,

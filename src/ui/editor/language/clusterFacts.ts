@@ -1,6 +1,6 @@
 /** What completion and hover ask of a cluster. It only reads: no topic is created and no group is joined. */
 
-import type { Words } from '../../../base/words.ts';
+import type { FormattingLocalizer } from '../../../base/words.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
@@ -26,7 +26,7 @@ export async function topicShapes(service: ClusterService): Promise<readonly Top
 export async function topicLines(
   service: ClusterService,
   topic: string,
-  words: Words,
+  l10n: FormattingLocalizer,
 ): Promise<readonly string[]> {
   const [offsets, groups] = await Promise.all([
     service.offsets([topic]).catch(() => []),
@@ -35,8 +35,8 @@ export async function topicLines(
   const messages = messagesByTopic(offsets).get(topic);
   const readers = groupsByTopic(groups).get(topic) ?? [];
   return [
-    ...(messages === undefined ? [] : [messagesText(messages, words)]),
-    ...readers.map((reader) => words.t('{0}: {1}', reader.group.groupId, readerText(reader, words))),
+    ...(messages === undefined ? [] : [messagesText(messages, l10n)]),
+    ...readers.map((reader) => l10n.t('{0}: {1}', reader.group.groupId, readerText(reader, l10n))),
   ];
 }
 

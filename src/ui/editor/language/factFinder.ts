@@ -7,7 +7,7 @@
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/disposable.ts';
-import { wordsFor } from '../../../base/words.ts';
+import { createFormattingLocalizer } from '../../../base/words.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
@@ -129,9 +129,9 @@ export class FactFinder implements vscode.Disposable {
     const topics = await this.#finders.topics(question);
     if (name === undefined || topics === undefined) return undefined;
     const shape = topics.find((one) => one.name === name);
-    const words = wordsFor(vscode.l10n, vscode.env.language, zoneOptions);
+    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
     const lines =
-      shape && (await this.#ask(question, `topic ${name}`, (service) => topicLines(service, name, words)));
+      shape && (await this.#ask(question, `topic ${name}`, (service) => topicLines(service, name, l10n)));
     return {
       name,
       cluster: question.cluster.name,

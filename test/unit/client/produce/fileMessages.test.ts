@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { inEnglish } from '../../../../src/base/localizer.ts';
-import { wordsFor } from '../../../../src/base/words.ts';
+import { createFormattingLocalizer } from '../../../../src/base/words.ts';
 import { firstRows, readMessages, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
@@ -74,8 +74,8 @@ describe('messages of a file', () => {
   });
 
   it('show their first rows', () => {
-    const words = wordsFor(inEnglish, 'en');
-    const rows = firstRows([message('a\n  b', { key: Buffer.from('k') }), message(null), ...many], words);
+    const l10n = createFormattingLocalizer(inEnglish, 'en');
+    const rows = firstRows([message('a\n  b', { key: Buffer.from('k') }), message(null), ...many], l10n);
     assert.deepEqual(rows.split('\n'), ['k → a b', '(tombstone)', '0', '1', '2', '…']);
   });
 });
