@@ -162,7 +162,7 @@ describe('Biome reports an error', () => {
     ]),
     ...nodeFolders.flatMap((name) => imports(`src/${name}`, 'vscode', '@types/vscode', 'zod', 're2js')),
     ...imports('src/base/errors.ts', 'node:fs'),
-    ['noRestrictedGlobals', 'src/base/words.ts', 'setTimeout(a);'],
+    ['noRestrictedGlobals', 'src/base/formattingLocalizer.ts', 'setTimeout(a);'],
     ...imports('src/host', 'node:buffer'),
     ...imports('src/sidebar', 'node:fs/promises', 'vscode'),
     ...imports('src/ui', '@platformatic/kafka', '@vscode/tree-sitter-wasm', 'iconv-lite', 'yaml', 'zod/mini'),

@@ -3,7 +3,7 @@
  * comes in. CSV and JSON are `auditExport.ts`'s matter.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { Audit, AuditedName } from './audit.ts';
 import type { Verdict } from './check.ts';
 import type { Finding, FindingCode } from './convention.ts';

@@ -1,7 +1,7 @@
 /** Rows of access rights, resource by resource: who may do what, and who may not. Pure. */
 
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
-import type { FormattingLocalizer } from '../base/words.ts';
 import type { AclResource, AclRule } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
 import { joined, list } from './labels.ts';

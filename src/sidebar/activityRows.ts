@@ -1,6 +1,6 @@
 /** The rows of the tree that say what goes on. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
 import { activityIcon, activityWords } from './activityWords.ts';
 import { joined } from './labels.ts';

@@ -1,6 +1,6 @@
 /** Rows of brokers: who runs, who is the controller, what each leads. Pure: data in, nodes out. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import { faultWords } from '../clusters/embedded/faultChoices.ts';
 import { brokerIds } from '../clusters/live/brokerIds.ts';

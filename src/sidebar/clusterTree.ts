@@ -4,7 +4,7 @@
  * shows.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
 import { type ClusterStatus, memoryInWords } from '../clusters/embedded/clusterStatus.ts';
 import { isDrilled } from '../clusters/embedded/drilled.ts';

@@ -3,7 +3,7 @@
  * the default is. Pure.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ConfigEntry } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
 import type { ConfigOwner } from './configOwner.ts';

@@ -1,6 +1,6 @@
 /** What an election of preferred leaders came to, in words. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
 import { list } from './labels.ts';

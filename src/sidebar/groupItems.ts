@@ -1,6 +1,6 @@
 /** Rows of consumer groups: their members, who owns what, and how far behind. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { totalLag } from '../client/groups/lag.ts';
 import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';

@@ -2,7 +2,7 @@
  * The view of consumer groups, which stands below the topics, however many there are: its rows, and what its
  * title says. Pure.
  */
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { matcher } from './arrangement.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { groupNode } from './groupItems.ts';

@@ -3,7 +3,7 @@
  * over them. Pure.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';

@@ -1,5 +1,5 @@
 /** Short texts that several rows and dialogs share. */
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 
 export function noMajorityText(l10n: FormattingLocalizer): string {
   return l10n.t('No majority: no leader can be elected');

@@ -2,7 +2,7 @@
  * A group's lag in words: short for rows and links, in sentences for tooltips. Pure: the language comes in.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { isBeyondEnd, type TotalLag, totalLag } from '../client/groups/lag.ts';
 import type { GroupPartition } from '../client/model.ts';
 

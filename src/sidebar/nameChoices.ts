@@ -3,7 +3,7 @@
  * better one. Pure. It blocks only what Kafka would refuse, and the convention when that is enforced.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { Finding } from '../naming/convention.ts';
 import { gapIn } from '../naming/legality.ts';
 import { isDeparture } from '../naming/policy.ts';

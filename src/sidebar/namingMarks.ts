@@ -3,7 +3,7 @@
  * cluster or the convention change, since the tree asks for every topic at every reading.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { Finding } from '../naming/convention.ts';
 import { isDeparture } from '../naming/policy.ts';
 import { said } from './nameChoices.ts';

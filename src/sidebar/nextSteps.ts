@@ -1,6 +1,6 @@
 /** What to do with an empty cluster, as rows above its brokers. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { schemasTopic } from '../clusters/live/registryWatch.ts';
 import { joined } from './labels.ts';

@@ -1,7 +1,7 @@
 /** Rows of a schema registry: subjects, their versions, and what those refer to. Pure. */
 
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
-import type { FormattingLocalizer } from '../base/words.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicOfSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';

@@ -1,6 +1,6 @@
 /** Rows of a secured embedded cluster: how clients connect, and who they may be. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
 import { joined } from './labels.ts';
 import type { TreeNode } from './tree.ts';

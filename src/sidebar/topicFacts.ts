@@ -1,6 +1,6 @@
 /** What the cluster knows of a topic that a source file names, and how it is said in one line. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import { joined, messagesText, partitionsText } from './labels.ts';

@@ -3,7 +3,7 @@
  * name's mark. Pure.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionMove } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';

@@ -1,6 +1,6 @@
 /** What a row says while a transaction holds up readers. Pure. */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { HeldPartition } from '../clusters/live/transactionReading.ts';
 
 export function waitText(held: HeldPartition | undefined, l10n: FormattingLocalizer): string | undefined {

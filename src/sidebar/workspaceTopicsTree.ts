@@ -3,7 +3,7 @@
  * file. Pure.
  */
 
-import type { FormattingLocalizer } from '../base/words.ts';
+import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import {
   type MappedTopic,
   servicesOf,

@@ -3,7 +3,7 @@
  * no dialogs.
  */
 import { setImmediate as turn } from 'node:timers/promises';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';

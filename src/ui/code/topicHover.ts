@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { joined } from '../../sidebar/labels.ts';
 import { sizeText, type TopicFacts } from '../../sidebar/topicFacts.ts';
 import { readerText } from '../../sidebar/topicItems.ts';

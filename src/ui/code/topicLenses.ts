@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PlacedName } from '../../lint/control.ts';
 import { joined } from '../../sidebar/labels.ts';
 import { readersText } from '../../sidebar/topicFacts.ts';

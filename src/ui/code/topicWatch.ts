@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { Disposable } from '../../base/disposable.ts';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { asOfText, noMajorityText } from '../../sidebar/labels.ts';
 import { factsOf, type TopicFacts } from '../../sidebar/topicFacts.ts';

@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { asyncApiDocument } from '../../naming/asyncApiDocument.ts';
 import { mermaidDiagram } from '../../naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';

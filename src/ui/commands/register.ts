@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { errorStack } from '../../base/errors.ts';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../commands/entry.ts';

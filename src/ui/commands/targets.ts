@@ -3,7 +3,7 @@
  * call a command, so arguments are validated. A resolver returns undefined if the command must not run.
  */
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { ConnectedTarget, TargetType } from '../../commands/entry.ts';

@@ -1,7 +1,7 @@
 /** Work that takes a while and can be cancelled, as a notification. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 
 type Progress = vscode.Progress<{ readonly message: string; readonly increment: number }>;
 

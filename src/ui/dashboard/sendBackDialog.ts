@@ -3,7 +3,7 @@
  * them.
  */
 import * as vscode from 'vscode';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type {
   Route,
   SendBackDialogs,

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopic } from '../../connection/failure.ts';

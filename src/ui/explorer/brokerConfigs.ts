@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { BrokerInfo } from '../../client/model.ts';
 import { allBrokers, brokerOwner, type ConfigOwner } from '../../sidebar/configOwner.ts';
 import type { TargetOf } from '../commands/targets.ts';

@@ -1,7 +1,7 @@
 /** Lists the partitions that are being moved to other brokers, and cancels the selected moves. */
 
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
 import { list } from '../../sidebar/labels.ts';
 import { readOnlyReason } from '../commands/mayWrite.ts';

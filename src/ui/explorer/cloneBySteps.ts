@@ -3,7 +3,7 @@
  * progress.
  */
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { messagesText } from '../../sidebar/labels.ts';

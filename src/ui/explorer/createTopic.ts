@@ -3,7 +3,7 @@
  * nothing is created before the last one. It only asks: the caller creates.
  */
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { configText, parseConfigs } from '../../client/admin/configText.ts';
 import type { NewTopic } from '../../client/model.ts';
 import { gapIn } from '../../naming/legality.ts';

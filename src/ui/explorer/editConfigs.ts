@@ -3,7 +3,7 @@
  * a field to change it.
  */
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { ConfigOwner } from '../../sidebar/configOwner.ts';

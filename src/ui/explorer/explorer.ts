@@ -6,8 +6,8 @@
 
 import * as vscode from 'vscode';
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { pollUntil } from '../../base/retry.ts';
-import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/words.ts';
 import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';

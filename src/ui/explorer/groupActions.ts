@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import { isRemovable } from '../../client/groups/members.ts';

@@ -6,7 +6,7 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { type DecodedText, decodeText, encodingNames } from '../../base/decodeText.ts';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { firstRows, type Outcome, readMessages, sendMessages } from '../../client/produce/fileMessages.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';

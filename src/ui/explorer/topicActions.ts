@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import type { FormattingLocalizer } from '../../base/words.ts';
+import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import {
   clientProperties,
   kafkaTopicsCommand,

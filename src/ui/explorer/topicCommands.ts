@@ -3,7 +3,7 @@
  */
 
 import * as vscode from 'vscode';
-import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer, type FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';

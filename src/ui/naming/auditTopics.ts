@@ -6,7 +6,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { type Audit, auditing } from '../../naming/audit.ts';
 import { type AuditFormat, type AuditSource, auditText } from '../../naming/auditExport.ts';
 import { auditReport } from '../../naming/auditReport.ts';

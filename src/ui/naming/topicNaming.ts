@@ -3,7 +3,7 @@
  * the editor. What is right or wrong about a name is `naming/`'s matter.
  */
 import * as vscode from 'vscode';
-import { createFormattingLocalizer } from '../../base/words.ts';
+import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { NameFinding } from '../../dashboard/panelProtocol.ts';
 import type { NameRules as PanelNameRules } from '../../dashboard/publish/draftFacts.ts';
 import { ruler } from '../../naming/check.ts';

@@ -4,8 +4,8 @@
  */
 
 import assert from 'node:assert/strict';
+import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { inEnglish } from '../../../src/base/localizer.ts';
-import { createFormattingLocalizer } from '../../../src/base/words.ts';
 import { check } from '../../../src/naming/check.ts';
 import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingGuard } from '../../../src/server/namingGuard.ts';

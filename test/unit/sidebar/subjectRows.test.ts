@@ -1,7 +1,7 @@
 /** From a registry to the rows of the tree, and how seldom it is asked for them. */
 import assert from 'node:assert/strict';
+import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { inEnglish } from '../../../src/base/localizer.ts';
-import { createFormattingLocalizer } from '../../../src/base/words.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
 import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
 import { plainArrangement } from '../../../src/sidebar/arrangement.ts';

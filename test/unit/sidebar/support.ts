@@ -1,7 +1,10 @@
 /** A cluster reading to draw trees from, and words without a language. */
 
+import {
+  createFormattingLocalizer,
+  type FormattingLocalizer,
+} from '../../../src/base/formattingLocalizer.ts';
 import { inEnglish } from '../../../src/base/localizer.ts';
-import { createFormattingLocalizer, type FormattingLocalizer } from '../../../src/base/words.ts';
 import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
 import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
 import type { HeldPartition } from '../../../src/clusters/live/transactionReading.ts';

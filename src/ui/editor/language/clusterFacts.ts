@@ -1,6 +1,6 @@
 /** What completion and hover ask of a cluster. It only reads: no topic is created and no group is joined. */
 
-import type { FormattingLocalizer } from '../../../base/words.ts';
+import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';

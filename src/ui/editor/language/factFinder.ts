@@ -7,7 +7,7 @@
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../../base/disposable.ts';
-import { createFormattingLocalizer } from '../../../base/words.ts';
+import { createFormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';

@@ -1,8 +1,8 @@
 /** Messages of a file: read whole first, then sent in pieces that can be stopped. */
 
 import assert from 'node:assert/strict';
+import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { inEnglish } from '../../../../src/base/localizer.ts';
-import { createFormattingLocalizer } from '../../../../src/base/words.ts';
 import { firstRows, readMessages, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
