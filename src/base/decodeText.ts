@@ -73,7 +73,7 @@ function unmarkedUtf16(bytes: Buffer): DecodedText | undefined {
   const even = sample.filter((byte, index) => byte === 0 && index % 2 === 0).length;
   if (bytes.length % 2 === 1 || Math.max(odd, even) < sample.length / 10) return undefined;
   const found = certain(bytes, odd > even ? 'utf16le' : 'utf16be');
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters.
   return /[\0-\x08\x0e-\x1f\uD800-\uDFFF\uFFFD-\uFFFF]/u.test(found.text) ? undefined : found;
 }
 
