@@ -3,7 +3,7 @@
  * renders; it decides nothing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../src/base/localizer.ts';
+import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { ClusterSummary, PanelStrings, Trouble } from '../src/dashboard/panelProtocol.ts';
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
@@ -90,8 +90,8 @@ function clusterWords(cluster: ClusterSummary, strings: PanelStrings): TemplateR
       : withoutMajority
         ? html`<span class="bad fact">${icon('error')}<span class="cut" title=${strings.noMajority}>${strings.noMajority}</span></span>`
         : !isWhole
-          ? html`<span class="warn fact">${icon('warning')}${fill(strings.someBrokers, brokers, expectedBrokers)}</span>`
-          : html`<span class="muted">${brokers === 1 ? strings.oneBroker : fill(strings.allBrokers, brokers)}</span>`
+          ? html`<span class="warn fact">${icon('warning')}${fillPlaceholders(strings.someBrokers, brokers, expectedBrokers)}</span>`
+          : html`<span class="muted">${brokers === 1 ? strings.oneBroker : fillPlaceholders(strings.allBrokers, brokers)}</span>`
   }</span>`;
 }
 
@@ -120,7 +120,7 @@ function band(trouble: Trouble | null, strings: PanelStrings): TemplateResult | 
   return html`<div class="band" role="group" aria-label=${strings.trouble}>
     ${icon('error', 'bad')}
     <span class="cut grow" title=${trouble.message}><b>${trouble.name}</b> ${trouble.message}
-      <span class="muted">${fill(strings.since, clock(trouble.since))}</span></span>
+      <span class="muted">${fillPlaceholders(strings.since, clock(trouble.since))}</span></span>
     ${
       trouble.of === 'poll'
         ? button({ label: strings.tryAgain, onPress: retry })

@@ -3,7 +3,7 @@
  * end of a send. Never a number that ticks.
  */
 import { effect } from '@preact/signals-core';
-import { fill } from '../src/base/localizer.ts';
+import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { Announcer } from './announcer.ts';
 import { stateOf } from './groups/groupState.ts';
 import { result as recordsResult } from './messages/recordsState.ts';
@@ -21,14 +21,16 @@ export function announceChanges(announcer: Announcer): void {
       return undefined;
     }
     if (status === 'stopped') return strings.stopped;
-    return withoutMajority ? strings.noMajority : fill(strings.sayBrokers, name, brokers, expectedBrokers);
+    return withoutMajority
+      ? strings.noMajority
+      : fillPlaceholders(strings.sayBrokers, name, brokers, expectedBrokers);
   });
   announceEach(announcer, false, () => {
     const strings = state.strings.value;
     const snapshot = live.value?.snapshot;
     return strings === undefined || snapshot === undefined
       ? undefined
-      : fill(strings.sayGroup, snapshot.group, stateOf(snapshot.state, strings).words);
+      : fillPlaceholders(strings.sayGroup, snapshot.group, stateOf(snapshot.state, strings).words);
   });
   announceEach(announcer, true, () => {
     const strings = state.strings.value;

@@ -1,6 +1,6 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 
-import { fill } from '../src/base/localizer.ts';
+import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../src/dashboard/panelProtocol.ts';
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
@@ -9,25 +9,25 @@ type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];
 export function reasonWords(reason: Reason, strings: PanelStrings): string {
   switch (reason.type) {
     case 'memberJoined':
-      return fill(strings.whyJoined, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyJoined, memberName(reason.memberId));
     case 'memberLeft':
-      return fill(strings.whyLeft, reason.memberIds.map(memberName).join(', '));
+      return fillPlaceholders(strings.whyLeft, reason.memberIds.map(memberName).join(', '));
     case 'sessionTimeout':
-      return fill(strings.whySessionTimeout, memberName(reason.memberId));
+      return fillPlaceholders(strings.whySessionTimeout, memberName(reason.memberId));
     case 'syncTimeout':
-      return fill(strings.whySyncTimeout, reason.memberIds.map(memberName).join(', '));
+      return fillPlaceholders(strings.whySyncTimeout, reason.memberIds.map(memberName).join(', '));
     case 'metadataChanged':
-      return fill(strings.whyMetadata, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyMetadata, memberName(reason.memberId));
     case 'leaderRejoined':
-      return fill(strings.whyLeader, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyLeader, memberName(reason.memberId));
     case 'staticMemberReplaced':
-      return fill(strings.whyReplaced, reason.groupInstanceId);
+      return fillPlaceholders(strings.whyReplaced, reason.groupInstanceId);
     case 'assignmentNotStored':
       return strings.whyNotStored;
     case 'topicsChanged':
       return strings.whyTopics;
     case 'revocationTimeout':
-      return fill(strings.whyRevocation, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyRevocation, memberName(reason.memberId));
     case 'overCapacity':
       return strings.whyCapacity;
   }

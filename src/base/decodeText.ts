@@ -29,37 +29,37 @@ export const encodingNames: Readonly<Record<TextEncoding, string>> = {
 };
 
 /**
- * @param older the encoding of such files where it is not Unicode; undefined = guessed
+ * @param legacyEncoding the encoding of such files where it is not Unicode; undefined = guessed
  * @returns undefined when it is no text
  */
-export function decodeText(bytes: Uint8Array, older?: TextEncoding): DecodedText | undefined {
-  const decoded = decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), older);
+export function decodeText(bytes: Uint8Array, legacyEncoding?: TextEncoding): DecodedText | undefined {
+  const decoded = decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), legacyEncoding);
   if (decoded?.text.includes('\r') !== true) return decoded;
   return { ...decoded, text: decoded.text.replaceAll(/\r(?!\n)/g, '\n') };
 }
 
-function decode(buffer: Buffer, older: TextEncoding | undefined): DecodedText | undefined {
+function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): DecodedText | undefined {
   const [first, second] = buffer;
-  if (first === 0xff && second === 0xfe) return certain(buffer, 'utf16le');
-  if (first === 0xfe && second === 0xff) return certain(buffer, 'utf16be');
-  if (buffer.subarray(0, beginning).includes(0)) return unmarkedUtf16(buffer);
-  const written = buffer.toString('utf8');
-  const text = written.startsWith('\uFEFF') ? written.slice(1) : written;
+  if (first === 0xff && second === 0xfe) return decodeAs(buffer, 'utf16le');
+  if (first === 0xfe && second === 0xff) return decodeAs(buffer, 'utf16be');
+  if (buffer.subarray(0, sampleBytes).includes(0)) return decodeUtf16WithoutBom(buffer);
+  const rawText = buffer.toString('utf8');
+  const text = rawText.startsWith('\uFEFF') ? rawText.slice(1) : rawText;
   // Only a text with replacement characters can be anything else, and few have them: this is all that most
   // files cost.
-  if (!text.includes('\uFFFD') || Buffer.from(written).equals(buffer)) {
+  if (!text.includes('\uFFFD') || Buffer.from(rawText).equals(buffer)) {
     return { text, encoding: 'utf8', isGuessed: false };
   }
-  if (text !== written || isDamagedUtf8(text)) return { text, encoding: 'utf8', isGuessed: true };
-  if (older !== undefined) return certain(buffer, older);
+  if (text !== rawText || isDamagedUtf8(text)) return { text, encoding: 'utf8', isGuessed: true };
+  if (legacyEncoding !== undefined) return decodeAs(buffer, legacyEncoding);
   const encoding = isKorean(buffer) ? 'euckr' : 'windows1252';
   return { text: iconv.decode(buffer, encoding), encoding, isGuessed: true };
 }
 
 /** How far to look for zeros, which no text has but one in UTF-16. */
-const beginning = 8192;
+const sampleBytes = 8192;
 
-function certain(bytes: Buffer, encoding: TextEncoding): DecodedText {
+function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
   return { text: iconv.decode(bytes, encoding), encoding, isGuessed: false };
 }
 
@@ -67,21 +67,21 @@ function certain(bytes: Buffer, encoding: TextEncoding): DecodedText {
  * In UTF-16 every second byte of ASCII is zero, and a text in any language has some ASCII; the rest must be
  * letters, too.
  */
-function unmarkedUtf16(bytes: Buffer): DecodedText | undefined {
-  const sample = bytes.subarray(0, beginning);
-  const odd = sample.filter((byte, index) => byte === 0 && index % 2 === 1).length;
-  const even = sample.filter((byte, index) => byte === 0 && index % 2 === 0).length;
-  if (bytes.length % 2 === 1 || Math.max(odd, even) < sample.length / 10) return undefined;
-  const found = certain(bytes, odd > even ? 'utf16le' : 'utf16be');
+function decodeUtf16WithoutBom(bytes: Buffer): DecodedText | undefined {
+  const sample = bytes.subarray(0, sampleBytes);
+  const oddZeros = sample.filter((byte, index) => byte === 0 && index % 2 === 1).length;
+  const evenZeros = sample.filter((byte, index) => byte === 0 && index % 2 === 0).length;
+  if (bytes.length % 2 === 1 || Math.max(oddZeros, evenZeros) < sample.length / 10) return undefined;
+  const decoded = decodeAs(bytes, oddZeros > evenZeros ? 'utf16le' : 'utf16be');
   // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters.
-  return /[\0-\x08\x0e-\x1f\uD800-\uDFFF\uFFFD-\uFFFF]/u.test(found.text) ? undefined : found;
+  return /[\0-\x08\x0e-\x1f\uD800-\uDFFF\uFFFD-\uFFFF]/u.test(decoded.text) ? undefined : decoded;
 }
 
 /** A few bytes are wrong among letters that are right: nothing but UTF-8 looks like this by chance. */
 function isDamagedUtf8(text: string): boolean {
-  const letters = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;
-  const faults = text.match(/\uFFFD/g)?.length ?? 0;
-  return letters > 2 * faults;
+  const validCount = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;
+  const invalidCount = text.match(/\uFFFD/g)?.length ?? 0;
+  return validCount > 2 * invalidCount;
 }
 
 /**

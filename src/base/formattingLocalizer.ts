@@ -5,19 +5,19 @@ export interface FormattingLocalizer extends Localizer {
   /** Formats a count with digit grouping. Not for offsets, which are identifiers. */
   count(value: number): string;
   /** Formats a timestamp as a time of day. */
-  time(at: number): string;
+  time(timestampMs: number): string;
 }
 
-/** @param zone returns the time zone that the user has currently chosen */
+/** @param getTimeZone returns the time zone that the user has currently chosen */
 export function createFormattingLocalizer(
   l10n: Localizer,
   language: string,
-  zone: () => Intl.DateTimeFormatOptions = () => ({}),
+  getTimeZone: () => Intl.DateTimeFormatOptions = () => ({}),
 ): FormattingLocalizer {
   const format = new Intl.NumberFormat(language);
   return {
     t: (message, ...values) => l10n.t(message, ...values),
     count: (value) => format.format(value),
-    time: (at) => new Date(at).toLocaleTimeString(language, zone()),
+    time: (timestampMs) => new Date(timestampMs).toLocaleTimeString(language, getTimeZone()),
   };
 }

@@ -8,11 +8,11 @@ export interface Localizer {
 }
 
 /** Replaces `{0}`, `{1}` and so on with the values. A placeholder without a value stays in the text. */
-export function fill(template: string, ...values: readonly Value[]): string {
+export function fillPlaceholders(template: string, ...values: readonly Value[]): string {
   return template.replace(/\{(\d+)\}/g, (placeholder, index: string) =>
     String(values[Number(index)] ?? placeholder),
   );
 }
 
 /** Fills in the placeholders without translating. */
-export const inEnglish: Localizer = { t: fill };
+export const englishLocalizer: Localizer = { t: fillPlaceholders };

@@ -4,43 +4,43 @@
  */
 
 /** Milliseconds. */
-export const usualInterval = 1_000;
-const longestInterval = 10_000;
+export const defaultPollIntervalMs = 1_000;
+const maxPollIntervalMs = 10_000;
 
 export class Poller {
-  readonly #look: () => Promise<boolean>;
-  readonly #interval: () => number;
+  readonly #poll: () => Promise<boolean>;
+  readonly #getIntervalMs: () => number;
   #active = false;
   #timer: NodeJS.Timeout | undefined;
-  #looking: Promise<void> | undefined;
-  #again = false;
+  #running: Promise<void> | undefined;
+  #isPollRequested = false;
   #failures = 0;
 
   /**
    * `look` resolves to whether it succeeded, and never rejects; `interval` in milliseconds, asked after each
    * look.
    */
-  constructor(look: () => Promise<boolean>, interval = () => usualInterval) {
-    this.#look = look;
-    this.#interval = interval;
+  constructor(poll: () => Promise<boolean>, getIntervalMs = () => defaultPollIntervalMs) {
+    this.#poll = poll;
+    this.#getIntervalMs = getIntervalMs;
   }
 
   setActive(active: boolean): void {
     this.#active = active;
     clearTimeout(this.#timer);
     if (active) {
-      void this.now();
+      void this.pollNow();
     }
   }
 
   /** Looks at once, also while nobody watches; resolves when a look that began after this call has ended. */
-  async now(): Promise<void> {
+  async pollNow(): Promise<void> {
     clearTimeout(this.#timer);
-    this.#again = true;
-    this.#looking ??= this.#run().finally(() => {
-      this.#looking = undefined;
+    this.#isPollRequested = true;
+    this.#running ??= this.#run().finally(() => {
+      this.#running = undefined;
     });
-    await this.#looking;
+    await this.#running;
   }
 
   dispose(): void {
@@ -49,13 +49,13 @@ export class Poller {
   }
 
   async #run(): Promise<void> {
-    while (this.#again) {
-      this.#again = false;
-      this.#failures = (await this.#look()) ? 0 : this.#failures + 1;
+    while (this.#isPollRequested) {
+      this.#isPollRequested = false;
+      this.#failures = (await this.#poll()) ? 0 : this.#failures + 1;
     }
     if (this.#active) {
-      const delay = Math.min(this.#interval() * 2 ** this.#failures, longestInterval);
-      this.#timer = setTimeout(() => void this.now(), delay);
+      const delayMs = Math.min(this.#getIntervalMs() * 2 ** this.#failures, maxPollIntervalMs);
+      this.#timer = setTimeout(() => void this.pollNow(), delayMs);
     }
   }
 }

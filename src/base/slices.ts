@@ -5,7 +5,7 @@ const sliceMs = 12;
 const itemsPerClockRead = 32;
 
 /** Calls `work` with each item. Between slices it yields to the event loop, and may be stopped. */
-export async function inSlices<Item>(
+export async function forEachInSlices<Item>(
   items: readonly Item[],
   work: (item: Item) => void,
   shouldContinue: () => boolean,

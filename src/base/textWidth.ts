@@ -5,45 +5,45 @@
  * message.
  */
 const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
-const narrow = /^[\x20-\x7e]*$/;
+const printableAscii = /^[\x20-\x7e]*$/;
 const wide =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\ua4cf\ua960-\ua97f\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff01-\uff60\uffe0-\uffe6\u{20000}-\u{3fffd}]|\p{Emoji_Presentation}/u;
-const without = /[\p{Mn}\p{Me}\p{Cf}]/u;
+const zeroWidth = /[\p{Mn}\p{Me}\p{Cf}]/u;
 
 const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /** On one line; what cannot be seen is written as JSON does. */
-export function printable(text: string): string {
+export function escapeUnprintable(text: string): string {
   return text.replace(
     unprintable,
-    (sign) => escapes[sign] ?? `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (char) => escapes[char] ?? `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }
 
-export function widthOf(text: string): number {
-  if (narrow.test(text)) return text.length;
+export function displayWidth(text: string): number {
+  if (printableAscii.test(text)) return text.length;
   let width = 0;
-  for (const sign of text) width += signWidth(sign);
+  for (const char of text) width += charWidth(char);
   return width;
 }
 
 /** At most so many columns of it; an ellipsis stands for the rest. */
-export function cut(text: string, columns: number): string {
-  if (text.length <= columns && widthOf(text) <= columns) return text;
+export function truncateToWidth(text: string, columns: number): string {
+  if (text.length <= columns && displayWidth(text) <= columns) return text;
   let width = 0;
-  let kept = '';
-  for (const sign of text) {
-    width += signWidth(sign);
+  let prefix = '';
+  for (const char of text) {
+    width += charWidth(char);
     if (width > columns - 1) break;
-    kept += sign;
+    prefix += char;
   }
-  return columns < 1 ? '' : `${kept}…`;
+  return columns < 1 ? '' : `${prefix}…`;
 }
 
-export function padded(text: string, columns: number): string {
-  return text + ' '.repeat(Math.max(0, columns - widthOf(text)));
+export function padToWidth(text: string, columns: number): string {
+  return text + ' '.repeat(Math.max(0, columns - displayWidth(text)));
 }
 
-function signWidth(sign: string): number {
-  return wide.test(sign) ? 2 : without.test(sign) ? 0 : 1;
+function charWidth(char: string): number {
+  return wide.test(char) ? 2 : zeroWidth.test(char) ? 0 : 1;
 }

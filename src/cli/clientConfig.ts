@@ -5,7 +5,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
-import { inEnglish } from '../base/localizer.ts';
+import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import {
   type ImportedCluster,
@@ -66,7 +66,7 @@ async function importAll(
   const places = { directory: dirname(path), roots: [process.cwd()] };
   const tell = (note: Note): void => {
     const where = 'key' in note ? written.get(note.key)?.where : undefined;
-    const sentence = noteText(note, inEnglish, where || path);
+    const sentence = noteText(note, englishLocalizer, where || path);
     if (grave.has(note.kind)) throw new UsageError(sentence);
     if (note.kind !== 'notConnection') warn(sentence);
   };

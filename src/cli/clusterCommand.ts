@@ -5,7 +5,7 @@
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
-import { inEnglish } from '../base/localizer.ts';
+import { englishLocalizer } from '../base/localizer.ts';
 import { ClusterClient } from '../client/clusterClient.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { diagnose } from '../client/doctor.ts';
@@ -109,5 +109,5 @@ export function isUnreachable({ name }: KafkaError): boolean {
 async function reasons(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
   const findings = isUnreachable(error) ? await diagnose(profile) : [];
   const problems = findings.filter(({ kind }) => kind !== 'well');
-  return problems.length === 0 ? [error.message] : problems.map((one) => findingText(one, inEnglish));
+  return problems.length === 0 ? [error.message] : problems.map((one) => findingText(one, englishLocalizer));
 }

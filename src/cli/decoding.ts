@@ -1,8 +1,8 @@
 /** Which schemas `read` decodes with, and what it says where it cannot. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { inEnglish } from '../base/localizer.ts';
-import { printable } from '../base/textWidth.ts';
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
 import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';
@@ -28,7 +28,7 @@ export async function decodingFor(
 ): Promise<Decoding | undefined> {
   if (query.raw) return undefined;
   const team = await nearestChoices();
-  for (const problem of team.problems) complain(printable(problem));
+  for (const problem of team.problems) complain(escapeUnprintable(problem));
   const choose = (side: Side): SchemaChoice | undefined => {
     const { schema, message } = query.schemas[side];
     const choice =
@@ -43,7 +43,7 @@ export async function decodingFor(
   const choices = { key: choose('key'), value: choose('value') };
   // A program that takes JSON or CSV needs no hint at a registry, and gets its messages sooner.
   if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
-  const decoder = new RecordDecoder({ registry, choices, l10n: inEnglish });
+  const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
   const told = new Set<string>();
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
@@ -51,7 +51,7 @@ export async function decodingFor(
     const { trouble } = decoder;
     if (trouble !== undefined && !told.has(trouble)) {
       told.add(trouble);
-      complain(printable(trouble));
+      complain(escapeUnprintable(trouble));
     }
     return decoded;
   };
@@ -65,7 +65,7 @@ function tellFailures({ partition, offset, decoded }: StoredRecord, told: Set<st
     complain(
       told.add(reason).size > mostReasons
         ? 'more messages are not decoded, for other reasons'
-        : `${side} not decoded, first at ${partition}:${offset}: ${printable(reason)}`,
+        : `${side} not decoded, first at ${partition}:${offset}: ${escapeUnprintable(reason)}`,
     );
   }
 }

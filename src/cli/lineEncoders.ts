@@ -2,8 +2,8 @@
  * `publish --value-schema`: the schemas that the options name, and the bytes that they make of a line's JSON.
  */
 import { isUtf8 } from 'node:buffer';
-import { inEnglish } from '../base/localizer.ts';
-import { printable } from '../base/textWidth.ts';
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
 import { loadEncoder, type TopicEncoder } from '../client/schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
 import { isBase64 } from '../messages/jsonLine.ts';
@@ -42,10 +42,15 @@ export async function loadLineEncoders(
       if (origin.type === 'subject') throw new UsageError(`--${side}-schema ${schema}: ${missing}`);
       origin = { type: 'file', path: origin.path };
     }
-    const context = { registry, choices: await nearestChoices(), folder: process.cwd(), l10n: inEnglish };
+    const context = {
+      registry,
+      choices: await nearestChoices(),
+      folder: process.cwd(),
+      l10n: englishLocalizer,
+    };
     const loaded = await loadEncoder({ topic, side, origin, message, kind: undefined }, context);
     if (loaded.failure?.cause === 'registry') throw new RegistryError('refused', loaded.failure.message);
-    if (loaded.failure !== undefined) throw new UsageError(printable(loaded.failure.message));
+    if (loaded.failure !== undefined) throw new UsageError(escapeUnprintable(loaded.failure.message));
     encoders.set(side, loaded.encoder);
   }
   return encoders;
@@ -111,5 +116,5 @@ function encodeJson(json: string, encoder: TopicEncoder): Encoded {
   const encoded = encoder.encode(json);
   if (encoded.problems === undefined) return encoded;
   const sentences = encoded.problems.map(({ start, message }) => `Character ${start + 1}: ${message}`);
-  return { reason: printable(sentences.join(' ')) };
+  return { reason: escapeUnprintable(sentences.join(' ')) };
 }

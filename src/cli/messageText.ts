@@ -2,7 +2,7 @@
  * A message on a line, for a person: when, where, key and value. On a terminal the line fits its width. Pure.
  */
 import { styleText } from 'node:util';
-import { cut, padded, printable, widthOf } from '../base/textWidth.ts';
+import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import { hexOf, isReadable, textOf, wholeCharacters } from '../messages/bytes.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import type { Screen } from './output.ts';
@@ -49,11 +49,11 @@ function fittingText(screen: Screen): LineOf {
     const time = columns < leastForDates ? clockText(timestamp) : timeText(timestamp);
     const place = `${partition}:${offset}`;
     placeWidth = Math.max(placeWidth, place.length);
-    const name = cut(bytesText(key, columns), widestKey);
-    keyWidth = Math.max(keyWidth, widthOf(name));
-    const start = cut(`${time}  ${padded(place, placeWidth)}  `, columns);
-    const middle = cut(`${padded(name, keyWidth)}  `, columns - start.length);
-    const text = cut(bytesText(value, columns), columns - start.length - widthOf(middle));
+    const name = truncateToWidth(bytesText(key, columns), widestKey);
+    keyWidth = Math.max(keyWidth, displayWidth(name));
+    const start = truncateToWidth(`${time}  ${padToWidth(place, placeWidth)}  `, columns);
+    const middle = truncateToWidth(`${padToWidth(name, keyWidth)}  `, columns - start.length);
+    const text = truncateToWidth(bytesText(value, columns), columns - start.length - displayWidth(middle));
     return `${styled('dim', start)}${styled('cyan', middle)}${value === null ? styled('dim', text) : text}`;
   };
 }
@@ -63,7 +63,7 @@ function bytesText(bytes: Uint8Array | null, columns = Number.POSITIVE_INFINITY)
   if (bytes === null) return 'null';
   // A character takes four bytes at most.
   const shown = bytes.length > columns * 4 ? wholeCharacters(bytes.subarray(0, columns * 4)) : bytes;
-  return isReadable(shown) ? printable(textOf(shown)) : `0x ${hexOf(bytes, mostHex)}`;
+  return isReadable(shown) ? escapeUnprintable(textOf(shown)) : `0x ${hexOf(bytes, mostHex)}`;
 }
 
 /** Of this machine's time zone: `2026-11-22 14:07:21.047`. */

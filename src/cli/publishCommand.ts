@@ -4,7 +4,7 @@
  */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
-import { inEnglish } from '../base/localizer.ts';
+import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import { failureOf } from '../connection/failure.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -127,7 +127,7 @@ function isWrongTopic({ error }: Refused): boolean {
 function refusalText({ error, line, first, last, sent }: Refused, topic: string): string {
   // The topic is there where a line is refused: it lacks the partition.
   const isPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
-  const message = isPartition ? error.message : failureOf(error, topic, inEnglish).message;
+  const message = isPartition ? error.message : failureOf(error, topic, englishLocalizer).message;
   const sentences = line === undefined ? message : `line ${line}: ${message}`;
   return first === last
     ? sentences

@@ -6,8 +6,8 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
-import { inEnglish } from '../base/localizer.ts';
-import { printable } from '../base/textWidth.ts';
+import { englishLocalizer } from '../base/localizer.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
 import type { Brokers } from '../run/faults.ts';
 import { type FileResults, junitXml } from '../run/junit.ts';
 import { countOf, type Result, resultLines } from '../run/outcome.ts';
@@ -84,7 +84,7 @@ async function runAll(
   const code = await withCluster(cluster, async (service, registry) => {
     await service.metadata();
     for (const { path, file, ...input } of inputs) {
-      await write(`${printable(path)}\n`);
+      await write(`${escapeUnprintable(path)}\n`);
       const variables = { ...input.variables, now: Date.now() };
       const context = {
         ...input,
@@ -92,7 +92,7 @@ async function runAll(
         service,
         registry,
         brokers,
-        l10n: inEnglish,
+        l10n: englishLocalizer,
         signal: stop.signal,
       };
       files.push({ path, results: await runFile(file, context, { after: (result) => print(path, result) }) });
@@ -103,7 +103,7 @@ async function runAll(
     if (
       inputs
         .flatMap(({ clusters }) => clusters)
-        .some((name) => insistsOnAnother(name, service.profile, inEnglish))
+        .some((name) => insistsOnAnother(name, service.profile, englishLocalizer))
     ) {
       complain(
         'for "@cluster: NAME", select the cluster with --config or --bootstrap-servers, and add --env NAME',
@@ -124,7 +124,7 @@ async function print(path: string, result: Result): Promise<void> {
   const lines = [
     screen()?.isColoured ? `\x1b[${colours[state]}m${head}\x1b[0m` : head,
     ...rest,
-    ...(state === 'failed' || state === 'errored' ? [`    at ${printable(path)}:${line + 1}`] : []),
+    ...(state === 'failed' || state === 'errored' ? [`    at ${escapeUnprintable(path)}:${line + 1}`] : []),
   ];
   await write(lines.map((text) => `  ${text}\n`).join(''));
 }

@@ -3,7 +3,7 @@
  */
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { inEnglish } from '../base/localizer.ts';
+import { englishLocalizer } from '../base/localizer.ts';
 import { callsFunctions } from '../kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../kafkaFile/parse.ts';
 import type { KafkaFile } from '../kafkaFile/syntax.ts';
@@ -57,12 +57,12 @@ async function readInput(
   name: string | undefined,
   overrides: ReadonlyMap<string, string>,
 ): Promise<RunInput> {
-  const read = await readTextFile(path, undefined, inEnglish);
+  const read = await readTextFile(path, undefined, englishLocalizer);
   if ('failure' in read) throw new UsageError(read.failure);
   const file = parseKafkaFile(read.text);
   const folder = dirname(resolve(path));
   const [environments, choices] = await Promise.all([
-    readEnvironments(folder, inEnglish),
+    readEnvironments(folder, englishLocalizer),
     nearestChoices(folder),
   ]);
   const [problem] = [...environments.problems, ...choices.problems];

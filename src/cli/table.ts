@@ -1,6 +1,6 @@
 /** Rows of a list: in columns on a terminal, with tabs between whole fields for any other reader. Pure. */
 import { styleText } from 'node:util';
-import { cut, padded, printable, widthOf } from '../base/textWidth.ts';
+import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import type { Screen } from './output.ts';
 
 const gap = 2;
@@ -15,7 +15,9 @@ export function tableText(
   rows: readonly (readonly Cell[])[],
   screen: Screen | undefined,
 ): string {
-  const texts = rows.map((row) => row.map((cell) => (cell === undefined ? '-' : printable(String(cell)))));
+  const texts = rows.map((row) =>
+    row.map((cell) => (cell === undefined ? '-' : escapeUnprintable(String(cell)))),
+  );
   if (screen === undefined) return texts.map((row) => `${row.join('\t')}\n`).join('');
   if (rows.length === 0) return '';
   const isNumber = heading.map((_, column) => {
@@ -23,17 +25,17 @@ export function tableText(
     return cells.length > 0 && cells.every((cell) => typeof cell === 'number');
   });
   const widths = heading.map((title, column) =>
-    texts.reduce((most, row) => Math.max(most, widthOf(row[column] ?? '')), title.length),
+    texts.reduce((most, row) => Math.max(most, displayWidth(row[column] ?? '')), title.length),
   );
   const others = widths.slice(1).reduce((sum, width) => sum + width + gap, 0);
   widths[0] = Math.min(widths[0] ?? 0, Math.max(leastName, screen.columns - others));
   const line = (cells: readonly string[]): string => {
     const aligned = cells.map((cell, column) => {
       const width = widths[column] ?? 0;
-      const text = cut(cell, width);
-      return isNumber[column] ? ' '.repeat(width - widthOf(text)) + text : padded(text, width);
+      const text = truncateToWidth(cell, width);
+      return isNumber[column] ? ' '.repeat(width - displayWidth(text)) + text : padToWidth(text, width);
     });
-    return cut(aligned.join(' '.repeat(gap)).trimEnd(), screen.columns);
+    return truncateToWidth(aligned.join(' '.repeat(gap)).trimEnd(), screen.columns);
   };
   const title = line(heading);
   const first = screen.isColoured ? styleText('dim', title, { validateStream: false }) : title;

@@ -2,7 +2,7 @@
  * Sentences with numbered placeholders: English here, translatable in the user interface.
  * It must not decide what is said.
  */
-import { fill } from '../base/localizer.ts';
+import { fillPlaceholders } from '../base/localizer.ts';
 
 /** A sentence with `{0}` placeholders and what fills them. */
 export interface Sentence {
@@ -16,5 +16,5 @@ export function sentence(template: string, ...values: readonly string[]): Senten
 
 /** The English text of a sentence. */
 export function english({ template, values }: Sentence): string {
-  return fill(template, ...values);
+  return fillPlaceholders(template, ...values);
 }

@@ -3,7 +3,7 @@
  * debugger show. Pure.
  */
 import type { Localizer } from '../base/localizer.ts';
-import { printable } from '../base/textWidth.ts';
+import { escapeUnprintable } from '../base/textWidth.ts';
 import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import { isReadable, textOf } from '../messages/bytes.ts';
 import type { Decoded } from '../messages/decoded.ts';
@@ -66,7 +66,7 @@ const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as 
 export function resultLines({ state, title, text, ms }: Result): readonly string[] {
   const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${seconds(ms)})`}`;
   return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
-    printable(line),
+    escapeUnprintable(line),
   );
 }
 

@@ -1,6 +1,6 @@
 /** One broker as a card: the same rows for each, so that cards compare as columns; its menu of drills. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   BrokerCard,
   ClusterView,
@@ -24,9 +24,9 @@ export function brokerCard(
   strings: PanelStrings,
 ): TemplateResult {
   const runs = card.state === 'running';
-  return html`<article class="broker ${runs ? '' : 'down'}" aria-label=${fill(strings.brokerName, card.id)}>
+  return html`<article class="broker ${runs ? '' : 'down'}" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
     <header>
-      ${icon('server')}<h2>${fill(strings.brokerName, card.id)}</h2>${stateWord(card, strings)}
+      ${icon('server')}<h2>${fillPlaceholders(strings.brokerName, card.id)}</h2>${stateWord(card, strings)}
       ${card.controller ? html`<span class="fact">${icon('star-full')}${strings.controllerTag}</span>` : nothing}
       <span class="grow"></span>
       ${
@@ -44,11 +44,11 @@ export function brokerCard(
     <p class="where"><span class="muted cut">${card.address}</span>${drillTags(card, strings)}</p>
     <dl>
       ${hasQuorum ? html`<div><dt>${strings.cardQuorum}</dt><dd>${quorumWords(card, strings)}</dd></div>` : nothing}
-      <div><dt>${strings.cardLeads}</dt><dd>${fill(strings.ofReplicas, card.leads, card.replicas)}</dd></div>
-      <div><dt>${strings.cardInSync}</dt><dd>${fill(strings.ofReplicas, card.inSync, card.replicas)}</dd></div>
+      <div><dt>${strings.cardLeads}</dt><dd>${fillPlaceholders(strings.ofReplicas, card.leads, card.replicas)}</dd></div>
+      <div><dt>${strings.cardInSync}</dt><dd>${fillPlaceholders(strings.ofReplicas, card.inSync, card.replicas)}</dd></div>
       ${embedded ? html`<div><dt>${strings.cardRequests}</dt><dd>${rate(card)}</dd></div>` : nothing}
     </dl>
-    <div class="topics" tabindex="0" role="group" aria-label=${fill(strings.brokerName, card.id)}>
+    <div class="topics" tabindex="0" role="group" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
       ${card.topics.length === 0 ? html`<p class="muted">${strings.noReplicas}</p>` : card.topics.map((topic) => topicRow(topic, strings))}
     </div>
   </article>`;
@@ -73,12 +73,17 @@ function drillTags({ drill: active, faults }: BrokerCard, strings: PanelStrings)
   const tag = (words: string, title: string): TemplateResult =>
     html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${words}</span></span>`;
   const network =
-    active?.kind === 'slow' ? fill(strings.slowTag, active.delayMs) : active && strings.isolatedTag;
+    active?.kind === 'slow'
+      ? fillPlaceholders(strings.slowTag, active.delayMs)
+      : active && strings.isolatedTag;
   const [first] = faults;
   return html`${network === null ? nothing : tag(network, network)}${
     first === undefined
       ? nothing
-      : tag(faults.length === 1 ? first : fill(strings.faultsTag, faults.length), faults.join('\n'))
+      : tag(
+          faults.length === 1 ? first : fillPlaceholders(strings.faultsTag, faults.length),
+          faults.join('\n'),
+        )
   }`;
 }
 
@@ -95,7 +100,9 @@ function rate({ state: is, requestsPerSecond }: BrokerCard): string {
 function quorumWords(card: BrokerCard, strings: PanelStrings): string {
   if (card.state !== 'running') return strings.quorumDown;
   if (card.controller) return strings.quorumIsLeader;
-  return card.quorumLag === null ? strings.quorumUnknown : fill(strings.quorumBehind, card.quorumLag);
+  return card.quorumLag === null
+    ? strings.quorumUnknown
+    : fillPlaceholders(strings.quorumBehind, card.quorumLag);
 }
 
 function topicRow(topic: TopicChips, strings: PanelStrings): TemplateResult {
@@ -114,7 +121,7 @@ function countWords({ counts: { leads, follows, out } }: TopicChips, strings: Pa
     { words: strings.countOut, count: out },
   ]
     .filter(({ count }) => count > 0)
-    .map(({ words, count }) => fill(words, count))
+    .map(({ words, count }) => fillPlaceholders(words, count))
     .join(', ');
 }
 
@@ -130,7 +137,7 @@ export function chip(partition: number, role: ReplicaRole, strings: PanelStrings
     off: strings.legendOff,
   };
   const shown = { leads: strings.legendLead, follows: '', out: '!', off: '–' }[role];
-  const label = fill(strings.chipLabel, partition, words[role]);
+  const label = fillPlaceholders(strings.chipLabel, partition, words[role]);
   return html`<span class="chip ${role}" title=${label}><span aria-hidden="true">${partition} ${shown}</span><span class="vh">${label}</span></span>`;
 }
 
@@ -143,7 +150,7 @@ interface MenuItem {
 
 function menu(card: BrokerCard, strings: PanelStrings): TemplateResult {
   const isOpen = state.menuOf.value === card.id;
-  const label = fill(strings.drillMenu, card.id);
+  const label = fillPlaceholders(strings.drillMenu, card.id);
   const toggle = ({ currentTarget }: MouseEvent): void => {
     const { right, bottom } = (currentTarget as HTMLElement).getBoundingClientRect();
     state.menuOf.value = isOpen ? null : card.id;
@@ -206,7 +213,7 @@ function itemsFor(card: BrokerCard, strings: PanelStrings): readonly MenuItem[] 
     ...delays.map(
       (delayMs): MenuItem => ({
         icon: 'history',
-        label: fill(strings.drillSlow, delayMs),
+        label: fillPlaceholders(strings.drillSlow, delayMs),
         means: strings.drillSlowMeans,
         onPress: () => drill({ type: 'slowNode', nodeId, delayMs }),
       }),

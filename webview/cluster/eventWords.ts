@@ -1,6 +1,6 @@
 /** Events in words: a kind, what happened, and why. Pure. */
 
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { drillWords } from '../drillWords.ts';
 import type { IconName } from '../icons.ts';
@@ -19,11 +19,11 @@ export function eventWords(event: ClusterEvent, strings: PanelStrings): EventWor
     case 'drill':
       return { icon: 'zap', kind: strings.kindDrill, what: drillWords(event.request, strings), why: '' };
     case 'controller': {
-      const why = event.before < 0 ? '' : fill(strings.eventControllerBefore, event.before);
+      const why = event.before < 0 ? '' : fillPlaceholders(strings.eventControllerBefore, event.before);
       return {
         icon: 'star-full',
         kind: strings.kindElection,
-        what: fill(strings.eventController, event.nodeId),
+        what: fillPlaceholders(strings.eventController, event.nodeId),
         why,
       };
     }
@@ -31,28 +31,32 @@ export function eventWords(event: ClusterEvent, strings: PanelStrings): EventWor
       return {
         icon: 'error',
         kind: strings.kindBroker,
-        what: fill(strings.eventFenced, event.nodeId),
+        what: fillPlaceholders(strings.eventFenced, event.nodeId),
         why: absenceWords(event.why, event.nodeId, strings),
       };
     case 'unfenced':
       return {
         icon: 'pass',
         kind: strings.kindBroker,
-        what: fill(strings.eventUnfenced, event.nodeId),
+        what: fillPlaceholders(strings.eventUnfenced, event.nodeId),
         why: strings.unfencedWhy,
       };
     case 'leader': {
       const names = partitionNames(event.partitions, strings);
       const what =
         event.leader < 0
-          ? fill(strings.eventNoLeader, names)
-          : fill(strings.eventLeader, names, event.leader);
+          ? fillPlaceholders(strings.eventNoLeader, names)
+          : fillPlaceholders(strings.eventLeader, names, event.leader);
       const why = event.before < 0 ? '' : leaderReasonWords(event, strings);
       return { icon: 'arrow-up', kind: strings.kindLeader, what, why };
     }
     case 'isr': {
       const template = event.change === 'shrinks' ? strings.eventIsrShrinks : strings.eventIsrGrows;
-      const what = fill(template, partitionNames(event.partitions, strings), event.replicas.join(', '));
+      const what = fillPlaceholders(
+        template,
+        partitionNames(event.partitions, strings),
+        event.replicas.join(', '),
+      );
       return { icon: event.change === 'shrinks' ? 'fold' : 'unfold', kind: strings.kindIsr, what, why: '' };
     }
     case 'topic':
@@ -67,15 +71,18 @@ export function eventWords(event: ClusterEvent, strings: PanelStrings): EventWor
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;
 
 function topicWords({ change, topic, again, client }: TopicEvent, strings: PanelStrings): string {
-  if (change === 'deleted') return fill(strings.eventTopicDeleted, topic);
-  if (client === undefined) return fill(again ? strings.eventTopicAgain : strings.eventTopicCreated, topic);
-  return fill(again ? strings.eventTopicAgainBy : strings.eventTopicCreatedBy, topic, client);
+  if (change === 'deleted') return fillPlaceholders(strings.eventTopicDeleted, topic);
+  if (client === undefined)
+    return fillPlaceholders(again ? strings.eventTopicAgain : strings.eventTopicCreated, topic);
+  return fillPlaceholders(again ? strings.eventTopicAgainBy : strings.eventTopicCreatedBy, topic, client);
 }
 
 type LeaderEvent = Extract<ClusterEvent, { readonly type: 'leader' }>;
 
 function leaderReasonWords({ why, before, leader }: LeaderEvent, strings: PanelStrings): string {
-  return why === 'preferred' ? fill(strings.leaderPreferred, leader) : absenceWords(why, before, strings);
+  return why === 'preferred'
+    ? fillPlaceholders(strings.leaderPreferred, leader)
+    : absenceWords(why, before, strings);
 }
 
 type Absence = Extract<ClusterEvent, { readonly type: 'fenced' }>['why'];
@@ -88,12 +95,12 @@ function absenceWords(why: Absence, broker: number, strings: PanelStrings): stri
     gone: strings.absenceGone,
     gaveUp: strings.absenceGaveUp,
   };
-  return fill(templates[why], broker);
+  return fillPlaceholders(templates[why], broker);
 }
 
 function partitionNames(partitions: readonly string[], strings: PanelStrings): string {
   const [first = '', ...others] = partitions;
-  return others.length === 0 ? first : fill(strings.partitionsAndMore, first, others.length);
+  return others.length === 0 ? first : fillPlaceholders(strings.partitionsAndMore, first, others.length);
 }
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
@@ -102,17 +109,23 @@ function groupWords(event: GroupEvent, strings: PanelStrings): Pick<EventWords, 
   switch (event.type) {
     case 'rebalance':
       return {
-        what: fill(strings.eventRebalance, event.groupId, event.generation),
+        what: fillPlaceholders(strings.eventRebalance, event.groupId, event.generation),
         why: reasonWords(event.reason, strings),
       };
     case 'generation':
       return {
-        what: fill(strings.eventGeneration, event.groupId, event.generation, event.memberIds.length),
-        why: event.protocolName === null ? '' : fill(strings.generationAssignor, event.protocolName),
+        what: fillPlaceholders(
+          strings.eventGeneration,
+          event.groupId,
+          event.generation,
+          event.memberIds.length,
+        ),
+        why:
+          event.protocolName === null ? '' : fillPlaceholders(strings.generationAssignor, event.protocolName),
       };
     case 'stable':
-      return { what: fill(strings.eventStable, event.groupId, event.generation), why: '' };
+      return { what: fillPlaceholders(strings.eventStable, event.groupId, event.generation), why: '' };
     case 'removed':
-      return { what: fill(strings.eventGroupRemoved, event.groupId), why: '' };
+      return { what: fillPlaceholders(strings.eventGroupRemoved, event.groupId), why: '' };
   }
 }

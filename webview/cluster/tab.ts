@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ClusterView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { comparisonView, faultChoice } from '../comparison/comparisonView.ts';
 import { button, checkbox, choice, iconButton } from '../controls.ts';
@@ -72,18 +72,21 @@ function toolbar(view: ClusterView, strings: PanelStrings): TemplateResult {
 function quorumLeader({ leader, leaderRefused, brokers }: ClusterView, strings: PanelStrings): string {
   if (leaderRefused) return strings.quorumRefused;
   if (leader < 0) return '–';
-  return fill(brokers.some(({ id }) => id === leader) ? strings.broker : strings.quorumNode, leader);
+  return fillPlaceholders(
+    brokers.some(({ id }) => id === leader) ? strings.broker : strings.quorumNode,
+    leader,
+  );
 }
 
 function majority({ voters, silentVoters }: ClusterView, strings: PanelStrings): TemplateResult {
   const alive = voters.length - silentVoters.length;
   const needed = Math.floor(voters.length / 2) + 1;
   if (alive < needed) {
-    return html`<span class="fact bad">${icon('error')}${fill(strings.majorityLost, alive, voters.length)}</span>`;
+    return html`<span class="fact bad">${icon('error')}${fillPlaceholders(strings.majorityLost, alive, voters.length)}</span>`;
   }
   return alive === needed && voters.length > 1
-    ? html`<span class="fact warn">${icon('warning')}${fill(strings.majorityNone, alive, voters.length)}</span>`
-    : html`<span class="fact ok">${icon('pass')}${fill(strings.majoritySpare, alive, voters.length, alive - needed)}</span>`;
+    ? html`<span class="fact warn">${icon('warning')}${fillPlaceholders(strings.majorityNone, alive, voters.length)}</span>`
+    : html`<span class="fact ok">${icon('pass')}${fillPlaceholders(strings.majoritySpare, alive, voters.length, alive - needed)}</span>`;
 }
 
 function story(view: ClusterView, strings: PanelStrings): TemplateResult {
@@ -147,16 +150,16 @@ function heldWords(strings: PanelStrings): TemplateResult | typeof nothing {
       : [state.requests.value, held.requests];
   const newer =
     then.length === 0 ? now.length : now.length - 1 - now.lastIndexOf(then[then.length - 1] as never);
-  return html`<span class="muted">${fill(strings.heldNewer, newer)}</span>`;
+  return html`<span class="muted">${fillPlaceholders(strings.heldNewer, newer)}</span>`;
 }
 
 function clusterStatus(strings: PanelStrings): TemplateResult {
   const view = state.view.value;
   if (view === null) return html`<span>${strings.loading}</span>`;
   return html`${health(view, strings)}
-    ${view.withoutLeader === 0 ? nothing : html`<span class="bad">${icon('error')}${fill(strings.withoutLeader, view.withoutLeader)}</span>`}
-    ${view.underReplicated === 0 ? nothing : html`<span class="warn">${icon('warning')}${fill(strings.underReplicated, view.underReplicated)}</span>`}
-    ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${fill(strings.moving, view.moving)}</span>`}
+    ${view.withoutLeader === 0 ? nothing : html`<span class="bad">${icon('error')}${fillPlaceholders(strings.withoutLeader, view.withoutLeader)}</span>`}
+    ${view.underReplicated === 0 ? nothing : html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.underReplicated, view.underReplicated)}</span>`}
+    ${view.moving === 0 ? nothing : html`<span>${icon('sync')}${fillPlaceholders(strings.moving, view.moving)}</span>`}
     <span class="grow"></span><span class="spare">${footnote(view, strings)}</span>`;
 }
 
@@ -172,7 +175,7 @@ function health(view: ClusterView, strings: PanelStrings): TemplateResult | type
     ? html`<span class="bad">${icon('error')}${strings.noMajority}</span>`
     : nothing;
   if (trouble?.of === 'poll') {
-    return html`${majority}<span>${icon('history')}${fill(strings.asOf, clock(trouble.since))}</span>`;
+    return html`${majority}<span>${icon('history')}${fillPlaceholders(strings.asOf, clock(trouble.since))}</span>`;
   }
   if (majority !== nothing) return majority;
   const isWell = view.underReplicated + view.withoutLeader + view.moving === 0;

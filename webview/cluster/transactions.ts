@@ -1,6 +1,6 @@
 /** Transactions that stay open, above the brokers; nothing while there are none. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, TransactionRow } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import * as frame from '../state.ts';
@@ -30,14 +30,14 @@ function transaction(row: TransactionRow, strings: PanelStrings): TemplateResult
   const written = topics.map(({ topic, partitions }) => `${topic}: ${partitions.join(', ')}`).join(' · ');
   return html`<div class="transaction" role="listitem">
     <b class="cut" title=${transactionalId}>${transactionalId}</b>
-    <span>${fill(sentences[stands], frame.numbers.value.seconds(seconds))}</span>
+    <span>${fillPlaceholders(sentences[stands], frame.numbers.value.seconds(seconds))}</span>
     <span class="muted cut" title=${written}>${written}</span>
     ${
       stands !== 'open' || frame.isReadOnly.value
         ? nothing
         : button({
             label: strings.abort,
-            tooltip: fill(strings.abortTransaction, transactionalId),
+            tooltip: fillPlaceholders(strings.abortTransaction, transactionalId),
             onPress: () => abortTransaction(transactionalId),
           })
     }

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   BrokerAction,
   ClusterView,
@@ -40,7 +40,7 @@ export function comparisonView(
     ${lane(strings.zookeeper, strings.tagModel, played.kind === 'fault' ? played.zookeeper : played, played.endMs, strings)}
     ${played.kind === 'fault' ? legend(strings) : nothing}
     ${table(rows, strings)}
-    <p class="muted">${strings.notMeasured} ${played.kind === 'fault' ? fill(strings.modelAssumes, numbers.elapsed(sessionMs)) : nothing}</p>
+    <p class="muted">${strings.notMeasured} ${played.kind === 'fault' ? fillPlaceholders(strings.modelAssumes, numbers.elapsed(sessionMs)) : nothing}</p>
     <p class="muted">${strings.whyNoZookeeper}</p>
   </div>`;
 }
@@ -82,7 +82,7 @@ function chosen(faults: Comparison['faults'], played: Comparison['played']): str
 }
 
 function faultWords({ at, kind, broker, wasController }: ComparedFault, strings: PanelStrings): string {
-  const what = fill(kind === 'killNode' ? strings.eventKill : strings.eventIsolate, broker);
+  const what = fillPlaceholders(kind === 'killNode' ? strings.eventKill : strings.eventIsolate, broker);
   return `${what}${wasController ? ` (${strings.controllerTag})` : ''}, ${clock(at)}`;
 }
 
@@ -108,7 +108,7 @@ function partitionChoice(
     value: `${chosenCount}`,
     options: [1_000, 10_000, 100_000].map((count) => ({
       value: `${count}`,
-      label: fill(strings.largePartitions, frame.numbers.value.count(count)),
+      label: fillPlaceholders(strings.largePartitions, frame.numbers.value.count(count)),
     })),
     onChoose: (value) => state.choose({ partitions: Number(value) }),
   });

@@ -1,6 +1,6 @@
 /** What the table says of a fault: a row for each question, with KRaft's answer and ZooKeeper's. Pure. */
 
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, PlayedFault } from '../../src/dashboard/panelProtocol.ts';
 import type { Numbers } from '../words.ts';
 
@@ -15,10 +15,10 @@ export interface Row {
 export function faultRows(played: PlayedFault, strings: PanelStrings, numbers: Numbers): readonly Row[] {
   const { fault, kraft, zookeeper, large, withoutLeader } = played;
   const { broker, wasController } = fault;
-  const pending = kraft.isOver ? fill(strings.notBefore, broker) : strings.notYet;
+  const pending = kraft.isOver ? fillPlaceholders(strings.notBefore, broker) : strings.notYet;
   const after = (template: string, ms: number | null, ...values: readonly (string | number)[]): string =>
-    ms === null ? pending : fill(template, numbers.elapsed(ms), ...values);
-  const left = withoutLeader === 0 ? '' : `, ${fill(strings.withoutLeader, withoutLeader)}`;
+    ms === null ? pending : fillPlaceholders(template, numbers.elapsed(ms), ...values);
+  const left = withoutLeader === 0 ? '' : `, ${fillPlaceholders(strings.withoutLeader, withoutLeader)}`;
   const reads = wasController ? strings.zookeeperReadsAll : strings.zookeeperReads;
   const controller: Row = {
     name: strings.rowController,
@@ -35,12 +35,12 @@ export function faultRows(played: PlayedFault, strings: PanelStrings, numbers: N
     {
       name: strings.rowReads,
       kraft: strings.kraftReads,
-      zookeeper: fill(reads, numbers.count(zookeeper.readsFirst), broker),
+      zookeeper: fillPlaceholders(reads, numbers.count(zookeeper.readsFirst), broker),
     },
     {
       name: strings.rowChanges,
       kraft: strings.kraftChanges,
-      zookeeper: fill(
+      zookeeper: fillPlaceholders(
         strings.zookeeperChanges,
         numbers.count(zookeeper.writes),
         numbers.count(zookeeper.brokerRequests),
@@ -54,7 +54,11 @@ export function faultRows(played: PlayedFault, strings: PanelStrings, numbers: N
     {
       name: strings.rowLarge,
       kraft: strings.kraftLarge,
-      zookeeper: fill(strings.zookeeperLarge, numbers.count(large.reads), about(large.ms, numbers)),
+      zookeeper: fillPlaceholders(
+        strings.zookeeperLarge,
+        numbers.count(large.reads),
+        about(large.ms, numbers),
+      ),
       large: large.partitions,
     },
   ];

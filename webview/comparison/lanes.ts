@@ -1,6 +1,6 @@
 /** A time axis, and lanes on it: where a cluster waits, where it works, and from when on all is led again. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Lane, PanelStrings, Stretch } from '../../src/dashboard/panelProtocol.ts';
 import * as frame from '../state.ts';
 import type { Numbers } from '../words.ts';
@@ -21,7 +21,7 @@ export function lane(
 ): TemplateResult {
   const share = (ms: number): string => `${(100 * ms) / endMs}%`;
   const pin = (words: string, ms: number | null): TemplateResult =>
-    html`<span>${ms === null ? nothing : fill(words, frame.numbers.value.elapsed(ms))}</span>`;
+    html`<span>${ms === null ? nothing : fillPlaceholders(words, frame.numbers.value.elapsed(ms))}</span>`;
   const first = controllerMs ?? leadersMs ?? 0;
   const columns = `minmax(0, ${share(first)}) minmax(max-content, ${share((leadersMs ?? first) - first)}) max-content`;
   return html`<div class="lane">

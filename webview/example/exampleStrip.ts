@@ -1,6 +1,6 @@
 /** One line above every view while there is an example: what runs, how to end it, and what to try next. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
@@ -19,7 +19,7 @@ export function exampleStrip(strings: PanelStrings): TemplateResult | typeof not
 }
 
 function running(shown: ExampleView, strings: PanelStrings): TemplateResult {
-  return html`<span class="fact">${icon('play')}${fill(strings.exampleRuns, shown.messagesPerSecond)}</span>
+  return html`<span class="fact">${icon('play')}${fillPlaceholders(strings.exampleRuns, shown.messagesPerSecond)}</span>
     ${action('stop', strings.exampleStop)}
     <span class="next"><span class="muted">${strings.tryNext}</span>
       ${link(strings.tryConsumer, strings.tryConsumerWhy, () => addConsumer(shown))}

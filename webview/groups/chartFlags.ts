@@ -4,7 +4,7 @@
  * of it, and a list beside the chart tells it to those who do not see it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { GroupEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { drillWords } from '../drillWords.ts';
 import { place } from '../place.ts';
@@ -110,16 +110,16 @@ export function layOut(labels: readonly Label[], width: number): readonly Flag[]
 export function flagWords(event: GroupEvent, strings: PanelStrings): string {
   switch (event.kind) {
     case 'joined':
-      return fill(strings.eventJoined, event.names.join(', '));
+      return fillPlaceholders(strings.eventJoined, event.names.join(', '));
     case 'left':
-      return fill(strings.eventLeft, event.names.join(', '));
+      return fillPlaceholders(strings.eventLeft, event.names.join(', '));
     case 'drill':
       return drillWords(event.request, strings);
     case 'rebalance': {
       const why = reasonWords(event.reason, strings);
       return event.to === null
-        ? fill(strings.flagRebalanceOpen, event.from, why)
-        : fill(strings.flagRebalance, event.from, event.to, why);
+        ? fillPlaceholders(strings.flagRebalanceOpen, event.from, why)
+        : fillPlaceholders(strings.flagRebalance, event.from, event.to, why);
     }
   }
 }
@@ -128,8 +128,9 @@ export function flagWords(event: GroupEvent, strings: PanelStrings): string {
 export function wholeWords(event: GroupEvent, strings: PanelStrings): string {
   const words = flagWords(event, strings);
   if (event.kind !== 'rebalance') return words;
-  const joined = event.joined.length === 0 ? [] : [fill(strings.alsoJoined, event.joined.join(', '))];
-  const gone = event.gone.length === 0 ? [] : [fill(strings.alsoGone, event.gone.join(', '))];
+  const joined =
+    event.joined.length === 0 ? [] : [fillPlaceholders(strings.alsoJoined, event.joined.join(', '))];
+  const gone = event.gone.length === 0 ? [] : [fillPlaceholders(strings.alsoGone, event.gone.join(', '))];
   return [words, ...joined, ...gone].join('; ');
 }
 

@@ -3,7 +3,7 @@
  * that says why. Each keeps its place by name. Practice consumers are slowed and killed here.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -27,7 +27,9 @@ export function consumerList(input: ConsumersInput): TemplateResult {
   const { consumers, generation, epoch, assignor } = snapshot;
   const { active, idle } = splitConsumers(consumers);
   const title =
-    consumers.length === 1 ? strings.oneConsumer : fill(strings.consumersInGroup, consumers.length);
+    consumers.length === 1
+      ? strings.oneConsumer
+      : fillPlaceholders(strings.consumersInGroup, consumers.length);
   return html`<div class="consumers">
     <div class="ahead"><span class="grow cut">${title}</span>
       ${epoch !== null ? html`<span>${strings.epoch} ${epoch}</span>` : generation === null ? nothing : html`<span>${strings.generation} ${generation}</span>`}
@@ -57,7 +59,7 @@ function nobody({ strings, canPractise, setCount, snapshot, numbers }: Consumers
   const words =
     retentionMinutes === null || kind === 'share'
       ? strings.nobodyReads
-      : fill(strings.nobodyHere, numbers.span(retentionMinutes));
+      : fillPlaceholders(strings.nobodyHere, numbers.span(retentionMinutes));
   return html`<div class="nobody">
     <p class="muted">${state === 'Dead' ? strings.noSuchGroup : words}</p>
     ${button({
@@ -74,8 +76,8 @@ function nobody({ strings, canPractise, setCount, snapshot, numbers }: Consumers
 function idleSentence({ strings, snapshot }: ConsumersInput, idle: number): string {
   const { state, consumers, partitions } = snapshot;
   return state === 'Stable' && consumers.length > partitions.length
-    ? fill(strings.idleTooMany, idle)
-    : fill(strings.idleYet, idle);
+    ? fillPlaceholders(strings.idleTooMany, idle)
+    : fillPlaceholders(strings.idleYet, idle);
 }
 
 function consumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResult {
@@ -96,12 +98,12 @@ function consumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResu
         : rateDropdown(input, consumer.name, messagesPerSecond, false)
     }</span>
     <span class="muted cut" role="cell" title=${words}>${words}</span>
-    <span class="num ${idle ? 'muted' : ''}" role="cell">${perSecond === null ? '–' : fill(strings.perSecond, numbers.rate(perSecond))}</span>
+    <span class="num ${idle ? 'muted' : ''}" role="cell">${perSecond === null ? '–' : fillPlaceholders(strings.perSecond, numbers.rate(perSecond))}</span>
     <span role="cell">${
       consumer.messagesPerSecond !== null && !consumer.killed
         ? iconButton({
             icon: 'circle-slash',
-            label: fill(strings.kill, consumer.name),
+            label: fillPlaceholders(strings.kill, consumer.name),
             onPress: () => killPractice(consumer.name),
           })
         : nothing
@@ -121,9 +123,9 @@ function wholeWords(consumer: ConsumerRow, strings: PanelStrings): string {
   const { pattern, endpoint, isClassic } = consumer;
   return [
     `${consumer.name} ${consumer.host}`,
-    ...(pattern === null ? [] : [fill(strings.subscribedPattern, pattern)]),
+    ...(pattern === null ? [] : [fillPlaceholders(strings.subscribedPattern, pattern)]),
     ...(isClassic ? [strings.speaksClassic] : []),
-    ...(endpoint === null ? [] : [fill(strings.endpoint, endpoint)]),
+    ...(endpoint === null ? [] : [fillPlaceholders(strings.endpoint, endpoint)]),
   ].join('\n');
 }
 
@@ -131,7 +133,9 @@ function assignmentWords(consumer: ConsumerRow, strings: PanelStrings): string {
   const { revoking, tasks } = consumer;
   if (tasks !== null) return taskWords(tasks, strings);
   const words = partitionWords(consumer, strings);
-  return revoking.length === 0 ? words : `${words}, ${fill(strings.givesUp, revoking.join(', '))}`;
+  return revoking.length === 0
+    ? words
+    : `${words}, ${fillPlaceholders(strings.givesUp, revoking.join(', '))}`;
 }
 
 /** The parts that there are; most applications have only active tasks. */
@@ -143,17 +147,17 @@ function taskWords({ active, standby, warmup }: StreamsTasks, strings: PanelStri
   ] as const;
   const words = parts
     .filter(([, tasks]) => tasks.length > 0)
-    .map(([kind, tasks]) => fill(kind, tasks.join(', ')));
+    .map(([kind, tasks]) => fillPlaceholders(kind, tasks.join(', ')));
   return words.length === 0 ? strings.hasNoTask : words.join('; ');
 }
 
 function partitionWords(consumer: ConsumerRow, strings: PanelStrings): string {
   const { partitions, elsewhere } = consumer;
   if (partitions.length === 1) {
-    return fill(strings.partitionNumber, partitions[0] ?? 0);
+    return fillPlaceholders(strings.partitionNumber, partitions[0] ?? 0);
   }
   if (partitions.length > 1) {
-    return fill(strings.partitionNumbers, partitions.join(', '));
+    return fillPlaceholders(strings.partitionNumbers, partitions.join(', '));
   }
   return elsewhere > 0 ? strings.otherTopics : strings.hasNoPartition;
 }

@@ -3,7 +3,7 @@
  * never green.
  */
 import { html, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { type IconName, icon } from '../icons.ts';
 import type { Numbers } from '../words.ts';
@@ -16,9 +16,10 @@ export function groupState(
 ): TemplateResult {
   const { words, look, kind } = stateOf(state, strings);
   if (isSilent) {
-    return html`<span class="fact state warn" title=${strings.coordinatorSilent}>${icon('history')}<span>${fill(strings.lastKnown, words)}</span></span>`;
+    return html`<span class="fact state warn" title=${strings.coordinatorSilent}>${icon('history')}<span>${fillPlaceholders(strings.lastKnown, words)}</span></span>`;
   }
-  const all = since === null ? words : fill(strings.rebalancingFor, words, numbers.duration(at - since));
+  const all =
+    since === null ? words : fillPlaceholders(strings.rebalancingFor, words, numbers.duration(at - since));
   return html`<span class="fact state ${kind}">${icon(look)}<span>${all}</span></span>`;
 }
 

@@ -3,7 +3,7 @@
  * themselves.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   GroupFailure,
@@ -86,7 +86,7 @@ function content(input: GroupsInput): TemplateResult | typeof nothing {
   if (failure?.name === 'MISSING_SOURCE_TOPICS') {
     return emptyState({
       sentence: strings.missingTopicsLead,
-      why: fill(strings.missingTopics, failure.message),
+      why: fillPlaceholders(strings.missingTopics, failure.message),
     });
   }
   if (failure !== undefined) {
@@ -105,7 +105,7 @@ function content(input: GroupsInput): TemplateResult | typeof nothing {
   }
   return emptyState({
     sentence: strings.noGroups,
-    why: fill(strings.noGroupsWhy, input.firstTopic),
+    why: fillPlaceholders(strings.noGroupsWhy, input.firstTopic),
     action: {
       label: strings.addPractice,
       icon: 'add',
@@ -157,7 +157,7 @@ function lagOverTime(input: GroupsInput, group: LiveGroup): TemplateResult {
         value: span,
         options: spans.map((value) => ({
           value,
-          label: value === 'auto' ? strings.spanAuto : fill(strings.lastMinutes, value),
+          label: value === 'auto' ? strings.spanAuto : fillPlaceholders(strings.lastMinutes, value),
         })),
         onChoose: setSpan,
       })}</span>
@@ -172,7 +172,9 @@ function lagOverTime(input: GroupsInput, group: LiveGroup): TemplateResult {
 /** Said while the axis shows more time than the group has been watched. */
 function watchedSince(group: LiveGroup, { span, strings }: GroupsInput): string {
   const first = group.points[0]?.at ?? group.snapshot.at;
-  return first > group.snapshot.at - spanOf(group, span) ? fill(strings.watchedSince, clock(first)) : '';
+  return first > group.snapshot.at - spanOf(group, span)
+    ? fillPlaceholders(strings.watchedSince, clock(first))
+    : '';
 }
 
 function practiceInput(input: GroupsInput, snapshot: GroupSnapshot): PracticeBarInput {
@@ -220,7 +222,7 @@ function owners(snapshot: GroupSnapshot, strings: PanelStrings): TemplateResult 
 function toolbar(input: GroupsInput): TemplateResult {
   const { strings, cluster, watch } = input;
   const snapshot = input.group?.snapshot;
-  const more = (count: number): string => fill(strings.moreOptions, count);
+  const more = (count: number): string => fillPlaceholders(strings.moreOptions, count);
   return html`<span class="pick group">${groupBox.template({
     label: strings.group,
     icon: 'organization',

@@ -5,7 +5,7 @@
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { LagPoint, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { lookOf, mark } from '../marks.ts';
 import { place } from '../place.ts';
@@ -91,7 +91,7 @@ export class LagChart {
       <div></div>
       <div class="plot rates">
         ${gridlines({ ...frame.rate, step: frame.rate.top })}${this.#ratePlot.element}
-        ${yLabel(fill(strings.perSecond, input.numbers.count(frame.rate.top)), 1)}${yLabel('0', 0)}
+        ${yLabel(fillPlaceholders(strings.perSecond, input.numbers.count(frame.rate.top)), 1)}${yLabel('0', 0)}
         ${flagLines(input.group.snapshot.events, frame)}
         ${this.#cursorLine(frame)}
         ${this.#rateLabels(input.group.points.at(-1), frame, input)}
@@ -155,7 +155,7 @@ export class LagChart {
     ];
     const others = (last?.lags.length ?? 0) - columns.lines.length;
     if (columns.others !== undefined && others > 0) {
-      const look = html`<i class="swatch"></i><span>${fill(strings.otherPartitions, others)}</span>`;
+      const look = html`<i class="swatch"></i><span>${fillPlaceholders(strings.otherPartitions, others)}</span>`;
       labels.push({ look, value: columns.others.high.at(-1) ?? null });
     }
     const height = this.#sizes.value.lag;
@@ -189,7 +189,7 @@ export class LagChart {
         index,
       ) => html`<span class="lb end rate" ${place({ top: `${tops[index] ?? 0}px` })}>
         <i class="dash ${line}"></i><span>${words}</span>
-        <b>${value === null ? '–' : fill(strings.perSecond, numbers.count(value))}</b>
+        <b>${value === null ? '–' : fillPlaceholders(strings.perSecond, numbers.count(value))}</b>
       </span>`,
     );
   }

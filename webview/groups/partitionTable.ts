@@ -3,7 +3,7 @@
  * order of number, whatever happens; the last row adds up what may be added up (offsets may not).
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings, PartitionRow, Trend } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { lookClass, mark } from '../marks.ts';
@@ -38,7 +38,7 @@ export function partitionTable(input: TableInput): TemplateResult {
     </div>
     ${rows.map((row) => partitionRow(row, input))}
     ${totalRow(input)}
-    ${hidden > 0 ? html`<div class="muted">${fill(strings.morePartitions, hidden)}</div>` : nothing}
+    ${hidden > 0 ? html`<div class="muted">${fillPlaceholders(strings.morePartitions, hidden)}</div>` : nothing}
   </div>`;
 }
 
@@ -48,7 +48,7 @@ function partitionRow(row: PartitionRow, { group, strings, numbers }: TableInput
   const position = row.committed ?? row.startOffset;
   return html`<div class="prow" role="row" title=${rowTitle(row, group.snapshot.kind, strings, numbers)}>
     <span class="pname" role="rowheader">${mark(row.partition)}<b>${row.partition}</b>
-      <span class="muted cut">${row.leader < 0 ? strings.noLeader : fill(strings.broker, row.leader)}</span></span>
+      <span class="muted cut">${row.leader < 0 ? strings.noLeader : fillPlaceholders(strings.broker, row.leader)}</span></span>
     <span class="num mono" role="cell">${wayTo(row, row.end, offset(row.end, strings), group, strings)}</span>
     <span class="num mono ${position === null ? 'muted' : ''}" role="cell">${wayTo(row, position, positionWords(row, strings), group, strings)}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell">${row.lag === null ? '–' : numbers.count(row.lag)}</span>
@@ -70,7 +70,7 @@ function wayTo(
     return words;
   }
   const offset = Math.min(to, end - 1);
-  const label = fill(strings.openMessage, offset);
+  const label = fillPlaceholders(strings.openMessage, offset);
   return html`<button type="button" class="link" title=${label} aria-label="${words}. ${label}" @click=${() => openMessage(snapshot.topic, { partition, offset })}>${words}</button>`;
 }
 
@@ -85,7 +85,7 @@ function totalRow({ group, strings, numbers }: TableInput): TemplateResult {
   const all = snapshot.partitions.length;
   const told = snapshot.partitions.filter(({ end }) => end !== null).length;
   return html`<div class="prow sum" role="row">
-    <span class="muted" role="rowheader">${told === all ? fill(strings.allPartitions, all) : fill(strings.ofReplicas, told, all)}</span>
+    <span class="muted" role="rowheader">${told === all ? fillPlaceholders(strings.allPartitions, all) : fillPlaceholders(strings.ofReplicas, told, all)}</span>
     <span role="cell"></span>
     <span role="cell"></span>
     <span class="num lag ${told === all ? '' : 'muted'}" role="cell">${snapshot.lag === null ? '–' : numbers.count(snapshot.lag)}</span>
@@ -112,9 +112,9 @@ function trendWord(trend: Trend, strings: PanelStrings, numbers: Numbers): Templ
     case 'steady':
       return html`<span class="dir muted">${strings.steady}</span>`;
     case 'rising':
-      return html`<span class="dir warn" aria-label=${strings.rising}>${icon('triangle-up')}+${fill(strings.perSecond, numbers.rate(trend.perSecond))}</span>`;
+      return html`<span class="dir warn" aria-label=${strings.rising}>${icon('triangle-up')}+${fillPlaceholders(strings.perSecond, numbers.rate(trend.perSecond))}</span>`;
     case 'falling':
-      return html`<span class="dir" aria-label=${strings.falling}>${icon('triangle-down')}−${fill(strings.perSecond, numbers.rate(trend.perSecond))}</span>`;
+      return html`<span class="dir" aria-label=${strings.falling}>${icon('triangle-down')}−${fillPlaceholders(strings.perSecond, numbers.rate(trend.perSecond))}</span>`;
   }
 }
 
@@ -123,7 +123,7 @@ function behindText(behind: PartitionRow['behind'], strings: PanelStrings, numbe
     return '–';
   }
   const time = numbers.age(behind.milliseconds);
-  return behind.atLeast ? fill(strings.moreThan, time) : time;
+  return behind.atLeast ? fillPlaceholders(strings.moreThan, time) : time;
 }
 
 function rowTitle(
@@ -133,10 +133,15 @@ function rowTitle(
   numbers: Numbers,
 ): string {
   const words = kind === 'share' ? strings.shareOffsetsOf : strings.offsetsOf;
-  const offsets = fill(words, row.partition, offset(row.end, strings), positionWords(row, strings));
+  const offsets = fillPlaceholders(
+    words,
+    row.partition,
+    offset(row.end, strings),
+    positionWords(row, strings),
+  );
   return row.removed === 0
     ? offsets
-    : `${offsets}\n${fill(strings.removedUnread, numbers.count(row.removed))}`;
+    : `${offsets}\n${fillPlaceholders(strings.removedUnread, numbers.count(row.removed))}`;
 }
 
 function offset(value: number | null, strings: PanelStrings): string {

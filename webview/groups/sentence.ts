@@ -3,7 +3,7 @@
  * host's, the numbers are formatted here.
  */
 
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   GroupEvent,
   GroupSnapshot,
@@ -31,7 +31,7 @@ export function sentenceOf(
     case 'missingTopics':
       return {
         lead: strings.missingTopicsLead,
-        rest: fill(strings.missingTopics, reading.topics.join(', ')),
+        rest: fillPlaceholders(strings.missingTopics, reading.topics.join(', ')),
       };
     case 'unknown':
       return { lead: '', rest: strings.readingUnknown };
@@ -39,8 +39,8 @@ export function sentenceOf(
       return { lead: rebalancingLead(events, strings), rest: strings.readingRebalancing };
     case 'killed':
       return {
-        lead: fill(strings.readingKilledLead, reading.consumer),
-        rest: fill(strings.readingKilled, reading.seconds),
+        lead: fillPlaceholders(strings.readingKilledLead, reading.consumer),
+        rest: fillPlaceholders(strings.readingKilled, reading.seconds),
       };
     case 'idle':
       return { lead: strings.readingIdleLead, rest: strings.readingIdle };
@@ -48,7 +48,7 @@ export function sentenceOf(
       return { lead: strings.readingNeverCommittedLead, rest: strings.readingNeverCommitted };
     case 'beyondEnd':
       return {
-        lead: fill(strings.readingBeyond, reading.partition, reading.committed, reading.end),
+        lead: fillPlaceholders(strings.readingBeyond, reading.partition, reading.committed, reading.end),
         rest: strings.resetDecides,
       };
     case 'nobodyReads':
@@ -61,27 +61,39 @@ export function sentenceOf(
     case 'waits': {
       const { partition, transactionalId, seconds } = reading;
       return {
-        lead: fill(strings.readingWaitsLead, partition, transactionalId, numbers.seconds(seconds)),
+        lead: fillPlaceholders(
+          strings.readingWaitsLead,
+          partition,
+          transactionalId,
+          numbers.seconds(seconds),
+        ),
         rest: strings.readingWaits,
       };
     }
     case 'standsStill':
       return {
-        lead: fill(strings.readingStillLead, reading.partition),
-        rest: fill(strings.readingStill, numbers.count(reading.waiting), reading.consumer),
+        lead: fillPlaceholders(strings.readingStillLead, reading.partition),
+        rest: fillPlaceholders(strings.readingStill, numbers.count(reading.waiting), reading.consumer),
       };
     case 'catchesUp':
       return {
-        lead: fill(strings.readingCatchesUpLead, numbers.seconds(roundedSeconds(reading.seconds))),
+        lead: fillPlaceholders(
+          strings.readingCatchesUpLead,
+          numbers.seconds(roundedSeconds(reading.seconds)),
+        ),
         rest:
           reading.arriving === 0
-            ? fill(strings.readingCatchesUpQuiet, numbers.rate(reading.handled))
-            : fill(strings.readingCatchesUp, numbers.rate(reading.handled), numbers.rate(reading.arriving)),
+            ? fillPlaceholders(strings.readingCatchesUpQuiet, numbers.rate(reading.handled))
+            : fillPlaceholders(
+                strings.readingCatchesUp,
+                numbers.rate(reading.handled),
+                numbers.rate(reading.arriving),
+              ),
       };
     case 'keepsUp':
       return {
         lead: strings.readingKeepsUpLead,
-        rest: fill(strings.readingKeepsUp, numbers.rate(reading.arriving)),
+        rest: fillPlaceholders(strings.readingKeepsUp, numbers.rate(reading.arriving)),
       };
   }
 }
@@ -100,13 +112,17 @@ function queueSentence(reading: Reading, strings: PanelStrings, numbers: Numbers
         : undefined;
     case 'standsStill':
       return {
-        lead: fill(strings.readingStillLead, reading.partition),
-        rest: fill(strings.queueStill, numbers.count(reading.waiting)),
+        lead: fillPlaceholders(strings.readingStillLead, reading.partition),
+        rest: fillPlaceholders(strings.queueStill, numbers.count(reading.waiting)),
       };
     case 'fallsBehind':
       return {
-        lead: fill(strings.readingBehindLead, reading.partition),
-        rest: fill(strings.queueBehind, numbers.rate(reading.handled), numbers.rate(reading.arriving)),
+        lead: fillPlaceholders(strings.readingBehindLead, reading.partition),
+        rest: fillPlaceholders(
+          strings.queueBehind,
+          numbers.rate(reading.handled),
+          numbers.rate(reading.arriving),
+        ),
       };
     default:
       return undefined;
@@ -117,14 +133,14 @@ function waitingWords(waiting: number | null, strings: PanelStrings, numbers: Nu
   if (waiting === null) return strings.readingNobodyUnknown;
   return waiting === 0
     ? strings.readingNobodyNothing
-    : fill(strings.readingNobodyWaiting, numbers.count(waiting));
+    : fillPlaceholders(strings.readingNobodyWaiting, numbers.count(waiting));
 }
 
 /** With the cause, where the cluster tells it. */
 function rebalancingLead(events: readonly GroupEvent[], strings: PanelStrings): string {
   const last = events.findLast((event) => event.kind === 'rebalance');
   return last?.to === null
-    ? fill(strings.readingRebalancingWhy, reasonWords(last.reason, strings))
+    ? fillPlaceholders(strings.readingRebalancingWhy, reasonWords(last.reason, strings))
     : strings.readingRebalancingLead;
 }
 
@@ -137,7 +153,7 @@ export function removedWords(
   const removed = partitions.reduce((sum, row) => sum + row.removed, 0);
   return removed === 0
     ? ''
-    : `${fill(strings.removedUnread, numbers.count(removed))} ${strings.resetDecides}`;
+    : `${fillPlaceholders(strings.removedUnread, numbers.count(removed))} ${strings.resetDecides}`;
 }
 
 function fallsBehind(
@@ -145,17 +161,22 @@ function fallsBehind(
   strings: PanelStrings,
   numbers: Numbers,
 ): Sentence {
-  const lead = fill(strings.readingBehindLead, reading.partition);
+  const lead = fillPlaceholders(strings.readingBehindLead, reading.partition);
   if (reading.consumer === null) {
     return { lead, rest: strings.readingBehindNobody };
   }
   const { handled, arriving, consumer, ownedByConsumer, idleConsumers } = reading;
-  const what = fill(strings.readingBehind, consumer, numbers.rate(handled), numbers.rate(arriving));
+  const what = fillPlaceholders(
+    strings.readingBehind,
+    consumer,
+    numbers.rate(handled),
+    numbers.rate(arriving),
+  );
   return { lead, rest: `${what} ${nextStep()}` };
 
   function nextStep(): string {
     if (ownedByConsumer > 1) {
-      return fill(strings.readingBehindShare, consumer, ownedByConsumer);
+      return fillPlaceholders(strings.readingBehindShare, consumer, ownedByConsumer);
     }
     return idleConsumers > 0 ? strings.readingBehindIdle : strings.readingBehindFaster;
   }

@@ -1,6 +1,6 @@
 /** The Groups view as the frame sees it: where its parts come from, its status line and keys. */
 import { html, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
@@ -58,9 +58,9 @@ function groupsStatus(strings: PanelStrings): TemplateResult {
   const stale = frame.trouble.value !== null;
   return html`<span
       >${icon(paused ? 'debug-pause' : stale ? 'history' : 'play')}${
-        paused || stale ? fill(strings.asOf, clock(at)) : strings.liveEverySecond
+        paused || stale ? fillPlaceholders(strings.asOf, clock(at)) : strings.liveEverySecond
       }</span
     >
-    <span>${isShare ? strings.queueCoordinator : strings.fromCoordinator} <b>${coordinator < 0 ? '–' : fill(strings.broker, coordinator)}</b></span>
+    <span>${isShare ? strings.queueCoordinator : strings.fromCoordinator} <b>${coordinator < 0 ? '–' : fillPlaceholders(strings.broker, coordinator)}</b></span>
     <span class="grow"></span><span class="spare">${isShare ? strings.queueBehindMeans : strings.behindMeans}</span>`;
 }

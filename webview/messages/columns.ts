@@ -1,6 +1,6 @@
 /** The table's header: names of the columns, and between them what makes them wider. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsOrder } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
@@ -61,8 +61,8 @@ export function header(
       role="separator"
       tabindex="0"
       aria-orientation="vertical"
-      aria-label=${fill(strings.resizeColumn, name)}
-      title=${fill(strings.resizeColumn, name)}
+      aria-label=${fillPlaceholders(strings.resizeColumn, name)}
+      title=${fillPlaceholders(strings.resizeColumn, name)}
       aria-valuemin="24"
       aria-valuemax=${widest}
       aria-valuenow=${widths.value[column] ?? Math.round((column in sizes ? sizes[column as FixedColumn] : addedSize) * usualFontSize)}
@@ -79,7 +79,7 @@ export function header(
       @click=${() => sortBy(column)}
     >${name}${column === order ? icon('arrow-down') : nothing}</button>${grip(column, name)}</span>`;
   const added = (path: string): TemplateResult => {
-    const remove = fill(strings.removeColumn, path);
+    const remove = fillPlaceholders(strings.removeColumn, path);
     return html`<span role="columnheader" class="added" title=${path}><span class="cut">${path.replace(/^value\./, '')}</span><button
       type="button"
       class="sort"

@@ -1,6 +1,6 @@
 /** The Messages view without a message: what hides them all, and one button that shows them again. */
 import type { TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsState } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyOptions, emptyState } from '../emptyState.ts';
@@ -32,7 +32,7 @@ function filtered(
     ? undefined
     : {
         sentence: strings.recordsFiltered,
-        why: fill(strings.recordsFilteredWhy, numbers.count(kept)),
+        why: fillPlaceholders(strings.recordsFilteredWhy, numbers.count(kept)),
         action: { label: strings.clearFilter, icon: 'close', onPress: () => changeFilter({ text: '' }) },
       };
 }

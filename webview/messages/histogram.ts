@@ -3,7 +3,7 @@
  * The numbers come from offsets: nothing is read for them.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   Histogram,
   PanelStrings,
@@ -41,7 +41,7 @@ export function histogramView(input: HistogramInput): TemplateResult {
   const top = niceTop(counts.reduce((most, count) => Math.max(most, count), 0));
   const words = timeWords(histogram);
   const range = brush && rangeOf(histogram, brush);
-  const label = fill(
+  const label = fillPlaceholders(
     strings.histogram,
     stepText(step),
     range === undefined ? '–' : words(range.from),
@@ -50,12 +50,12 @@ export function histogramView(input: HistogramInput): TemplateResult {
   const inBrush = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
-      <b>${fill(strings.recordsPer, stepText(step))}</b>
+      <b>${fillPlaceholders(strings.recordsPer, stepText(step))}</b>
       ${
         brush === undefined
           ? nothing
           : html`<span>${brushWords(input, brush)}</span>
-        <span>${moving === null ? fill(strings.brushRecords, numbers.count(records.kept)) : fill(strings.brushAbout, numbers.count(inBrush))}</span>`
+        <span>${moving === null ? fillPlaceholders(strings.brushRecords, numbers.count(records.kept)) : fillPlaceholders(strings.brushAbout, numbers.count(inBrush))}</span>`
       }
     </div>
     <div class="plot" @pointerdown=${(event: PointerEvent) => drag(event, histogram)}>
@@ -65,7 +65,7 @@ export function histogramView(input: HistogramInput): TemplateResult {
       </svg>
       ${brush === undefined ? nothing : brushTemplate(input, brush, words)}
       <span class="lb top">${numbers.count(top)}</span>
-      ${histogram.outside > 0 ? html`<span class="lb outside" title=${strings.outsideWhy}>${fill(strings.outsideChart, numbers.count(histogram.outside))}</span>` : nothing}
+      ${histogram.outside > 0 ? html`<span class="lb outside" title=${strings.outsideWhy}>${fillPlaceholders(strings.outsideChart, numbers.count(histogram.outside))}</span>` : nothing}
       ${axis(histogram, words)}
     </div>
     <div class="zoom">${zoom(input, brush)}</div>
@@ -94,7 +94,7 @@ function brushWords({ strings, histogram, moving, records }: HistogramInput, bru
   const { from, until } = moving ?? records.span ?? rangeOf(histogram, brush);
   const end = histogram.from + histogram.counts.length * histogram.step;
   const length = lengthText(Math.min(until, end) - Math.max(from, histogram.from));
-  return fill(
+  return fillPlaceholders(
     brush.until === histogram.counts.length && histogram.live ? strings.brushLast : strings.brushLength,
     length,
   );

@@ -1,7 +1,7 @@
 /** Which partitions to read: a button with a list of checkboxes. */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -31,10 +31,10 @@ export class PartitionPicker {
     const open = this.#open.value;
     const words =
       chosen === null
-        ? fill(strings.partitionsAll, partitions)
+        ? fillPlaceholders(strings.partitionsAll, partitions)
         : chosen.length === 1
-          ? fill(strings.partitionsOne, chosen[0] ?? 0)
-          : fill(strings.partitionsSome, chosen.length, partitions);
+          ? fillPlaceholders(strings.partitionsOne, chosen[0] ?? 0)
+          : fillPlaceholders(strings.partitionsSome, chosen.length, partitions);
     return html`<span class="picker" @focusout=${(event: FocusEvent) => this.#leave(event)} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
       <button
         type="button"
@@ -64,7 +64,7 @@ export class PartitionPicker {
     return html`${checkbox({ label: strings.everyPartition, checked: chosen === null, onChange: () => onChoose(null) })}
       ${all.slice(0, mostListed).map((partition) =>
         checkbox({
-          label: fill(strings.partitionNumber, partition),
+          label: fillPlaceholders(strings.partitionNumber, partition),
           checked: chosen === null || chosen.includes(partition),
           onChange: (on) => toggle(partition, on),
         }),

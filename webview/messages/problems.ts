@@ -1,6 +1,6 @@
 /** What could not be read as asked, at the foot of the view; what works goes on above it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsProblem, RecordsState } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -30,10 +30,10 @@ export function problemWords(
 ): string {
   const { partition, message, offset } = problem;
   if (partition !== null && offset !== null && query.from.kind === 'offset') {
-    return fill(strings.partitionStarts, partition, query.from.offset, offset);
+    return fillPlaceholders(strings.partitionStarts, partition, query.from.offset, offset);
   }
   if (partition !== null) {
-    return fill(strings.partitionLeaderless, partition);
+    return fillPlaceholders(strings.partitionLeaderless, partition);
   }
   return message;
 }

@@ -1,6 +1,6 @@
 /** One record in full: what is known of it, its key, its headers and its value. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   PanelStrings,
   RecordBytes,
@@ -47,7 +47,7 @@ export function recordDetail(input: DetailInput): TemplateResult {
   return html`<aside
     class="detail"
     id="record-detail"
-    aria-label=${fill(strings.recordDetail, detail.partition, detail.offset)}
+    aria-label=${fillPlaceholders(strings.recordDetail, detail.partition, detail.offset)}
     data-region
     tabindex="-1"
   >
@@ -59,7 +59,7 @@ export function recordDetail(input: DetailInput): TemplateResult {
     </div>
     <div class="acts">
       ${button({ label: strings.editResend, icon: 'edit', appearance: 'primary', onPress: resend, tooltip: 'E' })}
-      ${detail.originalTopic === null ? nothing : button({ label: strings.sendBack, icon: 'reply', onPress: sendBack, tooltip: fill(strings.sendBackTo, detail.originalTopic) })}
+      ${detail.originalTopic === null ? nothing : button({ label: strings.sendBack, icon: 'reply', onPress: sendBack, tooltip: fillPlaceholders(strings.sendBackTo, detail.originalTopic) })}
       ${button({ label: strings.copyKafka, icon: 'copy', onPress: () => copy('kafka'), tooltip: 'C' })}
       ${button({ label: strings.exportRecords, icon: 'export', onPress: exportRecords })}
     </div>
@@ -73,7 +73,7 @@ function facts({ strings, numbers, detail, selected }: DetailInput): TemplateRes
     <dt>${strings.timestamp}</dt>
     <dd>${detail.timestamp < 0 ? strings.noTimestamp : timestampText(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
     <dt>${strings.size}</dt>
-    <dd>${bytes(detail.size, numbers)} <span class="muted">${fill(strings.inBatch, numbers.count(detail.batchRecords), codec)}</span></dd>
+    <dd>${bytes(detail.size, numbers)} <span class="muted">${fillPlaceholders(strings.inBatch, numbers.count(detail.batchRecords), codec)}</span></dd>
     <dt>${strings.leaderEpoch}</dt>
     <dd>${detail.leaderEpoch < 0 ? '–' : detail.leaderEpoch}</dd>
     ${detail.transactional ? html`<dt>${strings.transaction}</dt><dd>${uncommittedTag(selected?.uncommitted ?? null, strings)}${strings.inTransaction}</dd>` : nothing}
@@ -97,7 +97,7 @@ function headersPart({ strings, detail }: DetailInput): TemplateResult {
         ? nothing
         : html`<div class="headers"><table class="mono"><tbody>
       ${headers.map(({ key, value }) => html`<tr><th scope="row"><button type="button" title=${strings.addAsColumn} @click=${() => addColumn(['headers', key])}>${key}</button></th><td>${value ?? html`<span class="muted">null</span>`}</td></tr>`)}
-    </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${fill(strings.moreHeaders, moreHeaders)}</span>` : nothing}</div>`
+    </tbody></table>${moreHeaders > 0 ? html`<span class="muted">${fillPlaceholders(strings.moreHeaders, moreHeaders)}</span>` : nothing}</div>`
     }`;
 }
 
@@ -120,7 +120,7 @@ function valuePart(input: DetailInput): TemplateResult {
     ${schemaLine('value', value, strings)}
     ${
       isCut
-        ? html`<div class="cut-note"><span class="muted">${fill(strings.firstOf, bytes(shown.bytes.length, numbers), bytes(shown.size, numbers))}</span>
+        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, bytes(shown.bytes.length, numbers), bytes(shown.size, numbers))}</span>
             ${button({ label: strings.showAll, onPress: () => showAll(detail) })}</div>`
         : nothing
     }
@@ -173,7 +173,7 @@ function kindWords(
 ): string {
   if (decoding?.json && decoding.schema) return `${kindNames[decoding.schema.kind]}, ${bytes(size, numbers)}`;
   const words = json ? strings.ofJson : text ? strings.ofText : strings.ofBinary;
-  return fill(words, bytes(size, numbers));
+  return fillPlaceholders(words, bytes(size, numbers));
 }
 
 function keyText({ bytes: content, text }: RecordBytes): string {

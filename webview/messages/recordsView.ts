@@ -1,6 +1,6 @@
 /** The Messages view: toolbar, histogram, table and detail. It arranges; the parts draw themselves. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   Histogram,
@@ -66,7 +66,7 @@ function histogramPart(input: RecordsInput): TemplateResult | typeof nothing {
   }
   return histogramError === null || input.query.topic === ''
     ? nothing
-    : html`<p class="histo-error muted">${fill(strings.noHistogram, histogramError.name)}</p>`;
+    : html`<p class="histo-error muted">${fillPlaceholders(strings.noHistogram, histogramError.name)}</p>`;
 }
 
 function list(input: RecordsInput, loading: boolean): TemplateResult | typeof nothing {
@@ -79,7 +79,10 @@ function list(input: RecordsInput, loading: boolean): TemplateResult | typeof no
     return emptyState({ sentence: strings.recordsNone, why: strings.recordsNoneWhy });
   }
   if (records?.phase === 'waiting') {
-    return emptyState({ sentence: fill(strings.topicAwaited, query.topic), why: strings.topicAwaitedWhy });
+    return emptyState({
+      sentence: fillPlaceholders(strings.topicAwaited, query.topic),
+      why: strings.topicAwaitedWhy,
+    });
   }
   if (records === null || records.phase === 'idle' || (total === 0 && loading)) {
     return html`<div></div>`;

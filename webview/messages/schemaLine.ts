@@ -1,6 +1,6 @@
 /** What is said of schemas: which one has decoded a key or value, why none has, and the way to another. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   PanelStrings,
   RecordBytes,
@@ -23,7 +23,7 @@ export function schemaLine(
   // Protobuf whose first field is a string begins with a line feed, and may pass for text.
   if (decoding === undefined && text && (bytes[0] ?? 0x20) >= 0x20) return nothing;
   const warning = decoding?.unknownFields
-    ? fill(strings.unknownFields, decoding.unknownFields)
+    ? fillPlaceholders(strings.unknownFields, decoding.unknownFields)
     : decoding?.reason;
   return html`<div class="schema-line" id="${side}-schema-line">
     <button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>
@@ -54,7 +54,7 @@ function schemaWords(
 ): TemplateResult {
   const places = [
     file?.split(/[\\/]/).at(-1),
-    subject && version && fill(strings.subjectVersion, subject, version),
+    subject && version && fillPlaceholders(strings.subjectVersion, subject, version),
     id && `ID\u00a0${id}`,
   ].filter(Boolean);
   const label = name ?? kindNames[kind];

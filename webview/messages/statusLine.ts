@@ -2,7 +2,7 @@
  * The status line of the Messages view: how much is shown of what was read, and why the list stands still.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, RecordsResult, RecordsState } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { type Numbers, size } from '../words.ts';
@@ -56,21 +56,21 @@ function bound({ strings, numbers }: StatusInput, records: RecordsState): Templa
   const { phase, limit, limitBytes, byBytes, read, query, unsearched } = records;
   const most = numbers.count(limit);
   if (phase === 'full') {
-    return html`<span class="warn">${icon('warning')}${fill(strings.fullAt, numbers.count(read))}</span>`;
+    return html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.fullAt, numbers.count(read))}</span>`;
   }
   if (unsearched > 0 && phase !== 'searching') {
-    const words = fill(strings.unsearched, numbers.count(unsearched));
+    const words = fillPlaceholders(strings.unsearched, numbers.count(unsearched));
     return html`<span class="warn" title=${strings.unsearchedWhy}>${icon('warning')}<span class="cut">${words}</span></span>`;
   }
   if (phase === 'ended') {
     return html`<span class="spare">${strings.readAll}</span>`;
   }
   if (byBytes) {
-    return html`<span class="spare">${fill(strings.keepsBytes, size(limitBytes, numbers))}</span>`;
+    return html`<span class="spare">${fillPlaceholders(strings.keepsBytes, size(limitBytes, numbers))}</span>`;
   }
   const isTail = query.from.kind === 'tail' || query.from.kind === 'latest';
   return isTail || read > limit
-    ? html`<span class="spare">${fill(strings.keepsNewest, most)}</span>`
+    ? html`<span class="spare">${fillPlaceholders(strings.keepsNewest, most)}</span>`
     : nothing;
 }
 
@@ -107,11 +107,11 @@ function filterWords({ filterError }: RecordsState, strings: PanelStrings): stri
     case undefined:
       return undefined;
     case 'regex':
-      return fill(strings.badRegex, filterError.detail);
+      return fillPlaceholders(strings.badRegex, filterError.detail);
     case 'expression':
-      return fill(strings.badExpression, filterError.detail);
+      return fillPlaceholders(strings.badExpression, filterError.detail);
     case 'result':
-      return fill(strings.badResult, filterError.detail);
+      return fillPlaceholders(strings.badResult, filterError.detail);
   }
 }
 
@@ -132,11 +132,11 @@ export function resultWords(result: RecordsResult, strings: PanelStrings, number
     case 'gone':
       return strings.recordGone;
     case 'exporting':
-      return fill(strings.exporting, numbers.count(result.done), numbers.count(result.total));
+      return fillPlaceholders(strings.exporting, numbers.count(result.done), numbers.count(result.total));
     case 'exported':
-      return fill(strings.exported, numbers.count(result.count), result.file);
+      return fillPlaceholders(strings.exported, numbers.count(result.count), result.file);
     case 'exportFailed':
-      return fill(strings.exportFailed, result.message);
+      return fillPlaceholders(strings.exportFailed, result.message);
   }
 }
 

@@ -3,7 +3,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   PanelStrings,
@@ -56,7 +56,7 @@ export function toolbar(input: ToolbarInput): TemplateResult {
       options: cluster.topics.map((topic) => topic.name),
       placeholder: strings.chooseTopicShort,
       noMatch: strings.noMatch,
-      more: (count) => fill(strings.moreOptions, count),
+      more: (count) => fillPlaceholders(strings.moreOptions, count),
       takesMatch: true,
       onChoose: (topic) => read({ topic }),
     })}</span>
@@ -167,7 +167,7 @@ function timeChip({ strings, query: { from }, editsTime }: ToolbarInput): Templa
 
 function rangeWords({ at, until }: Extract<RecordsFrom, { kind: 'time' }>, strings: PanelStrings): string {
   const words = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? clock : shortDate;
-  return until === null ? fill(strings.since, words(at)) : `${words(at)} – ${words(until)}`;
+  return until === null ? fillPlaceholders(strings.since, words(at)) : `${words(at)} – ${words(until)}`;
 }
 
 function filterField(input: ToolbarInput): TemplateResult {

@@ -1,6 +1,6 @@
 /** What is said of the records that the filter could not judge, and the way to them and back. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   PanelStrings,
   RecordsState,
@@ -34,7 +34,7 @@ export function unjudgedWords(
   numbers: Numbers,
 ): string {
   const why = reasons.map((reason) => reasonWords(reason, strings)).join('; ');
-  return fill(strings.unjudged, numbers.count(count), why);
+  return fillPlaceholders(strings.unjudged, numbers.count(count), why);
 }
 
 function reasonWords({ parts, reason }: Unjudged, strings: PanelStrings): string {
@@ -47,5 +47,7 @@ function reasonWords({ parts, reason }: Unjudged, strings: PanelStrings): string
     object: strings.partIsObject,
     time: strings.partIsTime,
   };
-  return parts.length === 0 ? reason : parts.map(({ part, type }) => fill(words[type], part)).join(', ');
+  return parts.length === 0
+    ? reason
+    : parts.map(({ part, type }) => fillPlaceholders(words[type], part)).join(', ');
 }

@@ -2,7 +2,7 @@
  * What a number of consumers means for a number of partitions, in the few words that stand beside it. Pure.
  */
 
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 
 /** `own` are members of the group that are no practice consumers. */
@@ -17,10 +17,12 @@ export function consequenceOf(
     return own === 0 ? strings.zeroNobody : strings.zeroAdded;
   }
   if (members > partitions) {
-    return fill(strings.idleTooMany, members - partitions);
+    return fillPlaceholders(strings.idleTooMany, members - partitions);
   }
   if (members === partitions) {
     return strings.oneEach;
   }
-  return members === 1 ? strings.doesAll : fill(strings.upToEach, Math.ceil(partitions / members));
+  return members === 1
+    ? strings.doesAll
+    : fillPlaceholders(strings.upToEach, Math.ceil(partitions / members));
 }

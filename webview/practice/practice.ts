@@ -1,6 +1,6 @@
 /** Practice consumers: how many and how fast. The same line stands at the top of Publish and of Groups. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   GroupSnapshot,
   PanelStrings,
@@ -106,7 +106,7 @@ function wordsOf(input: PracticeBarInput, own: number): TemplateResult {
       : !input.canPractise && target.topic !== ''
         ? strings.practiceNeedsTopic
         : elsewhere !== undefined
-          ? fill(strings.practiceElsewhere, elsewhere.consumers.length, elsewhere.topic)
+          ? fillPlaceholders(strings.practiceElsewhere, elsewhere.consumers.length, elsewhere.topic)
           : count === 0
             ? strings.practiceExplained
             : consequenceOf(count, own, partitions, strings);
@@ -147,11 +147,14 @@ export function rateDropdown(
   const all = [...new Set([...rates, value ?? usualRate])].sort((one, other) => one - other);
   const mixed = value === undefined ? [{ value: '', label: strings.speedsDiffer }] : [];
   return dropdown({
-    label: name === null ? strings.speedOfAll : fill(strings.speedOf, name),
+    label: name === null ? strings.speedOfAll : fillPlaceholders(strings.speedOf, name),
     value: String(value ?? ''),
     options: [
       ...mixed,
-      ...all.map((rate) => ({ value: String(rate), label: fill(strings.upTo, numbers.count(rate)) })),
+      ...all.map((rate) => ({
+        value: String(rate),
+        label: fillPlaceholders(strings.upTo, numbers.count(rate)),
+      })),
     ],
     disabled,
     onChoose: (chosen) => {

@@ -1,6 +1,6 @@
 /** The headers of the form: a row each, and an empty one to type the next into. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
 import { problemLines } from './draftProblems.ts';
@@ -35,12 +35,12 @@ function headerLine(
     changeDraft({ headers: editRow(headers, index, changed) });
   const isNew = index === headers.length;
   return html`${textField({
-    label: fill(strings.headerName, index + 1),
+    label: fillPlaceholders(strings.headerName, index + 1),
     value: key,
     placeholder: isNew ? strings.addHeader : '',
     onInput: (name) => change({ key: name }),
   })}${textField({
-    label: fill(strings.headerValue, index + 1),
+    label: fillPlaceholders(strings.headerValue, index + 1),
     value: format === nullFormat ? '' : value,
     placeholder: isNew ? strings.headerValueHint : format === nullFormat ? nullFormat : '',
     disabled: format === nullFormat,
@@ -49,14 +49,14 @@ function headerLine(
     isNew
       ? html`<span></span><span></span>`
       : html`${formatChoice({
-          label: fill(strings.headerFormat, index + 1),
+          label: fillPlaceholders(strings.headerFormat, index + 1),
           format,
           text: value,
           more: [nullFormat],
           onChoose: (chosen, text) => change({ format: chosen, value: text }),
         })}${iconButton({
           icon: 'close',
-          label: fill(strings.removeHeader, key),
+          label: fillPlaceholders(strings.removeHeader, key),
           onPress: () => changeDraft({ headers: removeRow(headers, index) }),
         })}`
   }`;

@@ -3,7 +3,7 @@
  * one can do. It informs; only Kafka's own rule takes the way to send away.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { NameFinding, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -20,12 +20,12 @@ export function namingFinding(name: string, finding: NameFinding, strings: Panel
         suggestion === null
           ? nothing
           : button({
-              label: fill(strings.useName, suggestion),
+              label: fillPlaceholders(strings.useName, suggestion),
               onPress: () => useName(suggestion, gap),
             })
       }
       ${link(strings.why, explainNaming)}
-      ${blocking ? nothing : link(fill(strings.keepName, name), () => keepName(name))}
+      ${blocking ? nothing : link(fillPlaceholders(strings.keepName, name), () => keepName(name))}
     </div>
   </div>`;
 }

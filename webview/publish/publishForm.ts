@@ -3,7 +3,7 @@
  * it, and nothing is sent without a press.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   Draft,
@@ -89,7 +89,7 @@ function topicLine({ strings, cluster, draft, facts, keptNames }: FormInput): Te
       options: cluster.topics.map((topic) => topic.name),
       placeholder: strings.topicPlaceholder,
       noMatch: strings.noMatch,
-      more: (count) => fill(strings.moreOptions, count),
+      more: (count) => fillPlaceholders(strings.moreOptions, count),
       invalid: speaks || known?.exists === false,
       onInput: (topic) => changeDraft({ topic: topic.trim() }),
       onChoose: (topic) => changeDraft({ topic: topic.trim() }),
@@ -102,7 +102,7 @@ function topicLine({ strings, cluster, draft, facts, keptNames }: FormInput): Te
 /** Whether the topic is there, and when it is not, the way to make it: said before anything is sent. */
 function existence(facts: DraftFacts, strings: PanelStrings): TemplateResult {
   if (facts.exists) {
-    return html`<span>${fill(strings.topicShape, facts.partitions, facts.replicas)}</span>`;
+    return html`<span>${fillPlaceholders(strings.topicShape, facts.partitions, facts.replicas)}</span>`;
   }
   if (facts.refusal !== null && /<[^<>]+>/.test(facts.topic)) {
     // A suggested name that the person still has to complete.
@@ -115,7 +115,7 @@ function existence(facts: DraftFacts, strings: PanelStrings): TemplateResult {
   }
   return html`<span class="fact warn">${icon('warning')}<span>${strings.topicMissing}</span></span>
     ${button({
-      label: fill(strings.createTopic, facts.partitions),
+      label: fillPlaceholders(strings.createTopic, facts.partitions),
       icon: 'add',
       onPress: () => createTopic(facts.topic),
     })}`;
@@ -150,11 +150,11 @@ function keyLine(input: FormInput): TemplateResult {
 
 function keyWords(draft: Draft, facts: DraftFacts | null, strings: PanelStrings): string {
   if (draft.partition !== null) {
-    return fill(strings.keyTo, draft.partition);
+    return fillPlaceholders(strings.keyTo, draft.partition);
   }
   if (facts === null || facts.topic !== draft.topic || facts.key !== draft.key) return '';
   if (facts.keyVaries) return strings.keyVaries;
-  return facts.keyPartition === null ? '' : fill(strings.keyTo, facts.keyPartition);
+  return facts.keyPartition === null ? '' : fillPlaceholders(strings.keyTo, facts.keyPartition);
 }
 
 function foot(input: FormInput): TemplateResult {
@@ -165,7 +165,7 @@ function foot(input: FormInput): TemplateResult {
   const tooltip = reason === undefined ? {} : { tooltip: reason };
   const many = (copies: number): TemplateResult =>
     button({
-      label: fill(strings.publishMany, numbers.count(copies)),
+      label: fillPlaceholders(strings.publishMany, numbers.count(copies)),
       disabled,
       ...tooltip,
       onPress: () => publish(copies),
@@ -173,13 +173,17 @@ function foot(input: FormInput): TemplateResult {
   const [label, iconName] =
     schedule !== null
       ? ([
-          schedule.isStopping ? strings.stopping : fill(strings.stopSchedule, numbers.count(schedule.sent)),
+          schedule.isStopping
+            ? strings.stopping
+            : fillPlaceholders(strings.stopSchedule, numbers.count(schedule.sent)),
           'debug-stop',
         ] as const)
       : draft.every !== ''
-        ? ([fill(strings.startSchedule, draft.every), 'play'] as const)
+        ? ([fillPlaceholders(strings.startSchedule, draft.every), 'play'] as const)
         : ([
-            draft.copies === 1 ? strings.publish : fill(strings.publishMany, numbers.count(draft.copies)),
+            draft.copies === 1
+              ? strings.publish
+              : fillPlaceholders(strings.publishMany, numbers.count(draft.copies)),
             'send',
           ] as const);
   return html`${problemLines(problems, null, 'topic', 'cluster')}<div class="foot">
@@ -213,7 +217,7 @@ function footWords({
     return html`<span class="fact">${icon('lock')}<span class="cut">${strings.readOnlyReason}</span></span>`;
   return sending === null
     ? resultWords(result, strings, numbers)
-    : fill(strings.sendingNow, numbers.count(sending.sent), numbers.count(sending.total));
+    : fillPlaceholders(strings.sendingNow, numbers.count(sending.sent), numbers.count(sending.total));
 }
 
 function resultWords(

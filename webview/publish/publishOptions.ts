@@ -1,6 +1,6 @@
 /** The options of the form: where a record goes, when, how often, and who has to have it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
 import { problemLines } from './draftProblems.ts';
@@ -63,7 +63,10 @@ function scheduleChoice({ every }: Draft, strings: PanelStrings): TemplateResult
     value: every,
     options: [
       { value: '', label: strings.scheduleOff },
-      ...all.map((interval) => ({ value: interval, label: fill(strings.scheduleEvery, interval) })),
+      ...all.map((interval) => ({
+        value: interval,
+        label: fillPlaceholders(strings.scheduleEvery, interval),
+      })),
     ],
     onChoose: (interval) => changeDraft({ every: interval }),
   });
@@ -105,7 +108,7 @@ function optionHint({ strings, draft, facts }: FormInput): string {
   if (draft.acks === '1') return strings.hintAcksLeader;
   if (draft.topic === '') return '';
   if (draft.partition !== null) {
-    return fill(strings.hintPartition, draft.partition);
+    return fillPlaceholders(strings.hintPartition, draft.partition);
   }
   if (draft.key === '' && draft.keyFormat !== emptyFormat) {
     return strings.hintNoKey;

@@ -3,7 +3,7 @@
  * parts.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   GroupSnapshot,
   Practice,
@@ -76,6 +76,6 @@ export function publishView(input: PublishInput): TemplateResult {
 
 function toGroups(watched: GroupSnapshot | undefined, { strings, numbers }: PublishInput): TemplateResult {
   const lag = watched?.lag ?? null;
-  return html`${lag === null ? nothing : html`<span>${fill(strings.lagOf, numbers.count(lag))}</span>`}
+  return html`${lag === null ? nothing : html`<span>${fillPlaceholders(strings.lagOf, numbers.count(lag))}</span>`}
     <button type="button" class="link" @click=${() => openView('groups')}>${strings.seeInGroups}</button>`;
 }

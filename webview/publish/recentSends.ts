@@ -3,7 +3,7 @@
  * the form again and sends nothing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -53,7 +53,9 @@ function item(send: Send, strings: PanelStrings, numbers: Numbers): TemplateResu
   const place = placeWords(send, strings, numbers);
   const replicas = replicaWords(send, strings);
   const name =
-    send.copies > 1 ? fill(strings.copiesOf, numbers.count(send.copies)) : send.key || strings.noKey;
+    send.copies > 1
+      ? fillPlaceholders(strings.copiesOf, numbers.count(send.copies))
+      : send.key || strings.noKey;
   return html`<div class="item" role="listitem">
     ${icon(iconName, look)}
     <span class="mono">${clock(send.at)}</span>
@@ -80,14 +82,14 @@ function where(send: Send, strings: PanelStrings): TemplateResult {
   }
   if (send.acks === '0') {
     return send.partitions.length === 1 && first !== undefined
-      ? html`<b>${fill(strings.partitionNumber, first.partition)}</b> ${strings.offsetUnknown}`
-      : html`<b>${fill(strings.somePartitions, send.partitions.length)}</b> ${strings.offsetUnknown}`;
+      ? html`<b>${fillPlaceholders(strings.partitionNumber, first.partition)}</b> ${strings.offsetUnknown}`
+      : html`<b>${fillPlaceholders(strings.somePartitions, send.partitions.length)}</b> ${strings.offsetUnknown}`;
   }
   return send.partitions.length === 1 && first !== undefined
-    ? html`<b>${fill(strings.partitionNumber, first.partition)}</b> ${
+    ? html`<b>${fillPlaceholders(strings.partitionNumber, first.partition)}</b> ${
         first.first === first.last
-          ? fill(strings.offset, first.first)
-          : fill(strings.offsets, first.first, first.last)
+          ? fillPlaceholders(strings.offset, first.first)
+          : fillPlaceholders(strings.offsets, first.first, first.last)
       }`
-    : html`<b>${fill(strings.somePartitions, send.partitions.length)}</b>`;
+    : html`<b>${fillPlaceholders(strings.somePartitions, send.partitions.length)}</b>`;
 }

@@ -5,7 +5,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, SchemaFacts } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -48,8 +48,8 @@ function offer(side: Side, facts: SchemaFacts | undefined, strings: PanelStrings
   if (!facts?.found) return nothing;
   const { label, format } = facts.found;
   return html`<div class="schema">
-    <span class="fact warn">${icon('warning')}<span>${fill(strings.topicHasSchema, label)}</span></span>
-    ${button({ label: fill(strings.useName, format), onPress: () => changeDraft(formatChange(side, format)) })}
+    <span class="fact warn">${icon('warning')}<span>${fillPlaceholders(strings.topicHasSchema, label)}</span></span>
+    ${button({ label: fillPlaceholders(strings.useName, format), onPress: () => changeDraft(formatChange(side, format)) })}
   </div>`;
 }
 
@@ -67,7 +67,9 @@ function problemLine(
 ): Shown {
   const line = lineNumberAt(value.replaceAll('\r\n', '\n'), start);
   const place =
-    side === 'key' ? nothing : link(fill(strings.problemLine, line), () => selectIn('value', start, end));
+    side === 'key'
+      ? nothing
+      : link(fillPlaceholders(strings.problemLine, line), () => selectIn('value', start, end));
   return html`<span class="fact bad">${icon('error')}<span>${place} ${message}</span></span>`;
 }
 

@@ -2,7 +2,7 @@
  * What became of a send: how it is marked, one short line under the form, two in the list. Pure.
  */
 
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
 import type { IconName } from '../icons.ts';
 import type { Numbers } from '../words.ts';
@@ -26,10 +26,10 @@ export function resultLine(send: Send, strings: PanelStrings, numbers: Numbers):
       ownWords(send.error, strings) ??
       `${send.error.name}: ${shortage === '' ? send.error.message : shortage}`;
     return send.copies > 1
-      ? fill(strings.sentSome, numbers.count(sent), numbers.count(send.copies), cause)
+      ? fillPlaceholders(strings.sentSome, numbers.count(sent), numbers.count(send.copies), cause)
       : cause;
   }
-  if (send.acks === '0') return fill(strings.sentUnconfirmed, numbers.count(sent));
+  if (send.acks === '0') return fillPlaceholders(strings.sentUnconfirmed, numbers.count(sent));
   const line = sentWords(send, sent, strings, numbers);
   return send.retries.count === 0 ? line : `${line}, ${retryWords(send, strings, numbers)}`;
 }
@@ -44,11 +44,11 @@ function sentWords(send: Send, sent: number, strings: PanelStrings, numbers: Num
   const [first] = send.partitions;
   const time = milliseconds(send, numbers);
   if (send.copies === 1 && first !== undefined) {
-    return fill(strings.sentOne, first.partition, first.first, time);
+    return fillPlaceholders(strings.sentOne, first.partition, first.first, time);
   }
   return send.partitions.length === 1 && first !== undefined
-    ? fill(strings.sentManyToOne, numbers.count(sent), first.partition, time)
-    : fill(strings.sentMany, numbers.count(sent), send.partitions.length, time);
+    ? fillPlaceholders(strings.sentManyToOne, numbers.count(sent), first.partition, time)
+    : fillPlaceholders(strings.sentMany, numbers.count(sent), send.partitions.length, time);
 }
 
 /** The second line in the list, before its numbers: what went wrong on the way, where to, or the topic. */
@@ -69,16 +69,18 @@ export function replicaWords(send: Send, strings: PanelStrings): string {
   if (send.error !== null) return shortageWords(send, strings);
   return send.replicas === null || send.acks === '0'
     ? ''
-    : fill(strings.inSyncOf, send.replicas.inSync, send.replicas.all);
+    : fillPlaceholders(strings.inSyncOf, send.replicas.inSync, send.replicas.all);
 }
 
 function shortageWords({ error }: Send, strings: PanelStrings): string {
   const shortage = error?.shortage;
-  return shortage === undefined ? '' : fill(strings.inSyncNeeds, shortage.inSync, shortage.needed);
+  return shortage === undefined
+    ? ''
+    : fillPlaceholders(strings.inSyncNeeds, shortage.inSync, shortage.needed);
 }
 
 function retryWords({ retries }: Send, strings: PanelStrings, numbers: Numbers): string {
-  return fill(strings.retriedFor, numbers.count(retries.count), retries.reasons.join(', '));
+  return fillPlaceholders(strings.retriedFor, numbers.count(retries.count), retries.reasons.join(', '));
 }
 
 /** `4 ms`, `1,342 ms`. */

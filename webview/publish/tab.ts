@@ -1,6 +1,6 @@
 /** The Publish view as the frame sees it: where its parts come from, and its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { practiceTarget } from '../practice/practiceActions.ts';
@@ -62,9 +62,9 @@ function reasonNotToPublish(strings: PanelStrings): string | undefined {
     return undefined;
   }
   if (!facts.exists) {
-    return fill(strings.reasonMissing, topic);
+    return fillPlaceholders(strings.reasonMissing, topic);
   }
   return partition !== null && partition >= facts.partitions
-    ? fill(strings.reasonPartition, topic, partition)
+    ? fillPlaceholders(strings.reasonPartition, topic, partition)
     : undefined;
 }

@@ -1,6 +1,6 @@
 /** The value with what is said of it: its size, whether it is JSON, in which form it is written. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import { fill } from '../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -67,22 +67,23 @@ function templateChoice({ tombstone }: Draft, strings: PanelStrings): TemplateRe
 }
 
 function largeWords(value: string, strings: PanelStrings, numbers: Numbers): TemplateResult {
-  return html`<span>${fill(strings.characters, numbers.count(value.length))}</span>`;
+  return html`<span>${fillPlaceholders(strings.characters, numbers.count(value.length))}</span>`;
 }
 
 /** Nothing while it is not known. */
 function schemaWords(strings: PanelStrings, numbers: Numbers): TemplateResult | typeof nothing {
   const { bytes = null, problems = [] } = schemaFacts('value') ?? {};
-  if (problems.length > 0) return html`<span>${fill(strings.schemaProblems, problems.length)}</span>`;
+  if (problems.length > 0)
+    return html`<span>${fillPlaceholders(strings.schemaProblems, problems.length)}</span>`;
   if (bytes === null) return nothing;
   return html`<span class="fact ok">${icon('check')}${strings.matchesSchema}</span>
-    <span>${fill(strings.bytes, numbers.count(bytes))}</span>`;
+    <span>${fillPlaceholders(strings.bytes, numbers.count(bytes))}</span>`;
 }
 
 function valueWords(draft: Draft, strings: PanelStrings, numbers: Numbers): TemplateResult {
   const { value, valueFormat } = draft;
   const bytes = bytesIn(value, valueFormat);
-  const length = html`<span>${fill(strings.bytes, numbers.count(bytes ?? byteLength(withoutQuotes(value))))}</span>`;
+  const length = html`<span>${fillPlaceholders(strings.bytes, numbers.count(bytes ?? byteLength(withoutQuotes(value))))}</span>`;
   if (bytes !== undefined) return length;
   const differs = hasTemplate(value) ? html`<span class="spare">${strings.templatesDiffer}</span>` : nothing;
   if (schemaFormatIn(valueFormat) !== undefined) return html`${schemaWords(strings, numbers)}${differs}`;
@@ -96,7 +97,8 @@ function valueWords(draft: Draft, strings: PanelStrings, numbers: Numbers): Temp
       return html`<span>${strings.emptyValue}</span>`;
     case 'brokenJson': {
       const { at } = hint;
-      const words = at === undefined ? strings.brokenJson : fill(strings.brokenJsonAt, at.line, at.column);
+      const words =
+        at === undefined ? strings.brokenJson : fillPlaceholders(strings.brokenJsonAt, at.line, at.column);
       return html`<span class="fact warn" title=${words}>${icon('warning')}<span class="cut">${words}</span></span>${length}${differs}`;
     }
   }

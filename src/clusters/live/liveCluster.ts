@@ -5,7 +5,7 @@
 
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
 import { Emitter } from '../../base/emitter.ts';
-import { Poller, usualInterval } from '../../base/poller.ts';
+import { defaultPollIntervalMs, Poller } from '../../base/poller.ts';
 import { type KafkaErrorFields, localError, toKafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
@@ -37,7 +37,7 @@ export class LiveCluster {
   readonly #clusters: WatchedCluster;
   readonly #poller = new Poller(
     () => this.#look(),
-    () => (this.#clusters.remote === undefined ? usualInterval : remoteInterval),
+    () => (this.#clusters.remote === undefined ? defaultPollIntervalMs : remoteInterval),
   );
   readonly #watchers = new Set<{ readonly shows: ShownTopics }>();
   readonly #changed = new Emitter();
@@ -95,7 +95,7 @@ export class LiveCluster {
 
   /** Reads at once what is watched; brokers and topics in any case. What fails is in `failure`. */
   async now(): Promise<void> {
-    await this.#poller.now();
+    await this.#poller.pollNow();
   }
 
   /** Reads brokers and topics alone, unless they are younger than this (ms). @throws {KafkaError} */

@@ -3,7 +3,7 @@
  * is asked about each record once; another filter is asked about all of them, in slices.
  */
 
-import { inSlices } from '../../base/slices.ts';
+import { forEachInSlices } from '../../base/slices.ts';
 import type { RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byTime, type RecordBounds, RecordList, type RecordOrder } from '../../messages/recordList.ts';
@@ -184,7 +184,7 @@ export class RecordStore {
         passing.push(record);
       }
     };
-    await inSlices(records, take, () => wish === this.#wish);
+    await forEachInSlices(records, take, () => wish === this.#wish);
     return passing;
   }
 }

@@ -2,7 +2,7 @@
  * The lines of names in a terminal: each with what is to be said of it and where it stands. Names that stand
  * in one file alone share its path. What would break lines is left out where something else tells it.
  */
-import { printable, widthOf } from '../../base/textWidth.ts';
+import { displayWidth, escapeUnprintable } from '../../base/textWidth.ts';
 import type { JudgedName } from './judgedName.ts';
 
 export type Style = 'red' | 'yellow' | 'cyan' | 'green' | 'dim' | 'bold' | undefined;
@@ -64,7 +64,7 @@ export function nameLines(names: readonly ListedName[], layout: Layout): readonl
 function linesOf(one: ListedName, layout: Layout): readonly string[] {
   const { name, places } = one;
   const files = grouped(places.slice(0, mostPlaces), ({ file }) => file).map((same) => {
-    const at = `${printable(same[0]?.file ?? '')}:${same.map(position).join(', ')}`;
+    const at = `${escapeUnprintable(same[0]?.file ?? '')}:${same.map(position).join(', ')}`;
     return { at, way: same.flatMap((place) => wayOf(place, layout)).slice(0, 1) };
   });
   const more = places.length > mostPlaces ? [`and ${places.length - mostPlaces} more`] : [];
@@ -72,7 +72,7 @@ function linesOf(one: ListedName, layout: Layout): readonly string[] {
   const where = only === undefined ? `${places.length} places` : [only.at, ...more].join(' ');
   const { lines, detail } = fitted(layout, (detail) => [
     [
-      { gap: '', style: layout.style, text: printable(name) },
+      { gap: '', style: layout.style, text: escapeUnprintable(name) },
       { gap: '  ', style: 'dim', text: where },
       ...said(one, detail),
       ...(detail.ways && only !== undefined ? only.way.map(dim) : []),
@@ -93,14 +93,14 @@ function placeLines([first, ...others]: readonly string[], { columns, paint }: L
 function linesOfFile(names: readonly ListedName[], layout: Layout): readonly string[] {
   const rows = [...names].sort((a, b) => byPosition(a.places[0], b.places[0]));
   const widest = (textOf: (one: ListedName) => string): number =>
-    rows.reduce((most, one) => Math.max(most, widthOf(textOf(one))), 0);
+    rows.reduce((most, one) => Math.max(most, displayWidth(textOf(one))), 0);
   const left = widest(({ places }) => places.slice(0, 1).map(position).join(''));
-  const middle = widest(({ name }) => printable(name));
+  const middle = widest(({ name }) => escapeUnprintable(name));
   const ways = rows.map(({ places }) => places.flatMap((place) => wayOf(place, layout)).slice(0, 1));
   const { lines, detail } = fitted(layout, (detail) =>
     rows.map((one, index) => {
       const [first = '', ...others] = one.places.map(position);
-      const name = printable(one.name);
+      const name = escapeUnprintable(one.name);
       const also = others.slice(0, mostPlaces - 1).join(', ');
       const more = others.length >= mostPlaces ? ` and ${others.length - mostPlaces + 1} more` : '';
       const [next, ...rest] = [
@@ -108,7 +108,7 @@ function linesOfFile(names: readonly ListedName[], layout: Layout): readonly str
         ...(also === '' ? [] : [dim(`also ${also}${more}`)]),
         ...(detail.ways ? (ways[index] ?? []).map(dim) : []),
       ];
-      const gap = ' '.repeat(middle - widthOf(name) + 2);
+      const gap = ' '.repeat(middle - displayWidth(name) + 2);
       return [
         { gap: '', style: 'dim', text: `  ${first.padEnd(left)}` },
         { gap: '  ', style: layout.style, text: name },
@@ -119,7 +119,7 @@ function linesOfFile(names: readonly ListedName[], layout: Layout): readonly str
   const [way, ...otherWays] = detail.ways ? [] : ways.flat();
   const more = otherWays.length === 0 ? '' : ` and ${otherWays.length} more`;
   return [
-    printable(rows[0]?.places[0]?.file ?? ''),
+    escapeUnprintable(rows[0]?.places[0]?.file ?? ''),
     ...lines,
     ...placeLines(way === undefined ? [] : [`${way}${more}`], layout),
   ];
@@ -166,7 +166,7 @@ function said({ reasons, suggestion }: ListedName, { plain }: Detail): readonly 
 function wayOf({ through }: JudgedName, { shortPath }: Layout): readonly string[] {
   return through === undefined
     ? []
-    : [`through ${printable(through.name)} in ${printable(shortPath(through.file))}`];
+    : [`through ${escapeUnprintable(through.name)} in ${escapeUnprintable(shortPath(through.file))}`];
 }
 
 /** Lines with as much detail as fits all of them. */
@@ -175,7 +175,7 @@ function fitted(
   make: (detail: Detail) => readonly (readonly Part[])[],
 ): { readonly lines: readonly string[]; readonly detail: Detail } {
   const width = (parts: readonly Part[]) =>
-    parts.reduce((sum, { gap, text }) => sum + gap.length + widthOf(text), 0);
+    parts.reduce((sum, { gap, text }) => sum + gap.length + displayWidth(text), 0);
   const detail = details.find((one) => make(one).every((parts) => width(parts) <= columns)) ?? details[2];
   return { detail, lines: make(detail).flatMap((parts) => broken(parts, columns, paint)) };
 }
@@ -185,12 +185,12 @@ function broken(parts: readonly Part[], columns: number, paint: Layout['paint'])
   const lines: string[] = [];
   let left = 0;
   for (const { gap, style, text } of parts) {
-    left -= gap.length + widthOf(text);
+    left -= gap.length + displayWidth(text);
     if (left >= 0) lines.push(lines.pop() + gap + paint(style, text));
     else {
       const indentation = lines.length === 0 ? '' : '    ';
       lines.push(indentation + paint(style, text));
-      left = columns - indentation.length - widthOf(text);
+      left = columns - indentation.length - displayWidth(text);
     }
   }
   return lines;

@@ -3,7 +3,7 @@
  * it and where it stands. The worst names come first. `textReport.ts` has a line a place, for programs.
  */
 import { styleText } from 'node:util';
-import { printable } from '../../base/textWidth.ts';
+import { escapeUnprintable } from '../../base/textWidth.ts';
 import {
   defaultConvention,
   type Finding,
@@ -78,7 +78,7 @@ export function terminalReport(
   const lines = [
     ...sections,
     ...summary(entries, report, seconds),
-    ...skippedLines(report).map(printable),
+    ...skippedLines(report).map(escapeUnprintable),
     ...conventionNote(report, isOpen),
   ];
   return lines.map((line) => `${line}\n`).join('');
@@ -164,7 +164,7 @@ function listed({ name, findings, places }: Entry): ListedName {
     ({ code, suggestion }) => code !== 'near-duplicate' && suggestion !== undefined,
   );
   const reasons = findings.map((finding) => ({
-    text: printable(shortly(finding)),
+    text: escapeUnprintable(shortly(finding)),
     isPlain: finding.code === 'missing-segment' && better !== undefined,
   }));
   return { name, reasons, suggestion: better?.suggestion, places };

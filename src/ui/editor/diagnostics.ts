@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { inSlices } from '../../base/slices.ts';
+import { forEachInSlices } from '../../base/slices.ts';
 import { callsFunctions, diagnose, examine } from '../../kafkaFile/diagnose.ts';
 import { fixes } from '../../kafkaFile/service/fixes.ts';
 import {
@@ -91,7 +91,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     const functions = this.#templates.loaded;
     if (file.blocks.length > mostAtOnce) {
       const isPresent = () => !document.isClosed && parseDocument(document) === file;
-      await inSlices(file.blocks, ({ block }) => examine(block, functions), isPresent);
+      await forEachInSlices(file.blocks, ({ block }) => examine(block, functions), isPresent);
       if (!isPresent()) return;
     }
     const problems = mostSevere([...diagnose(file, functions), ...expressionProblems(file)]);

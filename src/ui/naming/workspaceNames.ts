@@ -6,7 +6,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { inSlices } from '../../base/slices.ts';
+import { forEachInSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
 import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
 import { Judge, type Judgement } from '../../naming/judge.ts';
@@ -340,9 +340,9 @@ export class WorkspaceNames implements vscode.Disposable {
     const judge = this.#newJudge(folder);
     known.judge = judge;
     const isWanted = () => known.judge === judge;
-    await inSlices(used, (one) => judge.learn(one), isWanted);
+    await forEachInSlices(used, (one) => judge.learn(one), isWanted);
     // The judge remembers what it has said: whoever hears of the change below is answered at once.
-    await inSlices(used, (one) => judge.judge(one), isWanted);
+    await forEachInSlices(used, (one) => judge.judge(one), isWanted);
     if (isWanted()) this.#changed.fire(files.map(({ uri }) => uri));
   }
 

@@ -46,9 +46,9 @@ describe('poller', () => {
       looks++;
       return true;
     });
-    const first = poller.now();
+    const first = poller.pollNow();
     await clock.advance(5);
-    await Promise.all([poller.now(), poller.now(), clock.advance(35)]);
+    await Promise.all([poller.pollNow(), poller.pollNow(), clock.advance(35)]);
     assert.equal(looks, 2);
     await first;
     poller.dispose();

@@ -1,7 +1,7 @@
 /** Lists and messages on a terminal, and for any other reader. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
-import { cut, widthOf } from '../../../src/base/textWidth.ts';
+import { displayWidth, truncateToWidth } from '../../../src/base/textWidth.ts';
 import { messageText } from '../../../src/cli/messageText.ts';
 import { tableText } from '../../../src/cli/table.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
@@ -23,8 +23,11 @@ function record(key: string | null, value: Uint8Array | string | null): StoredRe
 
 describe('text on a terminal', () => {
   it('is as wide as it is drawn: a Korean syllable takes two columns', () => {
-    assert.deepEqual(['ab', '주문', 'e\u0301', '🎉'].map(widthOf), [2, 4, 1, 2]);
-    assert.deepEqual([cut('주문 이벤트', 6), cut('abc', 3), cut('abcd', 3)], ['주문 …', 'abc', 'ab…']);
+    assert.deepEqual(['ab', '주문', 'e\u0301', '🎉'].map(displayWidth), [2, 4, 1, 2]);
+    assert.deepEqual(
+      [truncateToWidth('주문 이벤트', 6), truncateToWidth('abc', 3), truncateToWidth('abcd', 3)],
+      ['주문 …', 'abc', 'ab…'],
+    );
   });
 
   it('has lists in columns that fit, numbers to the right', () => {
@@ -47,7 +50,7 @@ describe('text on a terminal', () => {
   it('has a message on a line that fits', () => {
     const [line = ''] = messageText(screen)([record('k', '가나다'.repeat(40))]).split('\n');
     assert.match(line, /^2026-11-22 14:07:21\.047 {2}1:7 {2}k {2}가나다가.*…$/);
-    assert.ok(widthOf(line) <= 60 && widthOf(line) >= 58, line);
+    assert.ok(displayWidth(line) <= 60 && displayWidth(line) >= 58, line);
   });
 
   it('fits terminals of any width, and the width as it is now', () => {
@@ -56,7 +59,7 @@ describe('text on a terminal', () => {
     for (const columns of [200, 60, 59, 40, 20, 5]) {
       resized.columns = columns;
       const [line = ''] = lineOf([record('key', '가나다'.repeat(100))]).split('\n');
-      assert.ok(widthOf(line) <= columns && widthOf(line) >= columns - 2, `${columns}: ${line}`);
+      assert.ok(displayWidth(line) <= columns && displayWidth(line) >= columns - 2, `${columns}: ${line}`);
     }
     resized.columns = 40;
     assert.equal(lineOf([record('key', 'value')]), '14:07:21  1:7  key  value\n');

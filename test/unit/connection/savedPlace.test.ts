@@ -1,7 +1,7 @@
 /** When it matters that a cluster was saved in another window. */
 
 import assert from 'node:assert/strict';
-import { inEnglish as words } from '../../../src/base/localizer.ts';
+import { englishLocalizer as words } from '../../../src/base/localizer.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { elsewhereText, placeOf } from '../../../src/connection/savedPlace.ts';
 

@@ -1,7 +1,7 @@
 /** What the editor says about a `.kafka` file, and what it must not say. */
 
 import assert from 'node:assert/strict';
-import { fill } from '../../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { callsFunctions, diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { Problem } from '../../../src/kafkaFile/syntax.ts';
@@ -22,7 +22,7 @@ function summary(...lines: readonly string[]): readonly string[] {
 }
 
 function sentences(...lines: readonly string[]): readonly string[] {
-  return found(lines.join('\n')).map(({ template, values }) => fill(template, ...values));
+  return found(lines.join('\n')).map(({ template, values }) => fillPlaceholders(template, ...values));
 }
 
 const producer = ['PRODUCER p', 'topic: a'];

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { fill } from '../../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { readArguments } from '../../../src/kafkaFile/arguments.ts';
 import { asLiteral } from '../../../src/kafkaFile/literal.ts';
 import type { Problem } from '../../../src/kafkaFile/syntax.ts';
@@ -23,7 +23,7 @@ function problems(text: string): readonly string[] {
   const found: readonly Problem[] = [...template.problems, ...unknownCalls(template, countingFunctions())];
   return found.map(
     (each) =>
-      `${each.severity} "${text.slice(each.start, each.end)}": ${fill(each.template, ...each.values)}`,
+      `${each.severity} "${text.slice(each.start, each.end)}": ${fillPlaceholders(each.template, ...each.values)}`,
   );
 }
 

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { fill } from '../../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { decode, encode, type Format, readFormat } from '../../../src/kafkaFile/formats.ts';
 import type { Problem, Read } from '../../../src/kafkaFile/syntax.ts';
 import {
@@ -16,7 +16,7 @@ import {
 } from '../../../src/kafkaFile/values.ts';
 
 function sentence(problem: Problem): string {
-  return fill(problem.template, ...problem.values);
+  return fillPlaceholders(problem.template, ...problem.values);
 }
 
 /** The value, or the sentence that says why there is none. */

@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { learnTopic } from '../../../src/learn/lesson.ts';
 import { controller } from '../../../src/learn/lessons/controller.ts';
 import { coordinator } from '../../../src/learn/lessons/coordinator.ts';
@@ -29,7 +29,7 @@ const read = (partition: number, first: number, next: number) => ({
 
 describe('Checks of the lessons', () => {
   it('want three partitions, and messages in several of them', () => {
-    const lesson = partitions(inEnglish);
+    const lesson = partitions(englishLocalizer);
     assert.equal(checkOf(lesson, 1, runOf([{ leaders: [] }])), 'waiting: The topic does not exist yet.');
     assert.equal(
       checkOf(lesson, 1, runOf([{ leaders: [1] }])),
@@ -48,19 +48,22 @@ describe('Checks of the lessons', () => {
   it('take no old messages for new ones where a leader was away when the step opened', () => {
     const start = factsOf({ ends: [4, 5, 6] });
     const check = (...ends: readonly number[]) =>
-      checkOf(leader(inEnglish), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
+      checkOf(leader(englishLocalizer), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
     assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
     assert.match(check(4, 5, 7), /^seen: Yes/);
   });
 
   it('count from the first end offset that is known, and from 0 in a new topic', () => {
     const run = runOf([{ ends: [] }, { ends: [4, 5, 6] }]);
-    assert.match(checkOf(partitions(inEnglish), 2, run), /0 of 12/);
-    assert.match(checkOf(partitions(inEnglish), 2, { ...run, start: factsOf({ leaders: [] }) }), /^seen/);
+    assert.match(checkOf(partitions(englishLocalizer), 2, run), /0 of 12/);
+    assert.match(
+      checkOf(partitions(englishLocalizer), 2, { ...run, start: factsOf({ leaders: [] }) }),
+      /^seen/,
+    );
   });
 
   it('look at keys, whoever has written them', () => {
-    const lesson = keys(inEnglish);
+    const lesson = keys(englishLocalizer);
     const message = (key: string | null, partition: number, offset = 0) => ({ key, partition, offset });
     const wrote = (...written: readonly ReturnType<typeof message>[]) => runOf([{}, { written }]);
     assert.match(checkOf(lesson, 1, wrote(message('order-17', 0))), /1 of 3/);
@@ -70,7 +73,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('measure lag over seconds', () => {
-    const lesson = lag(inEnglish);
+    const lesson = lag(englishLocalizer);
     const at = (seconds: number, end: number, committed: number) => ({
       seconds,
       ends: [end],
@@ -97,7 +100,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('tell a consumer that was killed from one that was stopped, and from an idle one', () => {
-    const lesson = sharing(inEnglish);
+    const lesson = sharing(englishLocalizer);
     const dead = (name: string) => [{ name, isKilled: true, read: [] }];
     assert.match(
       checkOf(lesson, 4, runOf([{ members: five }, { members: { a: [0], b: [1] } }])),
@@ -117,7 +120,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('count what was read twice by where the next consumer began', () => {
-    const lesson = resuming(inEnglish);
+    const lesson = resuming(englishLocalizer);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
     assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first] }])), /No other consumer/);
@@ -135,7 +138,7 @@ describe('Checks of the lessons', () => {
   it('tell the wrong broker from the right one, and a stop from a crash', () => {
     const down = (state: 'killed' | 'stopped', nodeId: number) =>
       ([1, 2, 3] as const).map((id) => (id === nodeId ? state : 'running'));
-    const lesson = leader(inEnglish);
+    const lesson = leader(englishLocalizer);
     assert.equal(
       checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
       'astray: Broker 2 is down, not broker 1.',
@@ -157,13 +160,13 @@ describe('Checks of the lessons', () => {
       'seen: Broker 3 is the new leader after 900 ms.',
     );
     assert.match(
-      checkOf(coordinator(inEnglish), 2, runOf([{ members: five }, { nodes: down('killed', 3) }])),
+      checkOf(coordinator(englishLocalizer), 2, runOf([{ members: five }, { nodes: down('killed', 3) }])),
       /^astray/,
     );
   });
 
   it('wait until nobody can be elected', () => {
-    const lesson = controller(inEnglish);
+    const lesson = controller(englishLocalizer);
     const nodes = ['killed', 'running', 'killed'] as const;
     assert.match(
       checkOf(lesson, 2, runOf([{ nodes: ['killed', 'running', 'running'] }])),
@@ -178,7 +181,7 @@ describe('Checks of the lessons', () => {
 
   it('never ask to delete a topic that was there before', () => {
     const rules = { check: () => null, refusal: () => undefined };
-    const lesson = names(inEnglish, rules);
+    const lesson = names(englishLocalizer, rules);
     const start = runOf([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
     const later = { ...runOf([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };

@@ -4,7 +4,7 @@
  */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import { Learning } from '../../../src/learn/learning.ts';
@@ -44,7 +44,7 @@ describe('Learning', () => {
       lessons: [],
       memory,
       workspace: memory,
-      l10n: inEnglish,
+      l10n: englishLocalizer,
       shown: { view: undefined, topic: undefined, comparedPartitions: undefined },
       now: () => 0,
       connection: () => undefined,

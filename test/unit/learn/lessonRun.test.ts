@@ -1,7 +1,7 @@
 /** A lesson that is being taken: steps that open one after the other, and what is said to whoever waits. */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { learnPage } from '../../../src/learn/learnPage.ts';
 import type { Act, Lesson } from '../../../src/learn/lesson.ts';
 import { LessonRun } from '../../../src/learn/lessonRun.ts';
@@ -71,7 +71,7 @@ describe('The Learn view', () => {
   });
 
   it('lists lessons, and what they have left', () => {
-    const page = learnPage(state(undefined), inEnglish);
+    const page = learnPage(state(undefined), englishLocalizer);
     assert.ok(page.kind === 'list');
     assert.deepEqual(page.lessons, [{ id: 'counting', title: '1. Counting', state: 'next', note: '1 min' }]);
     assert.equal(page.rest?.text, 'Topics of the lessons: learn.');
@@ -79,7 +79,7 @@ describe('The Learn view', () => {
 
   it('names who is connected before a broker is killed', () => {
     const run = new LessonRun(lesson, moment(0, 0));
-    const [page, quiet] = [state(run, ['shop-1']), state(run)].map((one) => learnPage(one, inEnglish));
+    const [page, quiet] = [state(run, ['shop-1']), state(run)].map((one) => learnPage(one, englishLocalizer));
     assert.ok(page?.kind === 'lesson' && quiet?.kind === 'lesson');
     assert.match(page.warning ?? '', /shop-1/);
     assert.equal(quiet.warning, null);
@@ -88,7 +88,7 @@ describe('The Learn view', () => {
 
   it('says what is in the way, with what helps', () => {
     const obstacle = (facts: Parameters<typeof obstacleIn>[0], open?: Lesson) =>
-      obstacleIn(facts, open, inEnglish);
+      obstacleIn(facts, open, englishLocalizer);
     assert.equal(obstacle(undefined)?.act.label, 'Start cluster');
     assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }))?.text, 'Broker 2 is down.');
     assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }), lesson), undefined);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
-import { inEnglish as l10n } from '../../../src/base/localizer.ts';
+import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
 import { type Audit, auditing } from '../../../src/naming/audit.ts';
 import { auditText } from '../../../src/naming/auditExport.ts';
 import { auditReport } from '../../../src/naming/auditReport.ts';

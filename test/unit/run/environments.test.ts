@@ -1,12 +1,12 @@
 /** `.eddy/environments.json`: which set a cluster gets, what is refused, and what the lens says of it. */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { environmentOf, parseEnvironments } from '../../../src/run/environments.ts';
 import { variablesLens } from '../../../src/ui/editor/fileVariables.ts';
 
-const parse = (text: string) => parseEnvironments(text, 'e.json', inEnglish);
+const parse = (text: string) => parseEnvironments(text, 'e.json', englishLocalizer);
 const all = parse('{"$schema":"x","$shared":{"n":1.50,"token":"test"},"Prod":{"token":{"secret":true}}}');
 
 describe('environments', () => {
@@ -27,7 +27,8 @@ describe('environments', () => {
 
   it('stand above a file that has variables', () => {
     const environment = { ...all, ...environmentOf(all, 'prod'), cluster: { id: '1', name: 'prod' } };
-    const title = (text: string) => variablesLens(parseKafkaFile(text), '', environment, inEnglish)[0]?.title;
+    const title = (text: string) =>
+      variablesLens(parseKafkaFile(text), '', environment, englishLocalizer)[0]?.title;
     assert.equal(
       title('-- @var n = 2\n-- @var b = {{token}}\n-- @var c = 3'),
       '$(symbol-variable) prod: n = 2, token = ••••, b = {{token}}, +1',

@@ -3,7 +3,7 @@
  * passes.
  */
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { ClusterService, ReadHandlers } from '../../../src/client/clusterService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import { compileConditions } from '../../../src/messages/conditions.ts';
@@ -72,7 +72,7 @@ describe('a tally', () => {
   it('shows the nearest message and only the part that is false', () => {
     const records = [message({ id: 7, status: 'NEW' }), message({ id: 8, status: 'PAID' }), message({})];
     const tally = tallyOf('value.id == 7 && value.status == "PAID"', undefined, ...records);
-    assert.deepEqual(tally.report('orders', inEnglish).split('\n'), [
+    assert.deepEqual(tally.report('orders', englishLocalizer).split('\n'), [
       'No message matched within 0.5s.',
       'Messages read from orders: 3, matching: 0.',
       'Nearest message:',
@@ -102,7 +102,10 @@ describe('a tally', () => {
     ['is too large to be read as JSON', 'has(value.error)', message({ error: 'x'.repeat(300_000) })],
   ] as const) {
     it(`does not say "none" of a message that ${what}, unless another condition rules it out`, () => {
-      assert.match(tallyOf(expression, 0, record).report('orders', inEnglish), /^The count is unknown/);
+      assert.match(
+        tallyOf(expression, 0, record).report('orders', englishLocalizer),
+        /^The count is unknown/,
+      );
       assert.ok(tallyOf(`${expression} && key == "other"`, 0, record).isMet);
     });
   }
@@ -135,7 +138,7 @@ describe('a watch of a topic', () => {
       tally,
       decode: async (records) => records,
       signal,
-      l10n: inEnglish,
+      l10n: englishLocalizer,
       patienceMs: 0,
     }).watch(0);
     return tally;

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fastCheck from 'fast-check';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -48,7 +48,14 @@ async function run(text: string, options: RunOptions = {}) {
         }))),
   };
   const choices = { choices: [], protoPaths: [], problems: [] };
-  const context = { service, choices, folder, root: options.root, registry: undefined, l10n: inEnglish };
+  const context = {
+    service,
+    choices,
+    folder,
+    root: options.root,
+    registry: undefined,
+    l10n: englishLocalizer,
+  };
   const file = parseKafkaFile(text);
   const variables = newVariables({ functions: countingFunctions(), environment, ...options });
   const published: Published[] = [];
@@ -140,7 +147,7 @@ describe('publishing a block', () => {
     } = await run(text, { processEnvironment: { token } });
     assert.deepEqual(values, [JSON.stringify([token])]);
     assert.equal(
-      first && sentList(first, true, inEnglish),
+      first && sentList(first, true, englishLocalizer),
       'partition 0  offset 0  1970-01-01 00:00:00.000 UTC\n    headers: a=••••\n    value: ["••••"]',
     );
     assert.match(failure, /••••/);

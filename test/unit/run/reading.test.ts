@@ -1,7 +1,7 @@
 /** How a consumer block reads, what must hold before it does, and what is said when something fails. */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { KafkaError } from '../../../src/client/errors.ts';
 import { failureOf } from '../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
@@ -76,12 +76,12 @@ describe('reading', () => {
   });
 
   it('names partitions the topic lacks', () => {
-    assert.match(missingPartitions([1, 2, 3, 4], topic, inEnglish) ?? '', /no partition 3, 4\./);
-    assert.equal(missingPartitions(undefined, topic, inEnglish), undefined);
+    assert.match(missingPartitions([1, 2, 3, 4], topic, englishLocalizer) ?? '', /no partition 3, 4\./);
+    assert.equal(missingPartitions(undefined, topic, englishLocalizer), undefined);
   });
 
   it('says in its head what it does to the group', () => {
-    const head = (...lines: readonly string[]) => readingHeader(plan(...lines), 'Embedded', inEnglish);
+    const head = (...lines: readonly string[]) => readingHeader(plan(...lines), 'Embedded', englishLocalizer);
     assert.equal(
       head('CONSUMER g', 'topic: t'),
       'Reading t on Embedded, all partitions, starting at latest. Joined group "g". Reading resumes at its committed offsets.',
@@ -101,25 +101,29 @@ describe('preconditions', () => {
   const profile = { id: 'embedded', name: 'Embedded cluster', bootstrapServers: [] };
 
   it('a block that names a cluster runs on no other', () => {
-    assert.equal(insistsOnAnother(undefined, profile, inEnglish), undefined);
-    assert.equal(insistsOnAnother('Embedded', profile, inEnglish), undefined);
-    assert.equal(insistsOnAnother('embedded cluster', profile, inEnglish), undefined);
+    assert.equal(insistsOnAnother(undefined, profile, englishLocalizer), undefined);
+    assert.equal(insistsOnAnother('Embedded', profile, englishLocalizer), undefined);
+    assert.equal(insistsOnAnother('embedded cluster', profile, englishLocalizer), undefined);
     assert.match(
-      insistsOnAnother('staging', profile, inEnglish) ?? '',
+      insistsOnAnother('staging', profile, englishLocalizer) ?? '',
       /This block is for cluster "staging", but "Embedded cluster" is selected\./,
     );
   });
 
   it('a partition must exist, as far as the topic is known', () => {
-    assert.equal(missingPartitions(2, topic, inEnglish), undefined);
-    assert.equal(missingPartitions(9, undefined, inEnglish), undefined);
-    assert.match(missingPartitions(3, topic, inEnglish) ?? '', /Topic "t" has no partition 3\./);
+    assert.equal(missingPartitions(2, topic, englishLocalizer), undefined);
+    assert.equal(missingPartitions(9, undefined, englishLocalizer), undefined);
+    assert.match(missingPartitions(3, topic, englishLocalizer) ?? '', /Topic "t" has no partition 3\./);
   });
 });
 
 describe('failures', () => {
   const failure = (name: string) =>
-    failureOf(new KafkaError({ code: 1, name, retriable: false, message: 'why' }), 'orders', inEnglish);
+    failureOf(
+      new KafkaError({ code: 1, name, retriable: false, message: 'why' }),
+      'orders',
+      englishLocalizer,
+    );
 
   it('say what to do next', () => {
     assert.deepEqual(failure('UNKNOWN_TOPIC_OR_PARTITION'), {

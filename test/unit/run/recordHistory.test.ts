@@ -1,7 +1,7 @@
 /** What a consumer's document holds: the newest records, and honest about the rest. */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../src/client/schemas/recordDecoder.ts';
 import { plainText } from '../../../src/kafkaFile/formats.ts';
 import type { ReceivedRecord } from '../../../src/messages/message.ts';
@@ -38,7 +38,7 @@ async function summary(history: RecordHistory): Promise<readonly string[]> {
 
 describe('the history of a consumer', () => {
   it('keeps records and remarks in order', async () => {
-    const history = new RecordHistory(formats, inEnglish);
+    const history = new RecordHistory(formats, englishLocalizer);
     history.remark('begin');
     history.remark('begin');
     history.add(record(1));
@@ -50,7 +50,7 @@ describe('the history of a consumer', () => {
   });
 
   it('shows the newest of a burst and counts the others', async () => {
-    const history = new RecordHistory(formats, inEnglish);
+    const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 10_000; offset += 1) history.add(record(offset));
     const lines = await summary(history);
     assert.equal(lines[0], '— 9800 more messages arrived at once and are not shown.');
@@ -58,7 +58,7 @@ describe('the history of a consumer', () => {
   });
 
   it('lets old entries go, and says so', async () => {
-    const history = new RecordHistory(formats, inEnglish);
+    const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 3000; offset += 1) {
       history.add(record(offset));
       if (offset % 100 === 0) await history.text();
@@ -69,7 +69,7 @@ describe('the history of a consumer', () => {
   });
 
   it('is bounded in characters, too', async () => {
-    const history = new RecordHistory(formats, inEnglish);
+    const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 500; offset += 1) {
       history.add(record(offset, 'x'.repeat(10_000)));
       if (offset % 50 === 0) await history.text();
@@ -79,7 +79,7 @@ describe('the history of a consumer', () => {
   });
 
   it('writes each record in the formats of its run', async () => {
-    const history = new RecordHistory(formats, inEnglish);
+    const history = new RecordHistory(formats, englishLocalizer);
     history.add(record(1, 'ab'));
     history.formats = { ...formats, valueFormat: { name: 'string', encoding: 'hex' } };
     history.add(record(2, 'ab'));
@@ -87,8 +87,8 @@ describe('the history of a consumer', () => {
   });
 
   it('shows what a schema has decoded, and hex with the reason where it has not', async () => {
-    const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices: {}, l10n: inEnglish });
-    const history = new RecordHistory({ ...formats, decoder }, inEnglish);
+    const decoder = new RecordDecoder({ registry: new FakeRegistry(), choices: {}, l10n: englishLocalizer });
+    const history = new RecordHistory({ ...formats, decoder }, englishLocalizer);
     history.add({ ...record(1), value: bytes(`00 00000001 ${avroOrder}`) });
     history.add({ ...record(2), value: bytes('00 00000009 02') });
     history.remark('end');

@@ -1,6 +1,6 @@
 /** A file with a mistake is not run: the service here has no method to call. */
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { RunContext } from '../../../src/run/runContext.ts';
 import { runFile } from '../../../src/run/runFile.ts';
@@ -41,7 +41,7 @@ describe('a file is not run', () => {
     it(`with ${JSON.stringify(text)}`, async () => {
       const service = { profile: { id: 'a', name: 'staging' } };
       const { signal } = new AbortController();
-      const context = { service, signal, l10n: inEnglish, variables: newVariables() } as RunContext;
+      const context = { service, signal, l10n: englishLocalizer, variables: newVariables() } as RunContext;
       const [first] = await runFile(parseKafkaFile(text), context);
       assert.deepEqual([first?.kind, first?.title], ['problem', `Line ${line}`]);
       assert.match(first?.text ?? '', reason);

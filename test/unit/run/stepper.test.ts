@@ -1,6 +1,6 @@
 /** Where the debugger holds a run, and that it lets go of it. */
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { actionsOf } from '../../../src/run/actions.ts';
 import { Stepper } from '../../../src/run/stepper.ts';
@@ -26,7 +26,7 @@ async function stops(
   const stepper = new Stepper({
     source,
     actions,
-    l10n: inEnglish,
+    l10n: englishLocalizer,
     send,
     cancel: () => seen.push('cancelled'),
   });

@@ -5,13 +5,13 @@
 
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { check } from '../../../src/naming/check.ts';
 import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingGuard } from '../../../src/server/namingGuard.ts';
 import { nameChoices } from '../../../src/sidebar/nameChoices.ts';
 
-const english = createFormattingLocalizer(inEnglish, 'en');
+const english = createFormattingLocalizer(englishLocalizer, 'en');
 
 function guarded(
   change: Partial<Convention> = {},

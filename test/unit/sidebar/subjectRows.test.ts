@@ -1,14 +1,14 @@
 /** From a registry to the rows of the tree, and how seldom it is asked for them. */
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
 import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
 import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
 import { schemasNode, subjectsOfTopics } from '../../../src/sidebar/schemaItems.ts';
 import { indexTree } from '../../../src/sidebar/tree.ts';
 
-const l10n = createFormattingLocalizer(inEnglish, 'en');
+const l10n = createFormattingLocalizer(englishLocalizer, 'en');
 
 function watching(...subjects: readonly string[]) {
   const state: { requests: number; failure?: Error | undefined } = { requests: 0 };

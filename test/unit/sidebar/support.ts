@@ -4,12 +4,12 @@ import {
   createFormattingLocalizer,
   type FormattingLocalizer,
 } from '../../../src/base/formattingLocalizer.ts';
-import { inEnglish } from '../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
 import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
 import type { HeldPartition } from '../../../src/clusters/live/transactionReading.ts';
 
-export const words: FormattingLocalizer = createFormattingLocalizer(inEnglish, 'en');
+export const words: FormattingLocalizer = createFormattingLocalizer(englishLocalizer, 'en');
 
 export const orders = 'ecommerce.order.event.created.v1';
 

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
-import { fill } from '../../../src/base/localizer.ts';
+import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { filterOptions, shownOptions } from '../../../webview/filter.ts';
 import { byteLength, clock, knownLanguage, Numbers } from '../../../webview/words.ts';
 
 describe('words', () => {
   it('fill placeholders, and leave those without a value', () => {
-    assert.equal(fill('{1} of {0} {2}', 'a', 3), '3 of a {2}');
-    assert.equal(fill('nothing'), 'nothing');
+    assert.equal(fillPlaceholders('{1} of {0} {2}', 'a', 3), '3 of a {2}');
+    assert.equal(fillPlaceholders('nothing'), 'nothing');
   });
 
   it('are not filled twice: a value with braces stays as it is', () => {
-    assert.equal(fill('{0} {1}', '{1}', 'x'), '{1} x');
+    assert.equal(fillPlaceholders('{0} {1}', '{1}', 'x'), '{1} x');
   });
 
   it('tell a long time in the largest unit that it fills', () => {

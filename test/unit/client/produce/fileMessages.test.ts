@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { firstRows, readMessages, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
@@ -74,7 +74,7 @@ describe('messages of a file', () => {
   });
 
   it('show their first rows', () => {
-    const l10n = createFormattingLocalizer(inEnglish, 'en');
+    const l10n = createFormattingLocalizer(englishLocalizer, 'en');
     const rows = firstRows([message('a\n  b', { key: Buffer.from('k') }), message(null), ...many], l10n);
     assert.deepEqual(rows.split('\n'), ['k → a b', '(tombstone)', '0', '1', '2', '…']);
   });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type EncoderContext, loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import { RegistryError } from '../../../../src/client/schemas/registryService.ts';
 import { noChoices, parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
@@ -27,7 +27,7 @@ describe('the encoder of a topic', () => {
     assert.ok(wanted);
     return loadEncoder(
       { ...wanted, topic, side: 'value' },
-      { registry: listedRegistry, choices: noChoices, folder, l10n: inEnglish, ...context },
+      { registry: listedRegistry, choices: noChoices, folder, l10n: englishLocalizer, ...context },
     );
   }
 

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder, undecoded } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
@@ -38,7 +38,13 @@ describe('the decoder of records', () => {
   });
 
   const decoder = (value?: SchemaChoice): RecordDecoder =>
-    new RecordDecoder({ registry, choices: { value }, l10n: inEnglish, now: () => now, skipsLarge: true });
+    new RecordDecoder({
+      registry,
+      choices: { value },
+      l10n: englishLocalizer,
+      now: () => now,
+      skipsLarge: true,
+    });
   const byFile = (name: string, more?: SchemaChoice): RecordDecoder =>
     decoder({ file: join(root, name), root, ...more });
 

@@ -1,11 +1,11 @@
 /** A cluster without a registry, in a workspace without choices. */
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/recordsDecoding.ts';
 
 export const noSchemas: TopicSchemas = {
   decoderFor: async () => ({
-    decoder: new RecordDecoder({ registry: undefined, choices: {}, l10n: inEnglish }),
+    decoder: new RecordDecoder({ registry: undefined, choices: {}, l10n: englishLocalizer }),
     problems: [],
   }),
   choose: async () => false,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { ExportOffer } from '../../../../src/dashboard/messages/exportChosen.ts';
 import type { RecordsState } from '../../../../src/dashboard/messages/recordsProtocol.ts';
@@ -56,7 +56,7 @@ describe('the session of the Messages view', () => {
       topicSchemas: {
         ...noSchemas,
         decoderFor: async () => ({
-          decoder: new RecordDecoder({ registry, choices: {}, l10n: inEnglish }),
+          decoder: new RecordDecoder({ registry, choices: {}, l10n: englishLocalizer }),
           problems: [],
         }),
       },

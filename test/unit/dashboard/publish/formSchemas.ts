@@ -1,5 +1,5 @@
 /** The form's schemas without a workspace, and with a person who cancels each question. */
-import { inEnglish as l10n } from '../../../../src/base/localizer.ts';
+import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';
 import type { FormSchemas } from '../../../../src/dashboard/publish/draftSchemas.ts';

@@ -1,7 +1,7 @@
 /** What helps to read a file: hover, folds and outline. */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { neededToHover } from '../../../../src/kafkaFile/service/facts.ts';
 import { hover } from '../../../../src/kafkaFile/service/hover.ts';
@@ -30,7 +30,7 @@ describe('hover', () => {
     it(JSON.stringify(text), () => {
       const { sentences = [], code = '' } = hover(at(text), only(neededToHover(at(text)))) ?? {};
       assert.match(
-        [...sentences.map((sentence) => inEnglish.t(...sentence)), code].join(' ').trim(),
+        [...sentences.map((sentence) => englishLocalizer.t(...sentence)), code].join(' ').trim(),
         expected,
       );
     });

@@ -1,7 +1,7 @@
 /** What the links above a block say and run, whatever the block is doing. */
 
 import assert from 'node:assert/strict';
-import { inEnglish } from '../../../../src/base/localizer.ts';
+import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { asReference, idOf, keyedBlocks } from '../../../../src/ui/common/blocks.ts';
 import { type BlockState, idleProducer, lensesOf } from '../../../../src/ui/editor/lenses.ts';
@@ -11,7 +11,12 @@ const idle: BlockState = { producer: idleProducer, consumer: 'stopped', cluster:
 function lenses(text: string, state: Partial<BlockState> = {}) {
   const [keyed] = keyedBlocks(parseKafkaFile(text));
   assert.ok(keyed);
-  return lensesOf(keyed.block, { uri: 'file:///a.kafka', key: keyed.key }, { ...idle, ...state }, inEnglish);
+  return lensesOf(
+    keyed.block,
+    { uri: 'file:///a.kafka', key: keyed.key },
+    { ...idle, ...state },
+    englishLocalizer,
+  );
 }
 
 /** Titles without their icons. */
