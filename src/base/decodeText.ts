@@ -1,24 +1,25 @@
 /**
- * The text in a file's bytes, whatever it was saved as. Reads no file. Node's own `TextDecoder` does not do
- * for the older encodings: without full ICU it has none, its EUC-KR lacks most syllables, and some versions
- * take Windows-1252 for Latin-1.
+ * Detects the encoding of a file's bytes and decodes them. Does no I/O.
+ *
+ * Node's `TextDecoder` is not suitable for legacy encodings. It has none without full ICU, its EUC-KR lacks
+ * most syllables, and some versions treat Windows-1252 as Latin-1.
  */
 import iconv from 'iconv-lite';
 
-/** As VS Code calls them. `euckr` is all of Windows' code page 949. */
+/** VS Code's encoding IDs. `euckr` covers all of Windows code page 949. */
 export type TextEncoding = 'utf8' | 'utf16le' | 'utf16be' | 'euckr' | 'windows1252' | 'iso88591';
 
 export interface DecodedText {
-  /** Without the byte order mark; the line ends of old Macs, a CR alone, are LF as for every editor. */
+  /** The text without its byte order mark. A single CR (the classic Mac line ending) is converted to LF. */
   readonly text: string;
   readonly encoding: TextEncoding;
   /**
-   * Nothing in the file says its encoding, or the file breaks its rules: letters outside ASCII may be wrong.
+   * True if the encoding was guessed or the file has invalid bytes. Non-ASCII characters may then be wrong.
    */
   readonly isGuessed: boolean;
 }
 
-/** What people call an encoding. */
+/** The display name of each encoding. */
 export const encodingNames: Readonly<Record<TextEncoding, string>> = {
   utf8: 'UTF-8',
   utf16le: 'UTF-16 LE',
@@ -29,8 +30,8 @@ export const encodingNames: Readonly<Record<TextEncoding, string>> = {
 };
 
 /**
- * @param legacyEncoding the encoding of such files where it is not Unicode; undefined = guessed
- * @returns undefined when it is no text
+ * Decodes the bytes of a text file. Returns undefined for a binary file.
+ * @param legacyEncoding the encoding to use if the file is not Unicode; guessed if undefined
  */
 export function decodeText(bytes: Uint8Array, legacyEncoding?: TextEncoding): DecodedText | undefined {
   const decoded = decode(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength), legacyEncoding);
@@ -45,8 +46,7 @@ function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): Decod
   if (buffer.subarray(0, sampleBytes).includes(0)) return decodeUtf16WithoutBom(buffer);
   const rawText = buffer.toString('utf8');
   const text = rawText.startsWith('\uFEFF') ? rawText.slice(1) : rawText;
-  // Only a text with replacement characters can be anything else, and few have them: this is all that most
-  // files cost.
+  // Fast path for most files: a text without replacement characters is valid UTF-8.
   if (!text.includes('\uFFFD') || Buffer.from(rawText).equals(buffer)) {
     return { text, encoding: 'utf8', isGuessed: false };
   }
@@ -56,7 +56,7 @@ function decode(buffer: Buffer, legacyEncoding: TextEncoding | undefined): Decod
   return { text: iconv.decode(buffer, encoding), encoding, isGuessed: true };
 }
 
-/** How far to look for zeros, which no text has but one in UTF-16. */
+/** The number of leading bytes to search for zeros. Only UTF-16 text and binary files contain them. */
 const sampleBytes = 8192;
 
 function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
@@ -64,8 +64,8 @@ function decodeAs(bytes: Buffer, encoding: TextEncoding): DecodedText {
 }
 
 /**
- * In UTF-16 every second byte of ASCII is zero, and a text in any language has some ASCII; the rest must be
- * letters, too.
+ * Detects UTF-16 by its ASCII characters, which have a zero in every second byte and occur in any language.
+ * Returns undefined if the result contains control or invalid characters.
  */
 function decodeUtf16WithoutBom(bytes: Buffer): DecodedText | undefined {
   const sample = bytes.subarray(0, sampleBytes);
@@ -77,7 +77,10 @@ function decodeUtf16WithoutBom(bytes: Buffer): DecodedText | undefined {
   return /[\0-\x08\x0e-\x1f\uD800-\uDFFF\uFFFD-\uFFFF]/u.test(decoded.text) ? undefined : decoded;
 }
 
-/** A few bytes are wrong among letters that are right: nothing but UTF-8 looks like this by chance. */
+/**
+ * Checks for a few invalid bytes among valid multi-byte characters. Other encodings are unlikely to look like
+ * this.
+ */
 function isDamagedUtf8(text: string): boolean {
   const validCount = text.match(/[^\0-\x7f\uFFFD]/gu)?.length ?? 0;
   const invalidCount = text.match(/\uFFFD/g)?.length ?? 0;
@@ -85,8 +88,8 @@ function isDamagedUtf8(text: string): boolean {
 }
 
 /**
- * Most of what is not ASCII are pairs of bytes that are everyday syllables: Western letters seldom come in
- * pairs.
+ * Checks whether most non-ASCII bytes form common Hangul syllables. In Western text, such bytes rarely come
+ * in pairs.
  */
 function isKorean(bytes: Uint8Array): boolean {
   let syllables = 0;

@@ -8,7 +8,10 @@ export interface FormattingLocalizer extends Localizer {
   time(timestampMs: number): string;
 }
 
-/** @param getTimeZone returns the time zone that the user has currently chosen */
+/**
+ * Adds number and time formatting to a localizer.
+ * @param getTimeZone returns the time zone that the user has currently chosen
+ */
 export function createFormattingLocalizer(
   l10n: Localizer,
   language: string,

@@ -1,9 +1,8 @@
 /**
- * Looks again and again while somebody watches: some time after the last look ended, later and later while
- * looking fails, and never twice at once. It knows no VS Code.
+ * Polls while it is active. The interval starts when the previous poll ends, so polls never overlap. It backs
+ * off exponentially while polls fail.
  */
 
-/** Milliseconds. */
 export const defaultPollIntervalMs = 1_000;
 const maxPollIntervalMs = 10_000;
 
@@ -17,8 +16,8 @@ export class Poller {
   #failures = 0;
 
   /**
-   * `look` resolves to whether it succeeded, and never rejects; `interval` in milliseconds, asked after each
-   * look.
+   * @param poll resolves to true on success, and must not reject
+   * @param getIntervalMs is called after each poll
    */
   constructor(poll: () => Promise<boolean>, getIntervalMs = () => defaultPollIntervalMs) {
     this.#poll = poll;
@@ -33,7 +32,9 @@ export class Poller {
     }
   }
 
-  /** Looks at once, also while nobody watches; resolves when a look that began after this call has ended. */
+  /**
+   * Polls immediately, even while inactive. Resolves when a poll that started after this call has finished.
+   */
   async pollNow(): Promise<void> {
     clearTimeout(this.#timer);
     this.#isPollRequested = true;

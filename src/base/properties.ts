@@ -11,7 +11,8 @@ export interface Property {
   readonly valueStart: number;
   readonly valueEnd: number;
   /**
-   * The offsets in the value and in the source at its start and after each escape. Undefined without escapes.
+   * Maps offsets in the value to offsets in the source, at the start and after each escape. Undefined if
+   * there are no escapes.
    */
   readonly offsets: readonly { readonly from: number; readonly source: number }[] | undefined;
   /** The index of the document. Spring separates documents with `#---` or `!---`. */

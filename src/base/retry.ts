@@ -1,4 +1,4 @@
-/** Retries and waits. Each one has a limit and can be cancelled. */
+/** Helpers for retrying, polling and sleeping. Each one has a limit and can be cancelled. */
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The limit is a number of attempts or a time. No attempt is interrupted, and the first one always runs. */

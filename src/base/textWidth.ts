@@ -1,8 +1,11 @@
-/** How wide a text is in a terminal, where a Korean syllable takes two columns and an accent none. Pure. */
+/**
+ * Measures, truncates and pads text for a terminal, where a Hangul syllable takes two columns and a combining
+ * accent takes none. Pure.
+ */
 
 /**
- * What moves the cursor, changes colours or turns the direction of writing must not reach a terminal out of a
- * message.
+ * Characters that move the cursor, change colors or change the text direction. They must not reach a terminal
+ * from a message.
  */
 const unprintable = /[\p{Cc}\p{Zl}\p{Zp}\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 const printableAscii = /^[\x20-\x7e]*$/;
@@ -12,7 +15,7 @@ const zeroWidth = /[\p{Mn}\p{Me}\p{Cf}]/u;
 
 const escapes: Readonly<Record<string, string>> = { '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
-/** On one line; what cannot be seen is written as JSON does. */
+/** Replaces line breaks and other unprintable characters with JSON escapes. */
 export function escapeUnprintable(text: string): string {
   return text.replace(
     unprintable,
@@ -27,7 +30,7 @@ export function displayWidth(text: string): number {
   return width;
 }
 
-/** At most so many columns of it; an ellipsis stands for the rest. */
+/** Truncates the text to at most `columns` columns, including the ellipsis. */
 export function truncateToWidth(text: string, columns: number): string {
   if (text.length <= columns && displayWidth(text) <= columns) return text;
   let width = 0;
