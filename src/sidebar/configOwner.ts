@@ -76,6 +76,7 @@ function partOf<Key>(
   key: Key,
 ): readonly ConfigEntry[] {
   const entries = values.get(key);
-  if (entries === undefined) throw errors.get(key) ?? localError('UNKNOWN', 'No answer.');
+  if (entries === undefined)
+    throw errors.get(key) ?? localError('UNKNOWN', 'The response contains no configs for this resource.');
   return entries;
 }

@@ -118,7 +118,7 @@ const viewFields = [
   'color',
   'context',
   'collapsible',
-  'spoken',
+  'accessibilityLabel',
   'command',
   'argument',
 ] as const satisfies readonly (keyof ItemView)[];
