@@ -17,7 +17,7 @@ import { ShownInPanel } from './dashboard/shownInPanel.ts';
 import { LintThread } from './host/lintThread.ts';
 import { Templates } from './run/templates.ts';
 import { registerActivities } from './ui/activities/activityCommands.ts';
-import { sayWhatStopped } from './ui/activities/stoppedNotice.ts';
+import { notifyStoppedActivities } from './ui/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './ui/clusters/clusterCommands.ts';
 import { Clusters } from './ui/clusters/clusters.ts';
 import { LocalCluster } from './ui/clusters/localCluster.ts';
@@ -55,34 +55,53 @@ let running: { readonly clusters: Clusters; readonly remembered: StoppedActiviti
 
 export function activate(context: vscode.ExtensionContext): void {
   const log = vscode.window.createOutputChannel('Eddy', { log: true });
-  const memory = context.workspaceState;
+  const workspaceState = context.workspaceState;
   const remotes = new RemoteClusters(context, vscode.env.remoteName);
   const keys = new KeyStore(context.secrets, join(context.globalStorageUri.fsPath, 'certificates'));
-  const local = localCluster(context, keys, log);
-  const clusters = new Clusters(local, remotes, memory, log);
+  const local = createLocalCluster(context, keys, log);
+  const clusters = new Clusters(local, remotes, workspaceState, log);
   const live = new LiveCluster(clusters);
   const topics = new KnownTopics(live);
   const conventions = new Conventions();
-  const names = new WorkspaceNames(lintThread(context), conventions, log);
+  const names = new WorkspaceNames(createLintThread(context), conventions, log);
   const sources = { topics, conventions, names };
   const naming = new TopicNaming(conventions);
   const activities = new Activities();
   const explorer = new Explorer(live, clusters, remotes, naming, activities, context.globalState);
-  const returns = new ReturnNotice(live, clusters);
+  const recreationNotice = new ReturnNotice(live, clusters);
   const templates = new Templates();
   const topicsChanged = () => live.now();
   const practice = new PracticePool(activities, live);
-  const example = new Example({ clusters, practice, activities, templates, memory, every, topicsChanged });
-  const shown = new ShownInPanel();
-  running = { clusters, remembered: new StoppedActivities(activities, memory) };
+  const example = new Example({
+    clusters,
+    practice,
+    activities,
+    templates,
+    memory: workspaceState,
+    every,
+    topicsChanged,
+  });
+  const dashboardState = new ShownInPanel();
+  running = { clusters, remembered: new StoppedActivities(activities, workspaceState) };
   const { subscriptions } = context;
-  subscriptions.push(log, local, clusters, live, topics, conventions, names, naming, explorer, returns);
+  subscriptions.push(
+    log,
+    local,
+    clusters,
+    live,
+    topics,
+    conventions,
+    names,
+    naming,
+    explorer,
+    recreationNotice,
+  );
   subscriptions.push(
     enforceNaming(local, conventions),
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     startOnOpen(explorer, () => local.start()),
   );
-  const shared = { clusters, live, practice, activities, shown };
+  const shared = { clusters, live, practice, activities, shown: dashboardState };
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
   const changed = () => void topicsChanged();
   // Each feature returns its command handlers. The compiler reports a command of the table that has none.
@@ -98,22 +117,29 @@ export function activate(context: vscode.ExtensionContext): void {
       watch: explorer.registry,
       topics,
       conventions,
-      memory,
+      memory: workspaceState,
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
-    ...topicCommands({ clusters, explorer, returns, nameRules: () => naming.rules() }),
+    ...topicCommands({ clusters, explorer, returns: recreationNotice, nameRules: () => naming.rules() }),
     ...topicActions(clusters),
     ...groupActions,
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
     ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),
-    ...registerPanel(context, { ...shared, templates, example, names: naming, explainNaming, changed }),
+    ...registerPanel(context, {
+      ...shared,
+      templates,
+      example,
+      names: naming,
+      explainNaming: openNamingSettings,
+      changed,
+    }),
     ...activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics }),
     ...registerNaming(context, sources),
     ...registerTopicsInCode(context, live, clusters, sources, explorer),
   };
   subscriptions.push(...registerCommands({ clusters, remotes, explorer, log }, handlers));
-  void sayWhatStopped(running.remembered.stopped, clusters, practice);
+  void notifyStoppedActivities(running.remembered.stopped, clusters, practice);
 }
 
 function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: KafkaFileDependencies) {
@@ -131,13 +157,13 @@ function enforceNaming(local: LocalCluster, conventions: Conventions): vscode.Di
   return conventions.onDidChange(enforce);
 }
 
-function explainNaming(): void {
+function openNamingSettings(): void {
   void vscode.commands.executeCommand('workbench.action.openSettings', namingSection);
 }
 
-function localCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vscode.LogOutputChannel) {
+function createLocalCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vscode.LogOutputChannel) {
   return new LocalCluster({
-    workerFile: bundle(context, 'worker'),
+    workerFile: bundlePath(context, 'worker'),
     places: placesIn((context.storageUri ?? context.globalStorageUri).fsPath),
     workspaceState: context.workspaceState,
     log,
@@ -146,7 +172,7 @@ function localCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vsc
 }
 
 /** What runs in a thread of its own. */
-function bundle({ extensionUri }: vscode.ExtensionContext, name: string): string {
+function bundlePath({ extensionUri }: vscode.ExtensionContext, name: string): string {
   return vscode.Uri.joinPath(extensionUri, 'dist', `${name}.cjs`).fsPath;
 }
 
@@ -157,7 +183,7 @@ export async function deactivate(): Promise<void> {
   running = undefined;
 }
 
-function lintThread(context: vscode.ExtensionContext): LintThread {
+function createLintThread(context: vscode.ExtensionContext): LintThread {
   const cacheDirectory = context.storageUri && join(context.storageUri.fsPath, 'lint-cache');
-  return new LintThread(bundle(context, 'lintWorker'), { cacheDirectory });
+  return new LintThread(bundlePath(context, 'lintWorker'), { cacheDirectory });
 }

@@ -34,24 +34,28 @@ export function menu(menu: MenuItem['menu'], when: string, ...groups: readonly s
 }
 
 /** An item in the title bar of a view. */
-export function toolbar(view: string, group: string, when?: string): MenuItem {
+export function toolbarItem(view: string, group: string, when?: string): MenuItem {
   return menu('view/title', `view == eddy.${view}${when === undefined ? '' : ` && ${when}`}`, group);
 }
 
 /** An item on the rows of the Kafka view whose context value matches. */
-export function row(context: string | RegExp, ...groups: readonly string[]): MenuItem {
-  return menu('view/item/context', `view == eddy.explorer && ${viewItem(context)}`, ...groups);
+export function rowItem(context: string | RegExp, ...groups: readonly string[]): MenuItem {
+  return menu('view/item/context', `view == eddy.explorer && ${viewItemClause(context)}`, ...groups);
 }
 
-/** Like `row`, but also in the Consumer Groups view. */
-export function groupRow(context: RegExp, ...groups: readonly string[]): MenuItem {
-  return menu('view/item/context', `view =~ /^eddy\\.(explorer|groups)$/ && ${viewItem(context)}`, ...groups);
+/** Like `rowItem`, but also in the Consumer Groups view. */
+export function groupRowItem(context: RegExp, ...groups: readonly string[]): MenuItem {
+  return menu(
+    'view/item/context',
+    `view =~ /^eddy\\.(explorer|groups)$/ && ${viewItemClause(context)}`,
+    ...groups,
+  );
 }
 
 export function onlyIf(condition: string, item: MenuItem): MenuItem {
   return { ...item, when: `${item.when} && ${condition}` };
 }
 
-function viewItem(context: string | RegExp): string {
+function viewItemClause(context: string | RegExp): string {
   return `viewItem ${typeof context === 'string' ? '==' : '=~'} ${context}`;
 }

@@ -2,8 +2,8 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
-import { activityIcon, activityWords } from './activityWords.ts';
-import { joined } from './labels.ts';
+import { activityIcon, activityLabels } from './activityWords.ts';
+import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** Nothing while nothing goes on. */
@@ -24,27 +24,27 @@ export function activityRows(
         icon: 'pulse',
         context: 'activities',
         collapsible: 'expanded',
-        spoken: `${label}: ${description}`,
+        accessibilityLabel: `${label}: ${description}`,
       },
-      children: running.map((one) => activityRow(one, l10n)),
+      children: running.map((activity) => activityRow(activity, l10n)),
     },
   ];
 }
 
 function activityRow({ id, activity }: RunningActivity, l10n: FormattingLocalizer): TreeNode {
-  const { label, description } = activityWords(activity, l10n);
-  const spoken = joined([label, description]);
+  const { label, description } = activityLabels(activity, l10n);
+  const accessibilityLabel = joinLabels([label, description]);
   return {
     id: `activity ${id}`,
     target: { activity: id },
     view: {
       label,
       description,
-      tooltip: spoken,
+      tooltip: accessibilityLabel,
       icon: activityIcon(activity),
       context: 'activity',
       collapsible: 'none',
-      spoken,
+      accessibilityLabel,
     },
     children: [],
   };

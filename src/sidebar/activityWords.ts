@@ -3,16 +3,16 @@ import type { Localizer } from '../base/localizer.ts';
 import type { Activity } from '../clusters/live/activities.ts';
 
 /** The description says where, and is empty when the label says all. */
-export interface ActivityWords {
+export interface ActivityLabels {
   readonly label: string;
   readonly description: string;
 }
 
-export function activityWords(activity: Activity, l10n: Localizer): ActivityWords {
+export function activityLabels(activity: Activity, l10n: Localizer): ActivityLabels {
   switch (activity.kind) {
     case 'schedule':
       return {
-        label: l10n.t('Publishing every {0}', intervalText(activity.interval)),
+        label: l10n.t('Publishing every {0}', formatInterval(activity.interval)),
         description: activity.topic,
       };
     case 'practice':
@@ -36,9 +36,9 @@ export function activityIcon({ kind }: Activity): string {
 }
 
 /** In the largest unit that it fills: `500 ms`, `90 s`, `5 min`. */
-function intervalText(milliseconds: number): string {
-  const [unit, length] = units.find(([, size]) => milliseconds % size === 0) ?? ['ms', 1];
-  return `${milliseconds / length} ${unit}`;
+function formatInterval(intervalMs: number): string {
+  const [unit, unitMs] = units.find(([, size]) => intervalMs % size === 0) ?? ['ms', 1];
+  return `${intervalMs / unitMs} ${unit}`;
 }
 
 const units = [

@@ -1,60 +1,65 @@
 /** Which topics the tree shows, and in which order: a filter, pins, a sort, and so many at once. Pure. */
 import type { TopicInfo } from '../client/model.ts';
 
-export interface Arrangement {
+export interface TreeViewOptions {
   /** Words that names must contain, in any order; empty = everything. */
   readonly filter: string;
   readonly sort: 'name' | 'records';
   /** These come first. */
   readonly pinned: ReadonlySet<string>;
   /** No more rows than these at once: VS Code draws them all when a folder opens. */
-  readonly most: number;
+  readonly maxRows: number;
 }
 
-export const topicsAtOnce = 1_000;
+export const topicPageSize = 1_000;
 
-export const plainArrangement: Arrangement = {
+export const defaultViewOptions: TreeViewOptions = {
   filter: '',
   sort: 'name',
   pinned: new Set(),
-  most: topicsAtOnce,
+  maxRows: topicPageSize,
 };
 
 export interface ArrangedTopics {
   readonly shown: readonly TopicInfo[];
   /** Those that match and are not shown, since there are too many. */
-  readonly left: number;
+  readonly omittedCount: number;
   /** Before the filter. */
-  readonly all: number;
+  readonly totalCount: number;
 }
 
-/** @param records of a topic, for sorting by them; undefined = not known */
+/** @param getMessageCount of a topic, for sorting by them; undefined = not known */
 export function arrangeTopics(
   topics: readonly TopicInfo[],
-  arrangement: Arrangement,
-  records: (topic: string) => number | undefined,
+  options: TreeViewOptions,
+  getMessageCount: (topic: string) => number | undefined,
 ): ArrangedTopics {
-  const { pinned, sort, most } = arrangement;
-  const matches = matcher(arrangement.filter);
+  const { pinned, sort, maxRows } = options;
+  const matches = createNameFilter(options.filter);
   const matching = topics.filter(({ name }) => matches(name));
   const rank = ({ name }: TopicInfo): number => (pinned.has(name) ? 0 : 1);
-  const byName = (one: TopicInfo, other: TopicInfo): number => (one.name < other.name ? -1 : 1);
-  const sorted = matching.toSorted((one, other) => {
-    if (rank(one) !== rank(other)) return rank(one) - rank(other);
-    const difference = sort === 'records' ? (records(other.name) ?? -1) - (records(one.name) ?? -1) : 0;
-    return difference === 0 ? byName(one, other) : difference;
+  const byName = (a: TopicInfo, b: TopicInfo): number => (a.name < b.name ? -1 : 1);
+  const sorted = matching.toSorted((a, b) => {
+    if (rank(a) !== rank(b)) return rank(a) - rank(b);
+    const difference =
+      sort === 'records' ? (getMessageCount(b.name) ?? -1) - (getMessageCount(a.name) ?? -1) : 0;
+    return difference === 0 ? byName(a, b) : difference;
   });
-  return { shown: sorted.slice(0, most), left: Math.max(0, sorted.length - most), all: topics.length };
+  return {
+    shown: sorted.slice(0, maxRows),
+    omittedCount: Math.max(0, sorted.length - maxRows),
+    totalCount: topics.length,
+  };
 }
 
 /** Whether a name contains every word of the filter. */
-export function matcher(filter: string): (name: string) => boolean {
-  const wanted = filter
+export function createNameFilter(filter: string): (name: string) => boolean {
+  const words = filter
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== '');
   return (name) => {
     const text = name.toLowerCase();
-    return wanted.every((word) => text.includes(word));
+    return words.every((word) => text.includes(word));
   };
 }

@@ -5,9 +5,9 @@ import type { ClusterInfo } from '../client/model.ts';
 import { faultWords } from '../clusters/embedded/faultChoices.ts';
 import { brokerIds } from '../clusters/live/brokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
-import { configsNode, type KnownConfigs } from './configItems.ts';
-import { brokerOwner, type ConfigOwner } from './configOwner.ts';
-import { joined } from './labels.ts';
+import { type ConfigsResult, configsNode } from './configItems.ts';
+import { brokerConfigOwner, type ConfigOwner } from './configOwner.ts';
+import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /**
@@ -17,20 +17,23 @@ import type { ItemView, TreeNode } from './tree.ts';
 export function brokersNode(
   cluster: ClusterInfo,
   nodes: readonly NodeStatus[],
-  configs: (owner: ConfigOwner) => KnownConfigs | undefined,
+  configs: (owner: ConfigOwner) => ConfigsResult | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const ids = brokerIds(cluster, nodes);
   const children = ids.map((id) => {
     const node = brokerNode(id, cluster, nodes, l10n);
-    const owner = brokerOwner(id);
+    const owner = brokerConfigOwner(id);
     // Only a broker that runs can say what it goes by.
     return node.view.collapsible === 'none'
       ? node
       : { ...node, children: [configsNode(owner, configs(owner), l10n)] };
   });
-  const alive = cluster.brokers.filter(({ unreachable }) => unreachable !== true).length;
-  const description = alive === ids.length ? l10n.count(alive) : l10n.t('{0} of {1}', alive, ids.length);
+  const reachableCount = cluster.brokers.filter(({ unreachable }) => unreachable !== true).length;
+  const description =
+    reachableCount === ids.length
+      ? l10n.count(reachableCount)
+      : l10n.t('{0} of {1}', reachableCount, ids.length);
   const label = l10n.t('Brokers');
   return {
     id: 'brokers',
@@ -41,7 +44,7 @@ export function brokersNode(
       icon: 'server-environment',
       context: 'brokers',
       collapsible: 'expanded',
-      spoken: joined([label, description]),
+      accessibilityLabel: joinLabels([label, description]),
     },
     children,
   };
@@ -54,26 +57,32 @@ function brokerNode(
   l10n: FormattingLocalizer,
 ): TreeNode {
   const listed = cluster.brokers.find((broker) => broker.id === id);
-  const own = nodes.find((node) => node.nodeId === id);
-  const ownAddress = own === undefined ? '' : `127.0.0.1:${own.port}`;
-  const address = listed === undefined ? ownAddress : `${listed.host}:${listed.port}`;
-  const isThere = listed !== undefined && listed.unreachable !== true;
-  const state = own?.state ?? (isThere ? 'running' : 'unreachable');
-  const drill = own?.drill;
-  const faults = own?.faults ?? [];
+  const embeddedNode = nodes.find((node) => node.nodeId === id);
+  const embeddedAddress = embeddedNode === undefined ? '' : `127.0.0.1:${embeddedNode.port}`;
+  const address = listed === undefined ? embeddedAddress : `${listed.host}:${listed.port}`;
+  const isReachable = listed !== undefined && listed.unreachable !== true;
+  const state = embeddedNode?.state ?? (isReachable ? 'running' : 'unreachable');
+  const networkFault = embeddedNode?.drill;
+  const faults = embeddedNode?.faults ?? [];
   // Cut off from the others, a broker only believes to be the controller.
-  const isController = cluster.controllerId === id && drill?.kind !== 'isolated';
+  const isController = cluster.controllerId === id && networkFault?.kind !== 'isolated';
   const row = {
     id,
     address,
     isController,
-    drill: drillView(drill, faults, l10n),
-    isCutOff: drill !== undefined,
+    drill: combinedFaultView(networkFault, faults, l10n),
+    isCutOff: networkFault !== undefined,
   };
   const view =
     state === 'running' ? runningView(row, cluster, listed === undefined, l10n) : downView(row, state, l10n);
-  const suffered = faults.length === 0 ? undefined : 'faulty';
-  const context = ['broker', state, ...(own === undefined ? [] : ['own']), drill?.kind, suffered];
+  const faultyTag = faults.length === 0 ? undefined : 'faulty';
+  const context = [
+    'broker',
+    state,
+    ...(embeddedNode === undefined ? [] : ['own']),
+    networkFault?.kind,
+    faultyTag,
+  ];
   return {
     id: `broker ${id}`,
     target: { broker: id },
@@ -87,34 +96,34 @@ interface BrokerRow {
   readonly address: string;
   readonly isController: boolean;
   /** What is done to it, by the network or by faults. */
-  readonly drill: DrillView | undefined;
+  readonly faultView: FaultView | undefined;
   /** Whether the network is part of that: then the others may have given it up. */
-  readonly isCutOff: boolean;
+  readonly hasNetworkFault: boolean;
 }
 
 function runningView(
-  { id, address, isController, drill, isCutOff }: BrokerRow,
+  { id, address, isController, faultView, hasNetworkFault }: BrokerRow,
   cluster: ClusterInfo,
-  missing: boolean,
+  isUnlisted: boolean,
   l10n: FormattingLocalizer,
 ): ItemView {
   const label = l10n.t('Broker {0}', id);
   const partitions = cluster.topics.flatMap((topic) => topic.partitions);
-  const leads = partitions.filter((partition) => partition.leader === id).length;
-  const controller = isController && !missing;
-  const absent = isCutOff ? l10n.t('fenced') : l10n.t('joining');
-  const role = missing ? absent : controller ? l10n.t('controller') : undefined;
-  const leading = l10n.t('leader of {0}', l10n.count(leads));
-  const said = joined([role, drill?.word, leading]);
+  const leaderCount = partitions.filter((partition) => partition.leader === id).length;
+  const controller = isController && !isUnlisted;
+  const unlistedStatus = hasNetworkFault ? l10n.t('fenced') : l10n.t('joining');
+  const role = isUnlisted ? unlistedStatus : controller ? l10n.t('controller') : undefined;
+  const leaderText = l10n.t('leader of {0}', l10n.count(leaderCount));
+  const description = joinLabels([role, faultView?.status, leaderText]);
   return {
     label,
-    description: said,
+    description,
     tooltip: [
       `${label}: ${address}`,
       ...(controller ? [l10n.t('Controller: elects new partition leaders when a broker fails.')] : []),
-      l10n.t('Leader of {0} of {1} partitions.', l10n.count(leads), l10n.count(partitions.length)),
-      ...(drill === undefined ? [] : drill.explanation),
-      ...(missing && isCutOff
+      l10n.t('Leader of {0} of {1} partitions.', l10n.count(leaderCount), l10n.count(partitions.length)),
+      ...(faultView === undefined ? [] : faultView.explanation),
+      ...(isUnlisted && hasNetworkFault
         ? [
             l10n.t(
               'Fenced: the controller received no heartbeats in time, and other brokers lead its partitions.',
@@ -122,98 +131,103 @@ function runningView(
           ]
         : []),
     ].join('\n'),
-    icon: drill?.icon ?? (missing ? 'sync' : controller ? 'star-full' : 'server'),
-    ...(drill === undefined ? {} : { color: 'list.warningForeground' }),
+    icon: faultView?.icon ?? (isUnlisted ? 'sync' : controller ? 'star-full' : 'server'),
+    ...(faultView === undefined ? {} : { color: 'list.warningForeground' }),
     context: 'broker',
-    collapsible: missing ? 'none' : 'collapsed',
-    spoken: joined([label, said]),
+    collapsible: isUnlisted ? 'none' : 'collapsed',
+    accessibilityLabel: joinLabels([label, description]),
   };
 }
 
 function downView(
-  { id, address, drill }: BrokerRow,
+  { id, address, faultView }: BrokerRow,
   state: Exclude<NodeState, 'running'> | 'unreachable',
   l10n: FormattingLocalizer,
 ): ItemView {
   const label = l10n.t('Broker {0}', id);
-  const { word, why } = downWords(state, address !== '', l10n);
-  const said = joined([word, drill?.word]);
+  const { status, reason } = describeDownState(state, address !== '', l10n);
+  const description = joinLabels([status, faultView?.status]);
   return {
     label,
-    description: said,
+    description,
     tooltip: [
-      address === '' ? `${label}: ${word}` : `${label}: ${address}, ${word}`,
-      why,
+      address === '' ? `${label}: ${status}` : `${label}: ${address}, ${status}`,
+      reason,
       ...(state === 'unreachable'
         ? []
         : [l10n.t('Start the broker to let it catch up and rejoin the cluster.')]),
-      ...(drill === undefined ? [] : drill.explanation),
+      ...(faultView === undefined ? [] : faultView.explanation),
     ].join('\n'),
     icon: state === 'stopped' ? 'circle-slash' : 'error',
     color: state === 'stopped' ? 'disabledForeground' : 'list.errorForeground',
     context: 'broker',
     collapsible: 'none',
-    spoken: joined([label, said]),
+    accessibilityLabel: joinLabels([label, description]),
   };
 }
 
-function downWords(
+function describeDownState(
   state: Exclude<NodeState, 'running'> | 'unreachable',
   isListed: boolean,
   l10n: FormattingLocalizer,
-): { readonly word: string; readonly why: string } {
+): { readonly status: string; readonly reason: string } {
   switch (state) {
     case 'killed':
       return {
-        word: l10n.t('killed'),
-        why: l10n.t('Killed without a clean shutdown. The controller fenced it when its session timed out.'),
+        status: l10n.t('killed'),
+        reason: l10n.t(
+          'Killed without a clean shutdown. The controller fenced it when its session timed out.',
+        ),
       };
     case 'stopped':
       return {
-        word: l10n.t('stopped'),
-        why: l10n.t('Shut down cleanly. Its partition leaders moved to other brokers first.'),
+        status: l10n.t('stopped'),
+        reason: l10n.t('Shut down cleanly. Its partition leaders moved to other brokers first.'),
       };
     case 'unreachable':
       return {
-        word: l10n.t('unreachable'),
-        why: isListed
+        status: l10n.t('unreachable'),
+        reason: isListed
           ? l10n.t('The cluster lists it, but it cannot be reached from here.')
           : l10n.t('Partitions have replicas on it, but the cluster does not list it.'),
       };
   }
 }
 
-interface DrillView {
-  readonly word: string;
+interface FaultView {
+  readonly status: string;
   readonly icon: string;
   readonly explanation: readonly string[];
 }
 
 /** undefined when nothing is done to the broker. */
-function drillView(
-  drill: NodeStatus['drill'],
+function combinedFaultView(
+  networkFault: NodeStatus['drill'],
   faults: NonNullable<NodeStatus['faults']>,
   l10n: FormattingLocalizer,
-): DrillView | undefined {
-  const views = [...(drill === undefined ? [] : [networkView(drill, l10n)]), ...faultsView(faults, l10n)];
+): FaultView | undefined {
+  const views = [
+    ...(networkFault === undefined ? [] : [networkFaultView(networkFault, l10n)]),
+    ...requestFaultViews(faults, l10n),
+  ];
   const [first] = views;
   if (first === undefined) return undefined;
   return {
-    word: joined(views.map(({ word }) => word)),
+    status: joinLabels(views.map(({ status }) => status)),
     icon: first.icon,
     explanation: views.flatMap(({ explanation }) => explanation),
   };
 }
 
-function faultsView(
+function requestFaultViews(
   faults: NonNullable<NodeStatus['faults']>,
   l10n: FormattingLocalizer,
-): readonly DrillView[] {
+): readonly FaultView[] {
   if (faults.length === 0) return [];
   const [first] = faults;
   return [
     {
-      word:
+      status:
         faults.length === 1
           ? l10n.t('fault on {0}', first?.api ?? '')
           : l10n.t('{0} faults', l10n.count(faults.length)),
@@ -226,11 +240,11 @@ function faultsView(
   ];
 }
 
-function networkView(drill: NonNullable<NodeStatus['drill']>, l10n: FormattingLocalizer): DrillView {
-  switch (drill.kind) {
+function networkFaultView(fault: NonNullable<NodeStatus['drill']>, l10n: FormattingLocalizer): FaultView {
+  switch (fault.kind) {
     case 'isolated':
       return {
-        word: l10n.t('isolated'),
+        status: l10n.t('isolated'),
         icon: 'debug-disconnect',
         explanation: [
           l10n.t('Isolated: disconnected from the other brokers. Clients can still connect to it.'),
@@ -241,12 +255,12 @@ function networkView(drill: NonNullable<NodeStatus['drill']>, l10n: FormattingLo
       };
     case 'slow':
       return {
-        word: l10n.t('latency +{0} ms', l10n.count(drill.delayMs)),
+        status: l10n.t('latency +{0} ms', l10n.count(fault.delayMs)),
         icon: 'watch',
         explanation: [
           l10n.t(
             'Network latency: each message between this broker and the others is delayed by {0} ms.',
-            l10n.count(drill.delayMs),
+            l10n.count(fault.delayMs),
           ),
           l10n.t('To remove it, select Clear Faults.'),
         ],

@@ -16,18 +16,18 @@ import type { KnownRegistry } from '../clusters/live/registryWatch.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
 import { elsewhereText } from '../connection/savedPlace.ts';
 import type { NodeStatus } from '../server/control.ts';
-import { aclsNodes, type KnownAcls } from './aclItems.ts';
+import { type AclsState, aclsNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';
-import type { Arrangement } from './arrangement.ts';
+import type { TreeViewOptions } from './arrangement.ts';
 import { brokersNode } from './brokerItems.ts';
-import type { KnownConfigs } from './configItems.ts';
+import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
-import { asOfText, joined, noMajorityText } from './labels.ts';
-import { nextSteps } from './nextSteps.ts';
-import { muted, notice } from './notices.ts';
-import { schemasNode, subjectsOfTopics, takenPortNode } from './schemaItems.ts';
+import { asOfText, joinLabels, noMajorityText } from './labels.ts';
+import { nextStepNodes } from './nextSteps.ts';
+import { dimNode, noticeNode } from './notices.ts';
+import { portInUseNode, schemasNode, topicSubjectNodes } from './schemaItems.ts';
 import { securityNodes } from './securityItems.ts';
-import { type NamingMark, topicsNode } from './topicItems.ts';
+import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
 
 export interface ExplorerState {
@@ -36,7 +36,7 @@ export interface ExplorerState {
   /** The clusters that the user has added. */
   readonly remotes: readonly SavedCluster[];
   /** The place that this window works in, as `placeOf` names it. */
-  readonly here: string;
+  readonly currentLocation: string;
   /** The one of them that is worked with; undefined while it is the embedded one. */
   readonly remote: SavedCluster | undefined;
   /** The last that was read; stays while the cluster does not answer. */
@@ -44,27 +44,28 @@ export interface ExplorerState {
   /** Why the last attempt to read failed; undefined when it did not. */
   readonly failure: KafkaErrorFields | undefined;
   readonly showInternal: boolean;
-  readonly arrangement: Arrangement;
+  readonly viewOptions: TreeViewOptions;
   readonly activities: readonly RunningActivity[];
-  readonly acls: KnownAcls;
+  readonly acls: AclsState;
   /** Of a cluster that has a schema registry. */
   readonly registry?: KnownRegistry | undefined;
   /** Of the embedded cluster. */
   readonly security: SecuritySettings;
-  configs(owner: ConfigOwner): KnownConfigs | undefined;
-  mark(topic: string, all: readonly string[]): NamingMark | undefined;
+  configs(owner: ConfigOwner): ConfigsResult | undefined;
+  mark(topic: string, all: readonly string[]): NamingWarning | undefined;
 }
 
 export function clusterTree(state: ExplorerState, l10n: FormattingLocalizer): readonly TreeNode[] {
-  const { remotes, remote, here } = state;
-  const own = remote === undefined ? embeddedTree(state, l10n) : [embeddedRow(state.status, l10n)];
+  const { remotes, remote, currentLocation } = state;
+  const embeddedRows = remote === undefined ? embeddedTree(state, l10n) : [embeddedRow(state.status, l10n)];
   // Between others the embedded cluster has its row also when it does not run: Start is there.
-  const shown = own.length === 0 && remotes.length > 0 ? [embeddedRow(state.status, l10n)] : own;
+  const visibleRows =
+    embeddedRows.length === 0 && remotes.length > 0 ? [embeddedRow(state.status, l10n)] : embeddedRows;
   return [
     ...activityRows(state.activities, l10n),
-    ...shown,
+    ...visibleRows,
     ...remotes.flatMap((saved) =>
-      saved.id === remote?.id ? remoteTree(state, saved, l10n) : [remoteRow(saved, here, l10n)],
+      saved.id === remote?.id ? remoteTree(state, saved, l10n) : [remoteRow(saved, currentLocation, l10n)],
     ),
   ];
 }
@@ -75,25 +76,25 @@ function embeddedTree(state: ExplorerState, l10n: FormattingLocalizer): readonly
     case 'stopped':
       return [];
     case 'starting':
-      return [notice('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
+      return [noticeNode('starting', { label: l10n.t('Starting the cluster…'), icon: 'loading~spin' })];
     case 'failed':
       return [failedRow(status.reason, l10n)];
     case 'gone':
-      return [goneRow(status.owner, l10n)];
+      return [ownerStoppedRow(status.owner, l10n)];
     case 'running':
     case 'attached':
       return connectedTree(state, status, l10n);
   }
 }
 
-type Connected = Extract<ClusterStatus, { readonly kind: 'running' | 'attached' }>;
+type ConnectedStatus = Extract<ClusterStatus, { readonly kind: 'running' | 'attached' }>;
 
 function connectedTree(
   state: ExplorerState,
-  status: Connected,
+  status: ConnectedStatus,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const rows = readTree(state, status.kind, l10n, (reading) => clusterNode(state, status, reading, l10n));
+  const rows = snapshotTree(state, status.kind, l10n, (reading) => clusterNode(state, status, reading, l10n));
   // After a failed read, the last reading is outdated, but the status of the brokers is not.
   const hasLostMajority =
     state.failure !== undefined && status.kind === 'running' && !areMajority(status.nodes);
@@ -101,27 +102,27 @@ function connectedTree(
 }
 
 /** What was read, and above it what has failed since. */
-function readTree(
+function snapshotTree(
   { failure, reading, remote }: ExplorerState,
-  kind: Connected['kind'] | 'remote',
+  kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
-  nodeOf: (reading: ClusterReading) => TreeNode,
+  createNode: (reading: ClusterReading) => TreeNode,
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (reading !== undefined) {
-    const node = nodeOf(reading);
-    if (failure !== undefined) return [...rows, muted(node, asOfText(reading.at, l10n))];
+    const node = createNode(reading);
+    if (failure !== undefined) return [...rows, dimNode(node, asOfText(reading.at, l10n))];
     return reading.withoutMajority ? [noMajorityRow(l10n), node] : [node];
   }
-  const waiting = notice('reading', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
-  return failure === undefined ? [waiting] : rows;
+  const loadingRow = noticeNode('reading', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
+  return failure === undefined ? [loadingRow] : rows;
 }
 
 /** The embedded cluster while another one is worked with, or while it does not run. */
 function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode {
-  const isThere = status.kind === 'running' || status.kind === 'attached';
+  const isRunning = status.kind === 'running' || status.kind === 'attached';
   const label = l10n.t('Embedded cluster');
-  const description = isThere ? l10n.t('running, select to switch') : l10n.t('not started');
+  const description = isRunning ? l10n.t('running, select to switch') : l10n.t('not started');
   return {
     id: 'cluster embedded',
     target: { cluster: 'embedded' },
@@ -129,10 +130,10 @@ function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode
       label,
       description,
       icon: 'database',
-      context: isThere ? 'cluster.other.embedded' : 'cluster.stopped',
+      context: isRunning ? 'cluster.other.embedded' : 'cluster.stopped',
       collapsible: 'none',
-      spoken: joined([label, description]),
-      command: isThere ? 'eddy.cluster.use' : 'eddy.cluster.start',
+      accessibilityLabel: joinLabels([label, description]),
+      command: isRunning ? 'eddy.cluster.use' : 'eddy.cluster.start',
       argument: 'embedded',
     },
     children: [],
@@ -140,7 +141,7 @@ function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode
 }
 
 /** An added cluster that is not worked with. */
-function remoteRow(saved: SavedCluster, here: string, l10n: FormattingLocalizer): TreeNode {
+function remoteRow(saved: SavedCluster, currentLocation: string, l10n: FormattingLocalizer): TreeNode {
   const description = saved.readOnly ? l10n.t('read-only') : '';
   return {
     id: `cluster ${saved.id}`,
@@ -150,14 +151,14 @@ function remoteRow(saved: SavedCluster, here: string, l10n: FormattingLocalizer)
       description,
       tooltip: [
         l10n.t('{0}\nSelect to switch to this cluster.', saved.bootstrapServers.join(',')),
-        elsewhereText(saved, here, l10n) ?? [],
+        elsewhereText(saved, currentLocation, l10n) ?? [],
       ]
         .flat()
         .join('\n'),
       icon: saved.readOnly ? 'lock' : 'remote',
       context: 'cluster.other.remote',
       collapsible: 'none',
-      spoken: joined([saved.name, l10n.t('not connected'), description]),
+      accessibilityLabel: joinLabels([saved.name, l10n.t('not connected'), description]),
       command: 'eddy.cluster.use',
       argument: saved.id,
     },
@@ -170,7 +171,7 @@ function remoteTree(
   saved: SavedCluster,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const rows = readTree(state, 'remote', l10n, (reading) => {
+  const rows = snapshotTree(state, 'remote', l10n, (reading) => {
     const description = saved.readOnly ? l10n.t('read-only') : '';
     return {
       id: `cluster ${saved.id} open`,
@@ -183,23 +184,23 @@ function remoteTree(
           l10n.t('Bootstrap servers: {0}', saved.bootstrapServers.join(',')),
           l10n.t('Cluster ID: {0}', reading.cluster.clusterId),
           l10n.t('Security protocol: {0}', saved.protocol),
-          elsewhereText(saved, state.here, l10n) ?? [],
+          elsewhereText(saved, state.currentLocation, l10n) ?? [],
         ]
           .flat()
           .join('\n'),
         icon: saved.readOnly ? 'lock' : 'remote',
         context: saved.readOnly ? 'cluster.remote.readOnly' : 'cluster.remote',
         collapsible: 'expanded',
-        spoken: joined([saved.name, description]),
+        accessibilityLabel: joinLabels([saved.name, description]),
       },
-      children: contentOf(state, reading, [], l10n),
+      children: clusterChildren(state, reading, [], l10n),
     };
   });
   // Without anything read there is no row to edit or leave it from.
-  return state.reading === undefined ? [...rows, remoteRow(saved, state.here, l10n)] : rows;
+  return state.reading === undefined ? [...rows, remoteRow(saved, state.currentLocation, l10n)] : rows;
 }
 
-function contentOf(
+function clusterChildren(
   state: ExplorerState,
   { cluster, offsets, groups, moves, transactions }: ClusterReading,
   nodes: readonly NodeStatus[],
@@ -216,13 +217,13 @@ function contentOf(
         offsets,
         groups,
         moves: moves ?? [],
-        held: transactions?.held ?? [],
+        blockedPartitions: transactions?.held ?? [],
         unreachable: new Set(cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : []))),
         showInternal: state.showInternal,
-        arrangement: state.arrangement,
+        viewOptions: state.viewOptions,
         configs: (owner) => state.configs(owner),
-        schemas: subjectsOfTopics(state.registry, l10n),
-        mark: (name) => state.mark(name, names),
+        schemas: topicSubjectNodes(state.registry, l10n),
+        namingWarning: (name) => state.mark(name, names),
       },
       l10n,
     ),
@@ -230,29 +231,35 @@ function contentOf(
 }
 
 function registryNodes(
-  { registry, arrangement, remote, status }: ExplorerState,
+  { registry, viewOptions, remote, status }: ExplorerState,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  if (registry !== undefined) return [schemasNode(registry, arrangement, l10n)];
-  const own = remote === undefined && status.kind === 'running' ? status.schemaRegistry : undefined;
-  return own?.takenPort !== undefined ? [takenPortNode(own.takenPort, l10n)] : [];
+  if (registry !== undefined) return [schemasNode(registry, viewOptions, l10n)];
+  const embeddedRegistry =
+    remote === undefined && status.kind === 'running' ? status.schemaRegistry : undefined;
+  return embeddedRegistry?.takenPort !== undefined ? [portInUseNode(embeddedRegistry.takenPort, l10n)] : [];
 }
 
 function clusterNode(
   state: ExplorerState,
-  status: Connected,
+  status: ConnectedStatus,
   reading: ClusterReading,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { cluster } = reading;
-  const own = status.kind === 'running';
-  const label = own ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
+  const isEmbedded = status.kind === 'running';
+  const label = isEmbedded ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
   const owner = status.kind === 'attached' ? status.owner : undefined;
   const isSecured = state.security.protocol !== 'PLAINTEXT';
-  const drills = own ? status.nodes.filter(isDrilled).length : 0;
+  const faultyBrokers = isEmbedded ? status.nodes.filter(isDrilled).length : 0;
   const memory = status.kind === 'running' ? status.memory : undefined;
-  const full = memory?.refusing === true ? l10n.t('memory full') : undefined;
-  const description = joined([owner, drillCount(drills, l10n), status.bootstrapServers[0], full]);
+  const memoryWarning = memory?.refusing === true ? l10n.t('memory full') : undefined;
+  const description = joinLabels([
+    owner,
+    faultyBrokersText(faultyBrokers, l10n),
+    status.bootstrapServers[0],
+    memoryWarning,
+  ]);
   return {
     id: 'cluster',
     target: { cluster: 'embedded' },
@@ -265,28 +272,28 @@ function clusterNode(
         l10n.t('Cluster ID: {0}', cluster.clusterId),
         ...(memory === undefined ? [] : [memoryInWords(memory, l10n)]),
       ].join('\n'),
-      icon: own ? 'database' : 'plug',
-      context: own ? `cluster.running${drills === 0 ? '' : '.drill'}` : 'cluster.attached',
+      icon: isEmbedded ? 'database' : 'plug',
+      context: isEmbedded ? `cluster.running${faultyBrokers === 0 ? '' : '.drill'}` : 'cluster.attached',
       collapsible: 'expanded',
-      spoken: joined([label, description]),
+      accessibilityLabel: joinLabels([label, description]),
     },
     children: [
-      ...(own ? nextSteps(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
+      ...(isEmbedded ? nextStepNodes(cluster.topics, status.bootstrapServers, isSecured, l10n) : []),
       ...securityNodes(state.security, l10n),
-      ...contentOf(state, reading, status.kind === 'running' ? status.nodes : [], l10n),
+      ...clusterChildren(state, reading, status.kind === 'running' ? status.nodes : [], l10n),
     ],
   };
 }
 
-function drillCount(drills: number, l10n: FormattingLocalizer): string | undefined {
-  if (drills === 0) {
+function faultyBrokersText(faultyBrokers: number, l10n: FormattingLocalizer): string | undefined {
+  if (faultyBrokers === 0) {
     return undefined;
   }
-  return drills === 1 ? l10n.t('1 faulty broker') : l10n.t('{0} faulty brokers', drills);
+  return faultyBrokers === 1 ? l10n.t('1 faulty broker') : l10n.t('{0} faulty brokers', faultyBrokers);
 }
 
 function failedRow(reason: string, l10n: FormattingLocalizer): TreeNode {
-  return notice('failed', {
+  return noticeNode('failed', {
     label: l10n.t('The cluster failed'),
     description: reason,
     tooltip: l10n.t('{0}\nSelect to restart it.', reason),
@@ -297,8 +304,8 @@ function failedRow(reason: string, l10n: FormattingLocalizer): TreeNode {
   });
 }
 
-function goneRow(owner: string, l10n: FormattingLocalizer): TreeNode {
-  return notice('gone', {
+function ownerStoppedRow(owner: string, l10n: FormattingLocalizer): TreeNode {
+  return noticeNode('gone', {
     label: l10n.t('The attached cluster stopped'),
     description: owner,
     tooltip: l10n.t('{0} stopped its cluster.\nSelect to start one in this window.', owner),
@@ -311,19 +318,19 @@ function goneRow(owner: string, l10n: FormattingLocalizer): TreeNode {
 
 function unreachableRow(
   failure: KafkaErrorFields,
-  kind: Connected['kind'] | 'remote',
+  kind: ConnectedStatus['kind'] | 'remote',
   remote: string | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const why = `${failure.name}: ${failure.message}`;
-  return notice('unreachable', {
+  const errorText = `${failure.name}: ${failure.message}`;
+  return noticeNode('unreachable', {
     label: l10n.t('The cluster is not responding'),
     description: failure.name,
     // It is tried again and again: for a cluster that was added, the question is why.
     tooltip:
       remote === undefined
-        ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', why)
-        : l10n.t('{0}\nSelect to test the connection.', why),
+        ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', errorText)
+        : l10n.t('{0}\nSelect to test the connection.', errorText),
     icon: 'error',
     color: 'list.errorForeground',
     context: `failure.read.${kind}`,
@@ -334,7 +341,7 @@ function unreachableRow(
 }
 
 function noMajorityRow(l10n: FormattingLocalizer): TreeNode {
-  return notice('majority', {
+  return noticeNode('majority', {
     label: noMajorityText(l10n),
     tooltip: l10n.t(
       'More than half of the brokers that vote must be connected to each other. Start those that are down.',

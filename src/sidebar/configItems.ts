@@ -7,64 +7,64 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ConfigEntry } from '../client/adminService.ts';
 import { KafkaError } from '../client/errors.ts';
 import type { ConfigOwner } from './configOwner.ts';
-import { joined } from './labels.ts';
+import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** What is known of somebody's configs: those they have, or why they could not be read. */
-export type KnownConfigs = readonly ConfigEntry[] | KafkaError;
+export type ConfigsResult = readonly ConfigEntry[] | KafkaError;
 
 /** The row that the configs are below: they are read when it is opened. */
-export function configsId({ id }: ConfigOwner): string {
+export function configsNodeId({ id }: ConfigOwner): string {
   return `configs ${id}`;
 }
 
 /** undefined = not read yet. */
 export function configsNode(
   owner: ConfigOwner,
-  known: KnownConfigs | undefined,
+  result: ConfigsResult | undefined,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const label = l10n.t('Configs');
-  const failure = known instanceof KafkaError ? known : undefined;
-  const configs = known instanceof KafkaError ? undefined : known;
-  const isChanged = ({ source }: ConfigEntry): boolean => owner.changed.includes(source);
-  const changed = configs?.filter(isChanged).length;
+  const failure = result instanceof KafkaError ? result : undefined;
+  const configs = result instanceof KafkaError ? undefined : result;
+  const isChanged = ({ source }: ConfigEntry): boolean => owner.overrideSources.includes(source);
+  const changedCount = configs?.filter(isChanged).length;
   const description =
-    changed === undefined
+    changedCount === undefined
       ? failure && l10n.t('cannot be read')
-      : changed === 0
+      : changedCount === 0
         ? l10n.t('all defaults')
-        : l10n.t('{0} changed', changed);
+        : l10n.t('{0} changed', changedCount);
   const sorted = configs?.toSorted(
-    (one, other) => Number(isChanged(other)) - Number(isChanged(one)) || (one.name < other.name ? -1 : 1),
+    (a, b) => Number(isChanged(b)) - Number(isChanged(a)) || (a.name < b.name ? -1 : 1),
   );
   return {
-    id: configsId(owner),
+    id: configsNodeId(owner),
     target: owner.target,
     view: {
       label,
       ...(description === undefined ? {} : { description }),
       icon: 'settings-gear',
-      context: `${contextOf(owner)}s`,
+      context: `${contextValue(owner)}s`,
       collapsible: 'collapsed',
-      spoken: joined([label, description]),
+      accessibilityLabel: joinLabels([label, description]),
     },
     children:
       sorted?.map((entry) => configNode(owner, entry, l10n)) ??
-      (failure === undefined ? [readingNode(owner, l10n)] : [failureNode(owner, failure, l10n)]),
+      (failure === undefined ? [loadingNode(owner, l10n)] : [failureNode(owner, failure, l10n)]),
   };
 }
 
 /** What menus look at. */
-function contextOf({ target }: ConfigOwner): string {
+function contextValue({ target }: ConfigOwner): string {
   return target.topic === undefined ? 'brokerConfig' : 'config';
 }
 
 function configNode(owner: ConfigOwner, entry: ConfigEntry, l10n: FormattingLocalizer): TreeNode {
-  const isChanged = owner.changed.includes(entry.source);
-  const before = entry.synonyms.find(({ source }) => !owner.changed.includes(source))?.value;
+  const isChanged = owner.overrideSources.includes(entry.source);
+  const defaultValue = entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
   const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
-  const description = isChanged ? l10n.t('{0} (default: {1})', value, before ?? l10n.t('none')) : value;
+  const description = isChanged ? l10n.t('{0} (default: {1})', value, defaultValue ?? l10n.t('none')) : value;
   return {
     id: `config ${owner.id} ${entry.name}`,
     target: owner.target,
@@ -72,9 +72,9 @@ function configNode(owner: ConfigOwner, entry: ConfigEntry, l10n: FormattingLoca
       label: entry.name,
       description,
       icon: isChanged ? 'circle-filled' : 'circle-outline',
-      context: contextOf(owner),
+      context: contextValue(owner),
       collapsible: 'none',
-      spoken: joined([entry.name, description]),
+      accessibilityLabel: joinLabels([entry.name, description]),
     },
     children: [],
   };
@@ -84,19 +84,19 @@ function failureNode(owner: ConfigOwner, { name, message }: KafkaError, l10n: Fo
   const label =
     name === 'TOPIC_AUTHORIZATION_FAILED' ? l10n.t('needs DescribeConfigs on {0}', owner.id) : message;
   return {
-    id: `${configsId(owner)} failure`,
+    id: `${configsNodeId(owner)} failure`,
     target: {},
-    view: { label, icon: 'warning', context: 'notice', collapsible: 'none', spoken: label },
+    view: { label, icon: 'warning', context: 'notice', collapsible: 'none', accessibilityLabel: label },
     children: [],
   };
 }
 
-function readingNode(owner: ConfigOwner, l10n: FormattingLocalizer): TreeNode {
+function loadingNode(owner: ConfigOwner, l10n: FormattingLocalizer): TreeNode {
   const label = l10n.t('Loading configs…');
   return {
-    id: `${configsId(owner)} reading`,
+    id: `${configsNodeId(owner)} reading`,
     target: {},
-    view: { label, icon: 'loading~spin', context: 'notice', collapsible: 'none', spoken: label },
+    view: { label, icon: 'loading~spin', context: 'notice', collapsible: 'none', accessibilityLabel: label },
     children: [],
   };
 }

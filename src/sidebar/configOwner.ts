@@ -19,59 +19,59 @@ export interface ConfigOwner {
   readonly id: string;
   readonly target: Target;
   /** Where a value comes from that was changed for this owner; any other is a default here. */
-  readonly changed: readonly ConfigSource[];
+  readonly overrideSources: readonly ConfigSource[];
   /** What `alter` sets, and can take back. */
-  readonly own: ConfigSource;
+  readonly writableSource: ConfigSource;
   /** @throws {KafkaError} */
   read(admin: AdminService, options?: DescribeConfigsOptions): Promise<readonly ConfigEntry[]>;
   /** @throws {KafkaError} */
   alter(admin: AdminService, change: ConfigChange, options?: ValidateOption): Promise<void>;
 }
 
-export function topicOwner(topic: string): ConfigOwner {
+export function topicConfigOwner(topic: string): ConfigOwner {
   return {
     id: topic,
     target: { topic },
-    changed: ['dynamic-topic'],
-    own: 'dynamic-topic',
-    read: async (admin, options) => partOf(await admin.describeTopicConfigs([topic], options), topic),
+    overrideSources: ['dynamic-topic'],
+    writableSource: 'dynamic-topic',
+    read: async (admin, options) => getEntries(await admin.describeTopicConfigs([topic], options), topic),
     alter: (admin, ...change) => admin.alterTopicConfigs(topic, ...change),
   };
 }
 
-export function brokerOwner(broker: number): ConfigOwner {
+export function brokerConfigOwner(broker: number): ConfigOwner {
   return {
     id: `broker ${broker}`,
     target: { broker },
-    changed: ['dynamic-broker', 'dynamic-default-broker', 'static-broker'],
-    own: 'dynamic-broker',
-    read: async (admin, options) => partOf(await admin.describeBrokerConfigs([broker], options), broker),
+    overrideSources: ['dynamic-broker', 'dynamic-default-broker', 'static-broker'],
+    writableSource: 'dynamic-broker',
+    read: async (admin, options) => getEntries(await admin.describeBrokerConfigs([broker], options), broker),
     alter: (admin, ...change) => admin.alterBrokerConfigs(broker, ...change),
   };
 }
 
-/** @param one of them, which says what holds */
-export function allBrokers(one: number): ConfigOwner {
-  const { read } = brokerOwner(one);
+/** @param broker of them, which says what holds */
+export function clusterConfigOwner(broker: number): ConfigOwner {
+  const { read } = brokerConfigOwner(broker);
   return {
     id: 'all brokers',
     target: {},
-    changed: ['dynamic-default-broker', 'static-broker'],
-    own: 'dynamic-default-broker',
-    read: async (admin, options) => (await read(admin, options)).map(withoutOwnValue),
+    overrideSources: ['dynamic-default-broker', 'static-broker'],
+    writableSource: 'dynamic-default-broker',
+    read: async (admin, options) => (await read(admin, options)).map(withoutBrokerOverride),
     alter: (admin, ...change) => admin.alterBrokerConfigs('all', ...change),
   };
 }
 
 /** What would hold if the broker had nothing of its own. */
-function withoutOwnValue(entry: ConfigEntry): ConfigEntry {
+function withoutBrokerOverride(entry: ConfigEntry): ConfigEntry {
   const synonyms = entry.synonyms.filter(({ source }) => source !== 'dynamic-broker');
   if (entry.source !== 'dynamic-broker') return { ...entry, synonyms };
   const { value, source = 'default' } = synonyms[0] ?? {};
   return { ...entry, value, source, isDefault: source === 'default', synonyms };
 }
 
-function partOf<Key>(
+function getEntries<Key>(
   { values, errors }: Parts<Key, readonly ConfigEntry[]>,
   key: Key,
 ): readonly ConfigEntry[] {

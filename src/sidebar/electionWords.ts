@@ -3,52 +3,54 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
-import { list } from './labels.ts';
+import { commaList } from './labels.ts';
 
 /** So many partitions are named; the others are counted. */
-const mostNames = 3;
+const maxListedPartitions = 3;
 
-export interface ElectionText {
+export interface ElectionSummary {
   readonly text: string;
   readonly isWarning: boolean;
 }
 
-export function electionText(
+export function electionSummary(
   { items, failures }: PartitionParts<TopicPartition>,
   l10n: FormattingLocalizer,
-): ElectionText {
+): ElectionSummary {
   if (items.length === 0 && failures.length === 0) {
     return { text: l10n.t('Every partition already has its preferred leader.'), isWarning: false };
   }
-  const absent = failures.filter(isAbsent);
-  const other = failures.find((failure) => !isAbsent(failure));
+  const unavailable = failures.filter(isPreferredLeaderUnavailable);
+  const otherFailure = failures.find((failure) => !isPreferredLeaderUnavailable(failure));
   const sentences = [
     ...(items.length === 0
       ? []
       : [l10n.t('Partitions led by their preferred leader again: {0}.', l10n.count(items.length))]),
-    ...(absent.length === 0
+    ...(unavailable.length === 0
       ? []
       : [
           l10n.t(
             'The preferred leader is down or not in sync: {0}. Start its broker, or try again when it is in sync.',
-            namesOf(absent, l10n),
+            formatPartitions(unavailable, l10n),
           ),
         ]),
-    ...(other === undefined ? [] : [`${nameOf(other)}: ${other.error.name}: ${other.error.message}`]),
+    ...(otherFailure === undefined
+      ? []
+      : [`${formatPartition(otherFailure)}: ${otherFailure.error.name}: ${otherFailure.error.message}`]),
   ];
   return { text: sentences.join(' '), isWarning: failures.length > 0 };
 }
 
-function isAbsent({ error }: PartitionFailure): boolean {
+function isPreferredLeaderUnavailable({ error }: PartitionFailure): boolean {
   return error.name === 'PREFERRED_LEADER_NOT_AVAILABLE';
 }
 
-function namesOf(partitions: readonly TopicPartition[], l10n: FormattingLocalizer): string {
-  const named = list(partitions.slice(0, mostNames).map(nameOf));
-  const more = partitions.length - mostNames;
-  return more > 0 ? l10n.t('{0} and {1} more', named, l10n.count(more)) : named;
+function formatPartitions(partitions: readonly TopicPartition[], l10n: FormattingLocalizer): string {
+  const names = commaList(partitions.slice(0, maxListedPartitions).map(formatPartition));
+  const remaining = partitions.length - maxListedPartitions;
+  return remaining > 0 ? l10n.t('{0} and {1} more', names, l10n.count(remaining)) : names;
 }
 
-function nameOf({ topic, partition }: TopicPartition): string {
+function formatPartition({ topic, partition }: TopicPartition): string {
   return `${topic}-${partition}`;
 }

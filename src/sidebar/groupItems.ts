@@ -8,53 +8,58 @@ import type { KnownGroup } from '../clusters/live/clusterReading.ts';
 import { type HeldPartition, waitOf } from '../clusters/live/transactionReading.ts';
 import {
   groupContext,
-  kindNotes,
+  groupTooltipLines,
+  isAssignedTo,
   memberContext,
-  memberNotes,
+  memberTooltipLines,
   positionText,
-  reads,
-  taskWords,
+  streamsTaskTexts,
 } from './kindWords.ts';
-import { asOfText, joined, list, membersText } from './labels.ts';
-import { knownLagText, lagNotes, lagText } from './lagWords.ts';
+import { asOfText, commaList, joinLabels, membersText } from './labels.ts';
+import { knownLagText, lagText, lagTooltipLines } from './lagWords.ts';
 import type { TreeNode } from './tree.ts';
-import { waitText, withWait } from './waitWords.ts';
+import { appendWaitText, transactionWaitText } from './waitWords.ts';
 
-/** @param held partitions whose readers wait for a transaction */
+/** @param blockedPartitions partitions whose readers wait for a transaction */
 export function groupNode(
   group: KnownGroup,
-  held: readonly HeldPartition[],
+  blockedPartitions: readonly HeldPartition[],
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { groupId, members } = group;
   const total = totalLag(group.partitions);
-  const idle = members.filter((member) => isIdle(group, member)).length;
+  const idleCount = members.filter((member) => isIdle(group, member)).length;
   const isLastKnown = group.lastKnown === true;
-  const wait = members.length === 0 ? undefined : waitText(waitOf(group.partitions, held), l10n);
-  const described = [
+  const wait =
+    members.length === 0 ? undefined : transactionWaitText(waitOf(group.partitions, blockedPartitions), l10n);
+  const descriptionParts = [
     knownLagText(total, l10n),
-    kindText(group, l10n),
-    group.failure === undefined ? membersText(members.length, l10n) : unknownText(group.failure, l10n),
-    idle === 0 ? undefined : l10n.t('{0} idle', l10n.count(idle)),
+    groupTypeText(group, l10n),
+    group.failure === undefined ? membersText(members.length, l10n) : unknownMembersText(group.failure, l10n),
+    idleCount === 0 ? undefined : l10n.t('{0} idle', l10n.count(idleCount)),
     wait,
   ];
-  const unowned = group.partitions.filter((partition) => partition.memberId === undefined);
+  const unassigned = group.partitions.filter((partition) => partition.memberId === undefined);
   return {
     id: `group ${groupId}`,
     target: { group: groupId },
     view: {
       label: groupId,
-      description: joined([...described, unusualState(group, l10n)]),
-      tooltip: withWait(groupTooltip(group, idle, l10n), wait),
+      description: joinLabels([...descriptionParts, notableStateText(group, l10n)]),
+      tooltip: appendWaitText(groupTooltip(group, idleCount, l10n), wait),
       icon: isLastKnown ? 'history' : stateIcon(group.state),
       ...(isLastKnown ? { color: 'disabledForeground' } : {}),
       context: groupContext(group),
       collapsible: group.failure === undefined ? 'collapsed' : 'none',
-      spoken: joined([l10n.t('group {0}', groupId), stateText(group, l10n), ...described]),
+      accessibilityLabel: joinLabels([
+        l10n.t('group {0}', groupId),
+        stateText(group, l10n),
+        ...descriptionParts,
+      ]),
     },
     children: [
-      ...members.toSorted(byName).map((member) => memberNode(group, member, l10n)),
-      ...unowned.map((partition) => lagNode(group, partition, l10n)),
+      ...members.toSorted(compareMembers).map((member) => memberNode(group, member, l10n)),
+      ...unassigned.map((partition) => lagNode(group, partition, l10n)),
     ],
   };
 }
@@ -67,20 +72,23 @@ function stateText({ state, lastKnown }: KnownGroup, l10n: FormattingLocalizer):
  * Of most groups the number of members says the same; of one that cannot be asked it matters more how old it
  * is.
  */
-export function unusualState(group: KnownGroup, l10n: FormattingLocalizer): string | undefined {
+export function notableStateText(group: KnownGroup, l10n: FormattingLocalizer): string | undefined {
   const { state, lastKnown, at } = group;
   if (lastKnown === true) return at === undefined ? stateText(group, l10n) : asOfText(at, l10n);
   return state === 'Stable' || state === 'Empty' ? undefined : state;
 }
 
-function unknownText({ name }: NonNullable<GroupDetail['failure']>, l10n: FormattingLocalizer): string {
+function unknownMembersText(
+  { name }: NonNullable<GroupDetail['failure']>,
+  l10n: FormattingLocalizer,
+): string {
   return name === 'GROUP_AUTHORIZATION_FAILED'
     ? l10n.t('members not known: needs Describe on the group')
     : l10n.t('members not known');
 }
 
 /** Nothing for groups of consumers, which most are. */
-function kindText({ type }: KnownGroup, l10n: FormattingLocalizer): string | undefined {
+function groupTypeText({ type }: KnownGroup, l10n: FormattingLocalizer): string | undefined {
   if (type === 'share') return l10n.t('share group');
   return type === 'streams' ? l10n.t('Kafka Streams') : undefined;
 }
@@ -92,11 +100,11 @@ function groupTooltip(group: KnownGroup, idle: number, l10n: FormattingLocalizer
       ? [l10n.t('The group coordinator is not responding. This is the last known state.')]
       : []),
     l10n.t('Coordinator: broker {0}', group.coordinator),
-    ...kindNotes(group, l10n),
+    ...groupTooltipLines(group, l10n),
     ...(group.protocol === '' ? [] : [l10n.t('Assignor: {0}', group.protocol)]),
     ...(group.members.length === 0 ? [group.failure?.message ?? l10n.t('No active consumers.')] : []),
     ...(idle === 0 ? [] : [l10n.t('Idle members: {0}. The group has more consumers than partitions.', idle)]),
-    ...lagNotes(group.partitions, l10n),
+    ...lagTooltipLines(group.partitions, l10n),
   ].join('\n');
 }
 
@@ -120,49 +128,54 @@ function isIdle(group: GroupDetail, member: GroupMember): boolean {
   return group.state === 'Stable' && member.assignment.length + standby.length + warmup.length === 0;
 }
 
-function byName(a: GroupMember, b: GroupMember): number {
+function compareMembers(a: GroupMember, b: GroupMember): number {
   return a.clientId === b.clientId ? (a.memberId < b.memberId ? -1 : 1) : a.clientId < b.clientId ? -1 : 1;
 }
 
 function memberNode(group: GroupDetail, member: GroupMember, l10n: FormattingLocalizer): TreeNode {
-  const owned = group.partitions.filter((partition) => reads(member, partition));
+  const assigned = group.partitions.filter((partition) => isAssignedTo(member, partition));
   const idle = isIdle(group, member);
-  const described =
-    member.tasks === undefined ? memberWords(owned, idle, l10n) : taskWords(member.tasks, l10n);
+  const descriptionParts =
+    member.tasks === undefined
+      ? memberDescription(assigned, idle, l10n)
+      : streamsTaskTexts(member.tasks, l10n);
   return {
     id: `member ${group.groupId} ${member.memberId}`,
     target: { group: group.groupId, member: member.memberId },
     view: {
       label: shortClientId(member.clientId),
-      description: joined(described),
+      description: joinLabels(descriptionParts),
       tooltip: [
         member.memberId,
         l10n.t('Client {0} at {1}', member.clientId, member.host),
-        ...memberNotes(member, l10n),
+        ...memberTooltipLines(member, l10n),
       ].join('\n'),
-      icon: idle ? 'debug-pause' : owned.length === 0 ? 'sync' : 'person',
+      icon: idle ? 'debug-pause' : assigned.length === 0 ? 'sync' : 'person',
       context: memberContext(group, member),
-      collapsible: owned.length === 0 ? 'none' : 'collapsed',
-      spoken: joined([l10n.t('consumer {0}', shortClientId(member.clientId)), ...described]),
+      collapsible: assigned.length === 0 ? 'none' : 'collapsed',
+      accessibilityLabel: joinLabels([
+        l10n.t('consumer {0}', shortClientId(member.clientId)),
+        ...descriptionParts,
+      ]),
     },
-    children: owned.map((partition) => lagNode(group, partition, l10n)),
+    children: assigned.map((partition) => lagNode(group, partition, l10n)),
   };
 }
 
-function memberWords(
-  owned: readonly GroupPartition[],
+function memberDescription(
+  assigned: readonly GroupPartition[],
   idle: boolean,
   l10n: FormattingLocalizer,
 ): readonly (string | undefined)[] {
-  const [first, ...others] = owned;
+  const [first, ...others] = assigned;
   if (first === undefined) {
     return [idle ? l10n.t('idle: no partition assigned') : l10n.t('waiting for partitions')];
   }
   const partitions =
     others.length === 0
       ? l10n.t('partition {0}', first.partition)
-      : l10n.t('partitions {0}', list(owned.map((partition) => partition.partition)));
-  return [knownLagText(totalLag(owned), l10n), partitions];
+      : l10n.t('partitions {0}', commaList(assigned.map((partition) => partition.partition)));
+  return [knownLagText(totalLag(assigned), l10n), partitions];
 }
 
 function lagNode(group: GroupDetail, partition: GroupPartition, l10n: FormattingLocalizer): TreeNode {
@@ -174,29 +187,29 @@ function lagNode(group: GroupDetail, partition: GroupPartition, l10n: Formatting
     end === undefined ? l10n.t('no leader') : l10n.t('end offset {0}', String(end)),
     partition.memberId === undefined ? l10n.t('no consumer') : undefined,
   ];
-  const described =
+  const descriptionParts =
     position === undefined || end === undefined
       ? offsets.slice(0, 2)
       : [lagText(total, l10n), l10n.t('{0} of {1}', String(position), String(end))];
-  const readsOthers = group.partitions.some((other) => other.topic !== topic);
+  const hasOtherTopics = group.partitions.some((other) => other.topic !== topic);
   const label = l10n.t('Partition {0}', partition.partition);
   return {
     id: `lag ${group.groupId} ${topic}/${partition.partition}`,
     target: { group: group.groupId, topic, partition: partition.partition },
     view: {
       label,
-      description: joined([...described, readsOthers ? topic : undefined]),
+      description: joinLabels([...descriptionParts, hasOtherTopics ? topic : undefined]),
       tooltip: [
         `${topic}, ${label}`,
         // What the row says in short, the notes say in sentences.
         lagText({ ...total, removed: 0, beyondEnd: 0 }, l10n),
         ...offsets.filter((text) => text !== undefined),
-        ...lagNotes([partition], l10n),
+        ...lagTooltipLines([partition], l10n),
       ].join('\n'),
       icon: 'list-ordered',
       context: 'groupPartition',
       collapsible: 'none',
-      spoken: joined([label, lagText(total, l10n), ...offsets, topic]),
+      accessibilityLabel: joinLabels([label, lagText(total, l10n), ...offsets, topic]),
     },
     children: [],
   };

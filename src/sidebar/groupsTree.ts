@@ -3,11 +3,11 @@
  * title says. Pure.
  */
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import { matcher } from './arrangement.ts';
+import { createNameFilter } from './arrangement.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { groupNode } from './groupItems.ts';
-import { asOfText, joined } from './labels.ts';
-import { muted, notice } from './notices.ts';
+import { asOfText, joinLabels } from './labels.ts';
+import { dimNode, noticeNode } from './notices.ts';
 import type { TreeNode } from './tree.ts';
 
 export interface GroupsTree {
@@ -18,23 +18,23 @@ export interface GroupsTree {
 
 /** Without a group it is empty, so that the view says what one is. */
 export function groupsTree(
-  { reading, failure, arrangement }: Pick<ExplorerState, 'reading' | 'failure' | 'arrangement'>,
+  { reading, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'arrangement'>,
   l10n: FormattingLocalizer,
 ): GroupsTree {
   if (reading === undefined) {
-    const waiting = notice('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
-    const silent = notice('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
-    return { rows: [failure === undefined ? waiting : silent], description: '' };
+    const loadingRow = noticeNode('groups', { label: l10n.t('Loading the cluster…'), icon: 'loading~spin' });
+    const errorRow = noticeNode('groups', { label: l10n.t('The cluster is not responding'), icon: 'error' });
+    return { rows: [failure === undefined ? loadingRow : errorRow], description: '' };
   }
   const { groups, at, transactions } = reading;
-  const isWanted = matcher(arrangement.filter);
-  const wanted = groups.filter(({ groupId }) => isWanted(groupId));
-  const rows = wanted.map((group) => groupNode(group, transactions?.held ?? [], l10n));
+  const matchesFilter = createNameFilter(viewOptions.filter);
+  const matching = groups.filter(({ groupId }) => matchesFilter(groupId));
+  const rows = matching.map((group) => groupNode(group, transactions?.held ?? [], l10n));
   const count =
-    wanted.length === groups.length
+    matching.length === groups.length
       ? l10n.count(groups.length)
-      : l10n.t('{0} of {1}, filtered', l10n.count(wanted.length), l10n.count(groups.length));
+      : l10n.t('{0} of {1}, filtered', l10n.count(matching.length), l10n.count(groups.length));
   return failure === undefined
     ? { rows, description: groups.length === 0 ? '' : count }
-    : { rows: rows.map((row) => muted(row)), description: joined([asOfText(at, l10n), count]) };
+    : { rows: rows.map((row) => dimNode(row)), description: joinLabels([asOfText(at, l10n), count]) };
 }

@@ -7,10 +7,10 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
-import { joined, list } from './labels.ts';
+import { commaList, joinLabels } from './labels.ts';
 
 /** Of a group's tooltip. */
-export function kindNotes(group: GroupDetail, l10n: FormattingLocalizer): readonly string[] {
+export function groupTooltipLines(group: GroupDetail, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, topology = [], members } = group;
   const revoking = members.filter((member) => (member.revoking?.length ?? 0) > 0).length;
   const internal = topology.flatMap((part) => [...part.repartitionTopics, ...part.changelogTopics]);
@@ -23,11 +23,11 @@ export function kindNotes(group: GroupDetail, l10n: FormattingLocalizer): readon
 }
 
 /** Of a member's tooltip. */
-export function memberNotes(member: GroupMember, l10n: FormattingLocalizer): readonly string[] {
+export function memberTooltipLines(member: GroupMember, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, revoking = [], subscribedPattern, isClassic, endpoint } = member;
   return [
     ...(epoch === undefined ? [] : [l10n.t('Epoch: {0}', epoch)]),
-    ...revoking.map(({ topic, partitions }) => l10n.t('Revoking {0} of {1}', list(partitions), topic)),
+    ...revoking.map(({ topic, partitions }) => l10n.t('Revoking {0} of {1}', commaList(partitions), topic)),
     ...(subscribedPattern === undefined
       ? []
       : [l10n.t('Subscribed to the regular expression {0}', subscribedPattern)]),
@@ -37,7 +37,7 @@ export function memberNotes(member: GroupMember, l10n: FormattingLocalizer): rea
 }
 
 /** Of a member's row, for an application of Kafka Streams. */
-export function taskWords(
+export function streamsTaskTexts(
   { active, standby, warmup }: StreamsTasks,
   l10n: FormattingLocalizer,
 ): readonly string[] {
@@ -46,7 +46,7 @@ export function taskWords(
     standby.length === 0 ? undefined : l10n.t('standby {0}', standby.join(', ')),
     warmup.length === 0 ? undefined : l10n.t('warm-up {0}', warmup.join(', ')),
   ].filter((part) => part !== undefined);
-  return parts.length === 0 ? [l10n.t('no task')] : [joined(parts)];
+  return parts.length === 0 ? [l10n.t('no task')] : [joinLabels(parts)];
 }
 
 /** How far a group is in a partition. A share group commits nothing. */
@@ -64,8 +64,8 @@ export function positionText(
 }
 
 /** Several consumers of a share group read one partition. */
-export function reads({ assignment }: GroupMember, { topic, partition }: GroupPartition): boolean {
-  return assignment.some((one) => one.topic === topic && one.partitions.includes(partition));
+export function isAssignedTo({ assignment }: GroupMember, { topic, partition }: GroupPartition): boolean {
+  return assignment.some((assigned) => assigned.topic === topic && assigned.partitions.includes(partition));
 }
 
 /** Menus offer what Kafka does: not every member can be removed. */

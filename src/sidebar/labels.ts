@@ -6,12 +6,12 @@ export function noMajorityText(l10n: FormattingLocalizer): string {
 }
 
 /** Marks data that could not be refreshed since the given time. */
-export function asOfText(at: number, l10n: FormattingLocalizer): string {
-  return l10n.t('as of {0}', l10n.time(at));
+export function asOfText(timeMs: number, l10n: FormattingLocalizer): string {
+  return l10n.t('as of {0}', l10n.time(timeMs));
 }
 
 /** Joins the parts that are not empty with the sidebar's separator. */
-export function joined(parts: readonly (string | undefined)[]): string {
+export function joinLabels(parts: readonly (string | undefined)[]): string {
   return parts.filter((part) => part !== undefined && part !== '').join(' · ');
 }
 
@@ -23,20 +23,22 @@ export function partitionsText(count: number, l10n: FormattingLocalizer): string
  * The number of messages between two offsets. It is an upper bound, because compaction, transactions and
  * recovery leave offsets without a message, and a client cannot detect that.
  */
-export function messagesText(distance: number, l10n: FormattingLocalizer): string {
-  if (distance === 0) return l10n.t('0 messages');
-  return distance === 1 ? l10n.t('up to 1 message') : l10n.t('up to {0} messages', l10n.count(distance));
+export function messagesText(offsetCount: number, l10n: FormattingLocalizer): string {
+  if (offsetCount === 0) return l10n.t('0 messages');
+  return offsetCount === 1
+    ? l10n.t('up to 1 message')
+    : l10n.t('up to {0} messages', l10n.count(offsetCount));
 }
 
 /** The short form for rows. Their tooltips explain that the number is an upper bound. */
-export function shortMessagesText(distance: number, l10n: FormattingLocalizer): string {
-  return distance === 1 ? l10n.t('1 message') : l10n.t('{0} messages', l10n.count(distance));
+export function shortMessagesText(offsetCount: number, l10n: FormattingLocalizer): string {
+  return offsetCount === 1 ? l10n.t('1 message') : l10n.t('{0} messages', l10n.count(offsetCount));
 }
 
 export function membersText(count: number, l10n: FormattingLocalizer): string {
   return count === 1 ? l10n.t('1 member') : l10n.t('{0} members', l10n.count(count));
 }
 
-export function list(values: readonly (number | string)[]): string {
+export function commaList(values: readonly (number | string)[]): string {
   return values.join(', ');
 }

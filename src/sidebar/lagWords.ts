@@ -11,13 +11,13 @@ export function lagText(
   { lag, counted, withoutEnd, removed, beyondEnd }: TotalLag,
   l10n: FormattingLocalizer,
 ): string {
-  const sum = lag === undefined ? undefined : l10n.t('lag {0}', l10n.count(lag));
-  const known =
-    sum === undefined || withoutEnd === 0
-      ? sum
-      : l10n.t('{0} in {1} of {2} partitions', sum, counted, counted + withoutEnd);
+  const totalText = lag === undefined ? undefined : l10n.t('lag {0}', l10n.count(lag));
+  const coverageText =
+    totalText === undefined || withoutEnd === 0
+      ? totalText
+      : l10n.t('{0} in {1} of {2} partitions', totalText, counted, counted + withoutEnd);
   const parts = [
-    known ?? (beyondEnd === 0 ? l10n.t('lag unknown') : undefined),
+    coverageText ?? (beyondEnd === 0 ? l10n.t('lag unknown') : undefined),
     removed === 0 ? undefined : l10n.t('{0} removed unread', l10n.count(removed)),
     beyondEnd === 0 ? undefined : l10n.t('offset beyond the end'),
   ];
@@ -30,7 +30,7 @@ export function knownLagText(total: TotalLag, l10n: FormattingLocalizer): string
 }
 
 /** What lag alone does not say; nothing for most groups. */
-export function lagNotes(
+export function lagTooltipLines(
   partitions: readonly GroupPartition[],
   l10n: FormattingLocalizer,
 ): readonly string[] {
@@ -40,7 +40,7 @@ export function lagNotes(
     ...(removed === 0 ? [] : [l10n.t('{0} removed before they were read.', l10n.count(removed))]),
     ...partitions
       .filter(isBeyondEnd)
-      .slice(0, mostNamed)
+      .slice(0, maxListedPartitions)
       .map(({ partition, committed, end }) =>
         l10n.t(
           'Partition {0}: committed offset {1} is beyond the end, {2}.',
@@ -54,4 +54,4 @@ export function lagNotes(
 }
 
 /** The others say it in their own rows. */
-const mostNamed = 3;
+const maxListedPartitions = 3;

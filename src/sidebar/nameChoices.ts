@@ -27,11 +27,11 @@ export interface NameRules {
 }
 
 export function nameChoices(
-  typed: string,
+  input: string,
   rules: NameRules,
   l10n: FormattingLocalizer,
 ): readonly NameChoice[] {
-  const name = typed.trim();
+  const name = input.trim();
   if (name === '') {
     return [];
   }
@@ -39,52 +39,60 @@ export function nameChoices(
     const description = l10n.t('already exists');
     return [{ action: 'refuse', name, icon: 'error', description, detail: undefined }];
   }
-  if (gapIn(name) !== undefined) return [suggested(name, l10n)];
+  if (gapIn(name) !== undefined) return [suggestedChoice(name, l10n)];
   const findings = rules.check(name, rules.existing);
-  const grave = findings.find((finding) => finding.level !== 'convention');
-  const departs = findings.find((finding) => finding.level === 'convention' && isDeparture(finding));
-  const suggestions = suggestionsOf(findings, name, l10n);
-  if (grave !== undefined) {
-    return [refused(name, grave, l10n.t('not a valid topic name'), l10n), ...suggestions];
+  const blockingFinding = findings.find((finding) => finding.level !== 'convention');
+  const violation = findings.find((finding) => finding.level === 'convention' && isDeparture(finding));
+  const suggestions = suggestedChoices(findings, name, l10n);
+  if (blockingFinding !== undefined) {
+    return [rejectedChoice(name, blockingFinding, l10n.t('not a valid topic name'), l10n), ...suggestions];
   }
-  if (departs === undefined) {
-    const detail = findings[0] === undefined ? undefined : said(findings[0], l10n);
+  if (violation === undefined) {
+    const detail = findings[0] === undefined ? undefined : findingMessage(findings[0], l10n);
     return [
       { action: 'take', name, icon: 'pass', description: l10n.t('follows the naming convention'), detail },
     ];
   }
   if (rules.enforce) {
-    return [...suggestions, refused(name, departs, l10n.t('not allowed by the naming convention'), l10n)];
+    return [
+      ...suggestions,
+      rejectedChoice(name, violation, l10n.t('not allowed by the naming convention'), l10n),
+    ];
   }
   const description = l10n.t('create anyway');
   return [
-    { action: 'take', name, icon: 'warning', description, detail: said(departs, l10n) },
+    { action: 'take', name, icon: 'warning', description, detail: findingMessage(violation, l10n) },
     ...suggestions,
   ];
 }
 
 /** A finding in the user's language. */
-export function said(finding: Finding, l10n: FormattingLocalizer): string {
+export function findingMessage(finding: Finding, l10n: FormattingLocalizer): string {
   return l10n.t(finding.sentence.template, ...finding.sentence.values);
 }
 
-function refused(name: string, finding: Finding, description: string, l10n: FormattingLocalizer): NameChoice {
-  return { action: 'refuse', name, icon: 'error', description, detail: said(finding, l10n) };
+function rejectedChoice(
+  name: string,
+  finding: Finding,
+  description: string,
+  l10n: FormattingLocalizer,
+): NameChoice {
+  return { action: 'refuse', name, icon: 'error', description, detail: findingMessage(finding, l10n) };
 }
 
-function suggestionsOf(
+function suggestedChoices(
   findings: readonly Finding[],
-  typed: string,
+  input: string,
   l10n: FormattingLocalizer,
 ): readonly NameChoice[] {
   const suggestions = new Set(
     findings.flatMap(({ suggestion }) => (suggestion === undefined ? [] : [suggestion])),
   );
-  suggestions.delete(typed);
-  return [...suggestions].map((name) => suggested(name, l10n));
+  suggestions.delete(input);
+  return [...suggestions].map((name) => suggestedChoice(name, l10n));
 }
 
-function suggested(name: string, l10n: FormattingLocalizer): NameChoice {
+function suggestedChoice(name: string, l10n: FormattingLocalizer): NameChoice {
   const isComplete = gapIn(name) === undefined;
   const description = isComplete
     ? l10n.t('suggested')

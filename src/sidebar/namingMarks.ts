@@ -6,13 +6,13 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { Finding } from '../naming/convention.ts';
 import { isDeparture } from '../naming/policy.ts';
-import { said } from './nameChoices.ts';
-import type { NamingMark } from './topicItems.ts';
+import { findingMessage } from './nameChoices.ts';
+import type { NamingWarning } from './topicItems.ts';
 
-export class NamingMarks {
+export class NamingWarningCache {
   readonly #check: (name: string, existing: readonly string[]) => readonly Finding[];
   readonly #l10n: FormattingLocalizer;
-  readonly #known = new Map<string, NamingMark | undefined>();
+  readonly #cache = new Map<string, NamingWarning | undefined>();
   #names: readonly string[] = [];
   #signature = '';
 
@@ -25,35 +25,35 @@ export class NamingMarks {
   }
 
   /** `all` are the names on the cluster, `topic` among them; the same array at one reading. */
-  mark(topic: string, all: readonly string[]): NamingMark | undefined {
-    if (all !== this.#names) {
-      this.#names = all;
-      const signature = all.join('\n');
+  get(topic: string, allTopics: readonly string[]): NamingWarning | undefined {
+    if (allTopics !== this.#names) {
+      this.#names = allTopics;
+      const signature = allTopics.join('\n');
       if (signature !== this.#signature) {
         this.#signature = signature;
-        this.#known.clear();
+        this.#cache.clear();
       }
     }
-    if (!this.#known.has(topic)) {
-      this.#known.set(topic, this.#judge(topic, all));
+    if (!this.#cache.has(topic)) {
+      this.#cache.set(topic, this.#createWarning(topic, allTopics));
     }
-    return this.#known.get(topic);
+    return this.#cache.get(topic);
   }
 
   /** The convention changed. */
-  forget(): void {
-    this.#known.clear();
+  clear(): void {
+    this.#cache.clear();
   }
 
-  #judge(topic: string, all: readonly string[]): NamingMark | undefined {
-    const finding = this.#check(topic, all).find(isDeparture);
+  #createWarning(topic: string, allTopics: readonly string[]): NamingWarning | undefined {
+    const finding = this.#check(topic, allTopics).find(isDeparture);
     if (finding === undefined) {
       return undefined;
     }
     const { suggestion } = finding;
-    const word =
+    const label =
       finding.level === 'collision' ? this.#l10n.t('name collision') : this.#l10n.t('naming issue');
-    const explanation = said(finding, this.#l10n);
-    return suggestion === undefined ? { word, explanation } : { word, explanation, suggestion };
+    const explanation = findingMessage(finding, this.#l10n);
+    return suggestion === undefined ? { label, explanation } : { label, explanation, suggestion };
   }
 }

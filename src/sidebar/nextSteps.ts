@@ -3,11 +3,11 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { schemasTopic } from '../clusters/live/registryWatch.ts';
-import { joined } from './labels.ts';
+import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** None as soon as there is a topic. */
-export function nextSteps(
+export function nextStepNodes(
   topics: readonly TopicInfo[],
   bootstrapServers: readonly string[],
   isSecured: boolean,
@@ -16,12 +16,12 @@ export function nextSteps(
   if (topics.some(({ name, internal }) => !internal && name !== schemasTopic)) return [];
   const servers = bootstrapServers.join(',');
   return [
-    step('create', {
+    stepNode('create', {
       label: l10n.t('Create a topic'),
       icon: 'add',
       command: 'eddy.topic.create',
     }),
-    step('connect', {
+    stepNode('connect', {
       label: l10n.t('Connect your application'),
       // The servers alone are not enough where clients have to log in.
       ...(isSecured
@@ -32,7 +32,7 @@ export function nextSteps(
             command: 'eddy.cluster.copyBootstrapServers',
           }),
     }),
-    step('example', {
+    stepNode('example', {
       label: l10n.t('Start with an example'),
       tooltip: l10n.t('Creates a topic with 20 messages/s and a slow consumer.'),
       icon: 'play',
@@ -41,12 +41,15 @@ export function nextSteps(
   ];
 }
 
-function step(id: string, view: Pick<ItemView, 'label' | 'icon' | 'command'> & Partial<ItemView>): TreeNode {
-  const spoken = joined([view.label, view.description]);
+function stepNode(
+  id: string,
+  view: Pick<ItemView, 'label' | 'icon' | 'command'> & Partial<ItemView>,
+): TreeNode {
+  const accessibilityLabel = joinLabels([view.label, view.description]);
   return {
     id: `next ${id}`,
     target: {},
-    view: { context: 'next', collapsible: 'none', spoken, ...view },
+    view: { context: 'next', collapsible: 'none', accessibilityLabel, ...view },
     children: [],
   };
 }

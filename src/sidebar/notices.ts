@@ -1,27 +1,30 @@
 /** Rows that say something about the rows around them, and rows that are old. Pure. */
-import { joined } from './labels.ts';
+import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
-export function notice(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {
-  const spoken = joined([view.label, view.description]);
+export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>): TreeNode {
+  const accessibilityLabel = joinLabels([view.label, view.description]);
   return {
     id: `notice ${id}`,
     target: {},
-    view: { context: 'notice', collapsible: 'none', spoken, ...view },
+    view: { context: 'notice', collapsible: 'none', accessibilityLabel, ...view },
     children: [],
   };
 }
 
 /** What is old says so, and is grey all through. */
-export function muted(node: TreeNode, age?: string): TreeNode {
+export function dimNode(node: TreeNode, age?: string): TreeNode {
   const { view } = node;
-  const aged =
+  const ageLabels =
     age === undefined
       ? {}
-      : { description: joined([age, view.description]), spoken: joined([view.spoken, age]) };
+      : {
+          description: joinLabels([age, view.description]),
+          spoken: joinLabels([view.accessibilityLabel, age]),
+        };
   return {
     ...node,
-    view: { ...view, ...aged, color: 'disabledForeground' },
-    children: node.children.map((child) => muted(child)),
+    view: { ...view, ...ageLabels, color: 'disabledForeground' },
+    children: node.children.map((child) => dimNode(child)),
   };
 }

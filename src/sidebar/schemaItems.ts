@@ -6,30 +6,30 @@ import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicOfSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
 import { kindNames } from '../schema/schema.ts';
-import { type Arrangement, matcher } from './arrangement.ts';
-import { joined } from './labels.ts';
-import { muted, notice } from './notices.ts';
+import { createNameFilter, type TreeViewOptions } from './arrangement.ts';
+import { joinLabels } from './labels.ts';
+import { dimNode, noticeNode } from './notices.ts';
 import type { ItemView, Target, TreeNode } from './tree.ts';
 
-export const schemasId = 'schemas';
+export const schemasNodeId = 'schemas';
 
-const opens = { command: 'eddy.schemas.open', passesTarget: true } as const;
-const warns = { icon: 'warning', color: 'list.warningForeground' } as const;
+const openOnSelect = { command: 'eddy.schemas.open', passesTarget: true } as const;
+const warningIcon = { icon: 'warning', color: 'list.warningForeground' } as const;
 
 export function schemasNode(
-  known: KnownRegistry,
-  { filter, most }: Arrangement,
+  registry: KnownRegistry,
+  { filter, maxRows }: TreeViewOptions,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const { url, list, failure } = known;
+  const { url, list, failure } = registry;
   const { subjects = [], deleted = [], level } = list ?? {};
-  const matching = subjects.filter(matcher(filter));
-  const names = [...matching, ...deleted.filter(matcher(filter))];
+  const matching = subjects.filter(createNameFilter(filter));
+  const names = [...matching, ...deleted.filter(createNameFilter(filter))];
   const rows = names
-    .slice(0, most)
+    .slice(0, maxRows)
     .map((subject, index) =>
       index < matching.length
-        ? subjectNode(subject, known, l10n)
+        ? subjectNode(subject, registry, l10n)
         : deletedNode(`subject ${subject}`, { subject }, subject, l10n),
     );
   const count =
@@ -38,8 +38,8 @@ export function schemasNode(
       : l10n.t('{0} of {1}, filtered', l10n.count(matching.length), l10n.count(subjects.length));
   const view = {
     label: l10n.t('Schemas'),
-    description: joined([list && count, url.replace(/^https?:\/\//, '')]),
-    tooltip: lines(
+    description: joinLabels([list && count, url.replace(/^https?:\/\//, '')]),
+    tooltip: joinLines(
       l10n.t('Schema registry: {0}', url),
       level && l10n.t('Default compatibility level: {0}', level),
       failure?.message,
@@ -48,47 +48,53 @@ export function schemasNode(
     context: 'schemas',
   };
   if (failure !== undefined) {
-    const children = [failureNode(schemasId, failure, l10n), ...rows.map((one) => muted(one))];
-    return row(schemasId, {}, { ...view, ...warns, description: l10n.t('cannot be read') }, children);
+    const children = [failureNode(schemasNodeId, failure, l10n), ...rows.map((node) => dimNode(node))];
+    return createNode(
+      schemasNodeId,
+      {},
+      { ...view, ...warningIcon, description: l10n.t('cannot be read') },
+      children,
+    );
   }
-  if (list === undefined) return row(schemasId, {}, view, [loadingNode(schemasId, l10n)]);
-  return row(schemasId, {}, view, [
-    ...(subjects.length === 0 ? firstSteps(l10n) : []),
+  if (list === undefined) return createNode(schemasNodeId, {}, view, [loadingNode(schemasNodeId, l10n)]);
+  return createNode(schemasNodeId, {}, view, [
+    ...(subjects.length === 0 ? emptyRegistryNodes(l10n) : []),
     ...rows,
-    ...(names.length > most ? [moreNode(names.length - most, l10n)] : []),
+    ...(names.length > maxRows ? [moreNode(names.length - maxRows, l10n)] : []),
   ]);
 }
 
-export function takenPortNode(port: number, l10n: FormattingLocalizer): TreeNode {
-  return notice('registry port', {
+export function portInUseNode(port: number, l10n: FormattingLocalizer): TreeNode {
+  return noticeNode('registry port', {
     label: l10n.t('Schemas'),
     description: l10n.t('port {0} is in use', port),
     tooltip: l10n.t(
       'The schema registry did not start because another program uses port {0}. Select to change the port.',
       port,
     ),
-    ...warns,
+    ...warningIcon,
     command: 'workbench.action.openSettings',
     argument: 'eddy.cluster.schemaRegistry.port',
   });
 }
 
 /** The rows below a topic: the subjects that its name leads to. */
-export function subjectsOfTopics(
-  known: KnownRegistry | undefined,
+export function topicSubjectNodes(
+  registry: KnownRegistry | undefined,
   l10n: FormattingLocalizer,
 ): (topic: string) => readonly TreeNode[] {
   const byTopic = new Map<string, string[]>();
-  for (const subject of known?.list?.subjects ?? []) {
+  for (const subject of registry?.list?.subjects ?? []) {
     const topic = topicOfSubject(subject);
     if (topic !== undefined) addTo(byTopic, topic, subject);
   }
   return (topic) =>
     (byTopic.get(topic) ?? []).map((subject) => {
-      const rest = subject.slice(topic.length + 1);
-      const label = rest === 'value' ? l10n.t('Value schema') : rest === 'key' ? l10n.t('Key schema') : rest;
-      const view = { label, tooltip: subject, icon: 'symbol-structure', context: 'subject', ...opens };
-      return row(`schema of topic ${subject}`, { subject }, view);
+      const suffix = subject.slice(topic.length + 1);
+      const label =
+        suffix === 'value' ? l10n.t('Value schema') : suffix === 'key' ? l10n.t('Key schema') : suffix;
+      const view = { label, tooltip: subject, icon: 'symbol-structure', context: 'subject', ...openOnSelect };
+      return createNode(`schema of topic ${subject}`, { subject }, view);
     });
 }
 
@@ -96,21 +102,25 @@ function subjectNode(subject: string, { details, list }: KnownRegistry, l10n: Fo
   const id = `subject ${subject}`;
   const view = { label: subject, icon: 'json', context: 'subject' };
   const detail = details.get(subject);
-  if (detail === undefined) return row(id, { subject }, view, [loadingNode(id, l10n)]);
+  if (detail === undefined) return createNode(id, { subject }, view, [loadingNode(id, l10n)]);
   if (detail instanceof Error)
-    return row(id, { subject }, { ...view, ...warns }, [failureNode(id, detail, l10n)]);
-  const present = detail.versions.filter(({ isDeleted }) => !isDeleted);
-  const latest = present[0]?.schema;
-  const summary = latest && joined([kindNames[latest.kind], l10n.t('version {0}', latest.version)]);
+    return createNode(id, { subject }, { ...view, ...warningIcon }, [failureNode(id, detail, l10n)]);
+  const activeVersions = detail.versions.filter(({ isDeleted }) => !isDeleted);
+  const latest = activeVersions[0]?.schema;
+  const summary = latest && joinLabels([kindNames[latest.kind], l10n.t('version {0}', latest.version)]);
   const level =
     detail.level === undefined
       ? list?.level && l10n.t('Default compatibility level: {0}', list.level)
       : l10n.t('Compatibility level: {0}', detail.level);
-  return row(
+  return createNode(
     id,
     { subject },
-    { ...view, description: joined([summary, detail.level]), tooltip: lines(subject, summary, level) },
-    detail.versions.map((one) => versionNode(subject, one, one === present.at(-1), l10n)),
+    {
+      ...view,
+      description: joinLabels([summary, detail.level]),
+      tooltip: joinLines(subject, summary, level),
+    },
+    detail.versions.map((version) => versionNode(subject, version, version === activeVersions.at(-1), l10n)),
   );
 }
 
@@ -124,11 +134,17 @@ function versionNode(
   const label = l10n.t('Version {0}', version);
   if (isDeleted) return deletedNode(id, { subject, version }, label, l10n);
   const description = schema === undefined ? '' : `ID ${schema.id}`;
-  return row(
+  return createNode(
     id,
     { subject, version },
-    { label, description, icon: 'file-code', context: isFirst ? 'version' : 'version.later', ...opens },
-    schema?.references.map((one, index) => referenceNode(`reference ${index} ${id}`, one, l10n)),
+    {
+      label,
+      description,
+      icon: 'file-code',
+      context: isFirst ? 'version' : 'version.later',
+      ...openOnSelect,
+    },
+    schema?.references.map((reference, index) => referenceNode(`reference ${index} ${id}`, reference, l10n)),
   );
 }
 
@@ -137,32 +153,32 @@ function referenceNode(
   { name, subject, version }: SubjectReference,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const description = joined([subject === name ? undefined : subject, l10n.t('version {0}', version)]);
-  return row(
+  const description = joinLabels([subject === name ? undefined : subject, l10n.t('version {0}', version)]);
+  return createNode(
     id,
     { subject, version },
-    { label: name, description, icon: 'references', context: 'reference', ...opens },
+    { label: name, description, icon: 'references', context: 'reference', ...openOnSelect },
   );
 }
 
 function deletedNode(id: string, target: Target, label: string, l10n: FormattingLocalizer): TreeNode {
   const tooltip = l10n.t('Soft-deleted. Messages that use its schema can still be read.');
-  return muted(
-    row(id, target, {
+  return dimNode(
+    createNode(id, target, {
       label,
       description: l10n.t('deleted'),
       tooltip,
       icon: 'circle-slash',
       context: 'deletedSchema',
-      ...opens,
+      ...openOnSelect,
     }),
   );
 }
 
-function firstSteps(l10n: FormattingLocalizer): readonly TreeNode[] {
+function emptyRegistryNodes(l10n: FormattingLocalizer): readonly TreeNode[] {
   return [
-    notice('register', { label: l10n.t('Register a schema…'), icon: 'add', command: 'eddy.schemas.add' }),
-    notice('registry', {
+    noticeNode('register', { label: l10n.t('Register a schema…'), icon: 'add', command: 'eddy.schemas.add' }),
+    noticeNode('registry', {
       label: l10n.t('Copy the registry URL'),
       icon: 'copy',
       command: 'eddy.schemas.copyUrl',
@@ -170,9 +186,9 @@ function firstSteps(l10n: FormattingLocalizer): readonly TreeNode[] {
   ];
 }
 
-function moreNode(left: number, l10n: FormattingLocalizer): TreeNode {
-  return notice('more subjects', {
-    label: l10n.t('More subjects: {0}', l10n.count(left)),
+function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
+  return noticeNode('more subjects', {
+    label: l10n.t('More subjects: {0}', l10n.count(omittedCount)),
     description: l10n.t('select to show more, or use the filter'),
     icon: 'ellipsis',
     command: 'eddy.explorer.showMore',
@@ -180,11 +196,11 @@ function moreNode(left: number, l10n: FormattingLocalizer): TreeNode {
 }
 
 function loadingNode(parent: string, l10n: FormattingLocalizer): TreeNode {
-  return notice(parent, { label: l10n.t('Loading…'), icon: 'loading~spin' });
+  return noticeNode(parent, { label: l10n.t('Loading…'), icon: 'loading~spin' });
 }
 
 function failureNode(parent: string, { message }: Error, l10n: FormattingLocalizer): TreeNode {
-  return notice(parent, {
+  return noticeNode(parent, {
     label: l10n.t('Try again'),
     description: message,
     tooltip: message,
@@ -193,7 +209,7 @@ function failureNode(parent: string, { message }: Error, l10n: FormattingLocaliz
   });
 }
 
-function row(
+function createNode(
   id: string,
   target: Target,
   view: Omit<ItemView, 'collapsible' | 'spoken'>,
@@ -203,11 +219,11 @@ function row(
   return {
     id,
     target,
-    view: { ...view, collapsible, spoken: joined([view.label, view.description]) },
+    view: { ...view, collapsible, accessibilityLabel: joinLabels([view.label, view.description]) },
     children,
   };
 }
 
-function lines(...all: readonly (string | undefined)[]): string {
-  return all.filter(Boolean).join('\n');
+function joinLines(...parts: readonly (string | undefined)[]): string {
+  return parts.filter(Boolean).join('\n');
 }

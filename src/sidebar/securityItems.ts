@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
-import { joined } from './labels.ts';
+import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
 /** None while everybody on this machine is served. */
@@ -23,7 +23,7 @@ export function securityNodes(settings: SecuritySettings, l10n: FormattingLocali
         icon: 'lock',
         context: 'security',
         collapsible: 'collapsed',
-        spoken: joined([label, settings.protocol]),
+        accessibilityLabel: joinLabels([label, settings.protocol]),
       },
       children: [
         ...users.map((user) => userNode(user, settings, l10n)),
@@ -43,7 +43,7 @@ function userNode(user: string, { protocol }: SecuritySettings, l10n: Formatting
       icon: 'person',
       context: protocol === 'SSL' ? 'security.certified' : 'security.user',
       collapsible: 'none',
-      spoken: joined([l10n.t('user'), user]),
+      accessibilityLabel: joinLabels([l10n.t('user'), user]),
       command: 'eddy.cluster.showClientSetup',
       argument: user,
     },
@@ -62,7 +62,7 @@ function certificateNode(l10n: FormattingLocalizer): TreeNode {
       icon: 'verified',
       context: 'security.certificate',
       collapsible: 'none',
-      spoken: label,
+      accessibilityLabel: label,
       command: 'eddy.cluster.openCertificate',
     },
     children: [],

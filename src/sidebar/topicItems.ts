@@ -8,20 +8,27 @@ import type { PartitionMove } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
 import type { HeldPartition } from '../clusters/live/transactionReading.ts';
-import { type Arrangement, arrangeTopics } from './arrangement.ts';
-import { configsNode, type KnownConfigs } from './configItems.ts';
-import { type ConfigOwner, topicOwner } from './configOwner.ts';
-import { unusualState } from './groupItems.ts';
+import { arrangeTopics, type TreeViewOptions } from './arrangement.ts';
+import { type ConfigsResult, configsNode } from './configItems.ts';
+import { type ConfigOwner, topicConfigOwner } from './configOwner.ts';
+import { notableStateText } from './groupItems.ts';
 import { groupContext } from './kindWords.ts';
-import { joined, list, membersText, messagesText, partitionsText, shortMessagesText } from './labels.ts';
-import { knownLagText, lagNotes } from './lagWords.ts';
+import {
+  commaList,
+  joinLabels,
+  membersText,
+  messagesText,
+  partitionsText,
+  shortMessagesText,
+} from './labels.ts';
+import { knownLagText, lagTooltipLines } from './lagWords.ts';
 import type { TreeNode } from './tree.ts';
-import { waitText, withWait } from './waitWords.ts';
+import { appendWaitText, transactionWaitText } from './waitWords.ts';
 
 /** What the linter has to say about a name, in the user's language. */
-export interface NamingMark {
+export interface NamingWarning {
   /** One or two words for the row, e.g. `naming`. */
-  readonly word: string;
+  readonly label: string;
   readonly explanation: string;
   readonly suggestion?: string;
 }
@@ -32,35 +39,39 @@ export interface TopicsInput {
   readonly groups: readonly GroupDetail[];
   readonly moves: readonly PartitionMove[];
   /** Partitions whose readers wait for a transaction. */
-  readonly held: readonly HeldPartition[];
+  readonly blockedPartitions: readonly HeldPartition[];
   /** Brokers that cannot be reached, and may lead all the same. */
   readonly unreachable: ReadonlySet<number>;
   readonly showInternal: boolean;
-  readonly arrangement: Arrangement;
+  readonly viewOptions: TreeViewOptions;
   /** Of those whose configs were looked at. */
-  configs(owner: ConfigOwner): KnownConfigs | undefined;
+  configs(owner: ConfigOwner): ConfigsResult | undefined;
   /** The rows of a topic's subjects. */
   schemas(topic: string): readonly TreeNode[];
   /** undefined = nothing to say about this name. */
-  mark(topic: string): NamingMark | undefined;
+  namingWarning(topic: string): NamingWarning | undefined;
 }
 
 export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeNode {
   const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
   const messages = messagesByTopic(input.offsets);
-  const wanted = input.topics.filter((topic) => input.showInternal || !topic.internal);
-  const { shown, left, all } = arrangeTopics(wanted, input.arrangement, (name) => messages.get(name));
+  const visibleTopics = input.topics.filter((topic) => input.showInternal || !topic.internal);
+  const { shown, omittedCount, totalCount } = arrangeTopics(visibleTopics, input.viewOptions, (name) =>
+    messages.get(name),
+  );
   const groups = groupsByTopic(input.groups);
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
   const children = shown.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
   const label = l10n.t('Topics');
-  const matching = shown.length + left;
+  const matching = shown.length + omittedCount;
   const count =
-    matching === all
-      ? l10n.count(all)
-      : l10n.t('{0} of {1}, filtered', l10n.count(matching), l10n.count(all));
-  const misnamed = shown.filter(({ name, internal }) => !internal && input.mark(name) !== undefined).length;
-  const description = joined([count, misnamed === 0 ? undefined : misnamedText(misnamed, l10n)]);
+    matching === totalCount
+      ? l10n.count(totalCount)
+      : l10n.t('{0} of {1}, filtered', l10n.count(matching), l10n.count(totalCount));
+  const misnamed = shown.filter(
+    ({ name, internal }) => !internal && input.namingWarning(name) !== undefined,
+  ).length;
+  const description = joinLabels([count, misnamed === 0 ? undefined : namingIssuesText(misnamed, l10n)]);
   return {
     id: 'topics',
     target: {},
@@ -73,14 +84,14 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
       icon: 'list-tree',
       context: misnamed === 0 ? 'topics' : 'topics.misnamed',
       collapsible: 'expanded',
-      spoken: joined([label, description]),
+      accessibilityLabel: joinLabels([label, description]),
     },
-    children: left === 0 ? children : [...children, moreNode(left, l10n)],
+    children: omittedCount === 0 ? children : [...children, moreNode(omittedCount, l10n)],
   };
 }
 
 /** One number for all of them: a mark on each says nothing more, and drowns what has failed. */
-function misnamedText(count: number, l10n: FormattingLocalizer): string {
+function namingIssuesText(count: number, l10n: FormattingLocalizer): string {
   return count === 1 ? l10n.t('1 naming issue') : l10n.t('{0} naming issues', l10n.count(count));
 }
 
@@ -92,8 +103,8 @@ export function messagesByTopic(offsets: readonly PartitionOffsets[]): ReadonlyM
 }
 
 /** VS Code draws every row of a folder that opens: the rest comes when it is asked for. */
-function moreNode(left: number, l10n: FormattingLocalizer): TreeNode {
-  const label = l10n.t('{0} more topics', l10n.count(left));
+function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
+  const label = l10n.t('{0} more topics', l10n.count(omittedCount));
   const description = l10n.t('select to show more, or use the filter');
   return {
     id: 'topics more',
@@ -104,66 +115,66 @@ function moreNode(left: number, l10n: FormattingLocalizer): TreeNode {
       icon: 'ellipsis',
       context: 'more',
       collapsible: 'none',
-      spoken: joined([label, description]),
+      accessibilityLabel: joinLabels([label, description]),
       command: 'eddy.explorer.showMore',
     },
     children: [],
   };
 }
 
-interface Surroundings
+interface TopicContext
   extends Pick<TopicsInput, 'arrangement' | 'unreachable' | 'held' | 'configs' | 'schemas' | 'mark'> {
   readonly offsets: ReadonlyMap<string, PartitionOffsets>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
   readonly moves: ReadonlyMap<string, PartitionMove>;
 }
 
-function topicNode(topic: TopicInfo, input: Surroundings, l10n: FormattingLocalizer): TreeNode {
+function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocalizer): TreeNode {
   const { name, partitions } = topic;
   const { offsets } = input;
-  const mark = input.mark(name);
-  const isPinned = input.arrangement.pinned.has(name);
+  const warning = input.namingWarning(name);
+  const isPinned = input.viewOptions.pinned.has(name);
   const groups = input.groups.get(name) ?? [];
-  const owner = topicOwner(name);
+  const owner = topicConfigOwner(name);
   const ranges = partitions.map(({ partition }) => offsets.get(`${name}/${partition}`));
-  const known = ranges.filter((range) => range !== undefined);
-  const messages = known.reduce((sum, range) => sum + range.high - range.low, 0);
-  const goals = partitions.map(({ partition }) => input.moves.get(`${name}/${partition}`)?.to ?? []);
-  const health = healthOf(partitions, goals, input.unreachable, l10n);
-  const wait = waitText(
-    input.held.find((one) => one.topic === name),
+  const knownRanges = ranges.filter((range) => range !== undefined);
+  const messages = knownRanges.reduce((sum, range) => sum + range.high - range.low, 0);
+  const moveTargets = partitions.map(({ partition }) => input.moves.get(`${name}/${partition}`)?.to ?? []);
+  const health = findHealthProblem(partitions, moveTargets, input.unreachable, l10n);
+  const wait = transactionWaitText(
+    input.blockedPartitions.find((blocked) => blocked.topic === name),
     l10n,
   );
-  const naming = topic.internal ? undefined : mark;
-  const size = (text: string) => sizeText(text, known.length, partitions.length, l10n);
+  const naming = topic.internal ? undefined : warning;
+  const size = (text: string) => sizeText(text, knownRanges.length, partitions.length, l10n);
   const [short, exact] = [size(shortMessagesText(messages, l10n)), size(messagesText(messages, l10n))];
   const spoken = [
     isPinned ? l10n.t('pinned') : undefined,
     topic.internal ? l10n.t('internal') : undefined,
-    health?.word,
+    health?.label,
     exact,
     wait,
-    naming?.word,
+    naming?.label,
   ];
   return {
     id: `topic ${name}`,
     target: { topic: name },
     view: {
       label: name,
-      description: joined(
-        health?.icon === 'error' ? [health.word, short, wait] : [short, health?.word, wait],
+      description: joinLabels(
+        health?.icon === 'error' ? [health.label, short, wait] : [short, health?.label, wait],
       ),
-      tooltip: withWait(topicTooltip(topic, exact, naming, health, l10n), wait),
+      tooltip: appendWaitText(topicTooltip(topic, exact, naming, health, l10n), wait),
       ...topicIcon(topic, health, wait !== undefined, isPinned),
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
       collapsible: 'collapsed',
-      spoken: joined([name, ...spoken]),
+      accessibilityLabel: joinLabels([name, ...spoken]),
     },
     children: [
       ...partitions.map((partition, index) =>
-        partitionNode(name, partition, ranges[index], goals[index] ?? [], input.unreachable, l10n),
+        partitionNode(name, partition, ranges[index], moveTargets[index] ?? [], input.unreachable, l10n),
       ),
-      ...groups.map((group) => readerNode(name, group, l10n)),
+      ...groups.map((group) => topicGroupNode(name, group, l10n)),
       ...input.schemas(name),
       configsNode(owner, input.configs(owner), l10n),
     ],
@@ -171,48 +182,53 @@ function topicNode(topic: TopicInfo, input: Surroundings, l10n: FormattingLocali
 }
 
 /** While a broker is gone, its partitions do not say how many they have. */
-function sizeText(messages: string, known: number, all: number, l10n: FormattingLocalizer): string {
-  const partitions = partitionsText(all, l10n);
-  if (known === 0) return partitions;
-  return known === all
-    ? joined([messages, partitions])
-    : l10n.t('{0} in {1} of {2} partitions', messages, known, all);
+function sizeText(
+  messages: string,
+  knownCount: number,
+  totalCount: number,
+  l10n: FormattingLocalizer,
+): string {
+  const partitions = partitionsText(totalCount, l10n);
+  if (knownCount === 0) return partitions;
+  return knownCount === totalCount
+    ? joinLabels([messages, partitions])
+    : l10n.t('{0} in {1} of {2} partitions', messages, knownCount, totalCount);
 }
 
 /** A group beside the topic that it reads. */
-function readerNode(topic: string, reader: GroupOfTopic, l10n: FormattingLocalizer): TreeNode {
-  const { group } = reader;
-  const description = readerText(reader, l10n);
+function topicGroupNode(topic: string, usage: GroupOfTopic, l10n: FormattingLocalizer): TreeNode {
+  const { group } = usage;
+  const description = topicGroupText(usage, l10n);
   return {
     id: `reader ${topic} ${group.groupId}`,
     target: { topic, group: group.groupId },
     view: {
       label: group.groupId,
       description,
-      tooltip: [group.groupId, description, ...lagNotes(reader.partitions, l10n)].join('\n'),
+      tooltip: [group.groupId, description, ...lagTooltipLines(usage.partitions, l10n)].join('\n'),
       icon: 'organization',
       context: groupContext(group),
       collapsible: 'none',
-      spoken: joined([l10n.t('read by {0}', group.groupId), description]),
+      accessibilityLabel: joinLabels([l10n.t('read by {0}', group.groupId), description]),
     },
     children: [],
   };
 }
 
 /** `lag 12 · 2 members`. */
-export function readerText(reader: GroupOfTopic, l10n: FormattingLocalizer): string {
-  return joined([
-    knownLagText(reader, l10n),
-    membersText(reader.members, l10n),
-    unusualState(reader.group, l10n),
+export function topicGroupText(usage: GroupOfTopic, l10n: FormattingLocalizer): string {
+  return joinLabels([
+    knownLagText(usage, l10n),
+    membersText(usage.members, l10n),
+    notableStateText(usage.group, l10n),
   ]);
 }
 
 function topicTooltip(
   topic: TopicInfo,
   size: string,
-  mark: NamingMark | undefined,
-  health: Health | undefined,
+  warning: NamingWarning | undefined,
+  health: HealthProblem | undefined,
   l10n: FormattingLocalizer,
 ): string {
   const replicas = topic.partitions[0]?.replicas.length ?? 0;
@@ -221,22 +237,22 @@ function topicTooltip(
     size,
     l10n.t('Replication factor: {0}', l10n.count(replicas)),
     ...(health === undefined ? [] : [health.explanation]),
-    ...(mark === undefined ? [] : [`${mark.word}: ${mark.explanation}`]),
-    ...(mark?.suggestion === undefined ? [] : [l10n.t('Suggested: {0}', mark.suggestion)]),
+    ...(warning === undefined ? [] : [`${warning.label}: ${warning.explanation}`]),
+    ...(warning?.suggestion === undefined ? [] : [l10n.t('Suggested: {0}', warning.suggestion)]),
   ].join('\n');
 }
 
 function topicIcon(
   topic: TopicInfo,
-  health: Health | undefined,
-  isHeld: boolean,
+  health: HealthProblem | undefined,
+  isBlocked: boolean,
   isPinned: boolean,
 ): { readonly icon: string; readonly color?: string } {
   if (health !== undefined) {
     return { icon: health.icon, color: health.color };
   }
   // Behind a long name the row has no room for more.
-  if (isHeld) return { icon: 'watch', color: 'list.warningForeground' };
+  if (isBlocked) return { icon: 'watch', color: 'list.warningForeground' };
   return { icon: topic.internal ? 'gear' : isPinned ? 'pinned' : 'layers' };
 }
 
@@ -244,21 +260,21 @@ function partitionNode(
   topic: string,
   partition: PartitionInfo,
   range: PartitionOffsets | undefined,
-  goals: readonly number[],
+  moveTargets: readonly number[],
   unreachable: ReadonlySet<number>,
   l10n: FormattingLocalizer,
 ): TreeNode {
-  const health = healthOf([partition], [goals], unreachable, l10n);
+  const health = findHealthProblem([partition], [moveTargets], unreachable, l10n);
   const leader = partition.leader < 0 ? l10n.t('no leader') : l10n.t('leader {0}', partition.leader);
   const isr = partition.isr.toSorted((a, b) => a - b);
-  const inSync = isr.length === 0 ? undefined : l10n.t('ISR {0}', list(isr));
+  const inSync = isr.length === 0 ? undefined : l10n.t('ISR {0}', commaList(isr));
   const offsets =
     range === undefined ? undefined : l10n.t('offsets {0} to {1}', String(range.low), String(range.high));
   const messages = range === undefined ? undefined : messagesText(range.high - range.low, l10n);
   const short =
-    range && joined([shortMessagesText(range.high - range.low, l10n), `${range.low}–${range.high}`]);
+    range && joinLabels([shortMessagesText(range.high - range.low, l10n), `${range.low}–${range.high}`]);
   const label = l10n.t('Partition {0}', partition.partition);
-  const word = health?.word === leader ? undefined : health?.word;
+  const healthLabel = health?.label === leader ? undefined : health?.label;
   return {
     id: `partition ${topic}/${partition.partition}`,
     target: { topic, partition: partition.partition },
@@ -266,27 +282,27 @@ function partitionNode(
       // The whole word would leave no room for the numbers in a narrow side bar. While something is wrong,
       // the leader comes first.
       label: `P${partition.partition}`,
-      description: joined(health === undefined ? [short, leader] : [leader, word, short]),
+      description: joinLabels(health === undefined ? [short, leader] : [leader, healthLabel, short]),
       tooltip: [
         `${topic}, ${label}`,
-        ...(offsets === undefined ? [] : [joined([offsets, messages])]),
-        l10n.t('Replicas: {0} (preferred leader first)', list(partition.replicas)),
-        l10n.t('In-sync replicas (ISR): {0}', isr.length === 0 ? l10n.t('none') : list(isr)),
+        ...(offsets === undefined ? [] : [joinLabels([offsets, messages])]),
+        l10n.t('Replicas: {0} (preferred leader first)', commaList(partition.replicas)),
+        l10n.t('In-sync replicas (ISR): {0}', isr.length === 0 ? l10n.t('none') : commaList(isr)),
         l10n.t('Leader epoch: {0}', partition.leaderEpoch),
         ...(health === undefined ? [] : [health.explanation]),
         ...(partition.error === undefined ? [] : [partition.error]),
       ].join('\n'),
       ...(health === undefined ? {} : { icon: health.icon, color: health.color }),
-      context: goals.length > 0 ? 'partition.moving' : 'partition',
+      context: moveTargets.length > 0 ? 'partition.moving' : 'partition',
       collapsible: 'none',
-      spoken: joined([label, word, leader, inSync, offsets, messages]),
+      accessibilityLabel: joinLabels([label, healthLabel, leader, inSync, offsets, messages]),
     },
     children: [],
   };
 }
 
-interface Health {
-  readonly word: string;
+interface HealthProblem {
+  readonly label: string;
   readonly explanation: string;
   readonly icon: string;
   readonly color: string;
@@ -294,17 +310,17 @@ interface Health {
 
 /**
  * undefined = every partition has a leader and all its replicas in sync.
- * @param goals brokers that each partition is being moved to
+ * @param moveTargets brokers that each partition is being moved to
  */
-function healthOf(
+function findHealthProblem(
   partitions: readonly PartitionInfo[],
-  goals: readonly (readonly number[])[],
+  moveTargets: readonly (readonly number[])[],
   unreachable: ReadonlySet<number>,
   l10n: FormattingLocalizer,
-): Health | undefined {
+): HealthProblem | undefined {
   if (partitions.some((partition) => partition.leader < 0)) {
     return {
-      word: l10n.t('no leader'),
+      label: l10n.t('no leader'),
       explanation: l10n.t('Partitions without a leader cannot be written to or read from.'),
       icon: 'error',
       color: 'list.errorForeground',
@@ -312,31 +328,31 @@ function healthOf(
   }
   if (partitions.some((partition) => unreachable.has(partition.leader))) {
     return {
-      word: l10n.t('leader unreachable'),
+      label: l10n.t('leader unreachable'),
       explanation: l10n.t('The cluster lists its leader, but it cannot be reached from here.'),
       icon: 'error',
       color: 'list.errorForeground',
     };
   }
-  const behind = partitions.flatMap(({ replicas, isr }, index) =>
-    replicas.filter((id) => !isr.includes(id)).map((id) => ({ id, moves: goals[index]?.includes(id) })),
+  const outOfSync = partitions.flatMap(({ replicas, isr }, index) =>
+    replicas.filter((id) => !isr.includes(id)).map((id) => ({ id, moves: moveTargets[index]?.includes(id) })),
   );
-  if (behind.some(({ moves }) => moves !== true)) {
+  if (outOfSync.some(({ moves }) => moves !== true)) {
     return {
-      word: l10n.t('under-replicated'),
+      label: l10n.t('under-replicated'),
       explanation: l10n.t('Some replicas are out of sync because a broker is down or lags behind.'),
       icon: 'issues',
       color: 'list.warningForeground',
     };
   }
-  if (behind.length > 0) {
-    const brokers = [...new Set(behind.map(({ id }) => id))].sort((one, other) => one - other);
+  if (outOfSync.length > 0) {
+    const brokers = [...new Set(outOfSync.map(({ id }) => id))].sort((a, b) => a - b);
     const isDown = partitions.some(({ offlineReplicas }) =>
       brokers.some((id) => offlineReplicas.includes(id)),
     );
     if (isDown) {
       return {
-        word: l10n.t('move to broker {0} waits', list(brokers)),
+        label: l10n.t('move to broker {0} waits', commaList(brokers)),
         explanation: l10n.t(
           'The new replica is on a broker that is down. Start the broker, or cancel the move.',
         ),
@@ -345,7 +361,7 @@ function healthOf(
       };
     }
     return {
-      word: l10n.t('moving to broker {0}', list(brokers)),
+      label: l10n.t('moving to broker {0}', commaList(brokers)),
       explanation: l10n.t(
         'The new replica fetches what there is. Until then the partition has one more than it will.',
       ),

@@ -40,7 +40,7 @@ export interface ItemView {
   readonly context: string;
   readonly collapsible: Collapsible;
   /** The row as a sentence, for screen readers. */
-  readonly spoken: string;
+  readonly accessibilityLabel: string;
   /** Runs when the row is chosen. */
   readonly command?: CommandId | 'workbench.action.openSettings';
   /** What the command gets. */
@@ -67,12 +67,12 @@ export interface TreeChange {
  * The fewest nodes that have to be drawn again: a node is drawn with everything below it, so nothing below
  * a changed node is named.
  */
-export function changesBetween(before: readonly TreeNode[], after: readonly TreeNode[]): TreeChange {
+export function diffTrees(before: readonly TreeNode[], after: readonly TreeNode[]): TreeChange {
   if (!sameIds(before, after)) {
     return { root: true, ids: [] };
   }
   const ids: string[] = [];
-  collect(before, after, ids);
+  collectChanges(before, after, ids);
   return { root: false, ids };
 }
 
@@ -88,16 +88,16 @@ export function indexTree(roots: readonly TreeNode[]): ReadonlyMap<string, TreeN
 }
 
 /** Both lists have the same ids in the same order. */
-function collect(before: readonly TreeNode[], after: readonly TreeNode[], ids: string[]): void {
-  for (const [index, now] of after.entries()) {
-    const then = before[index];
-    if (then === undefined || then === now) {
+function collectChanges(before: readonly TreeNode[], after: readonly TreeNode[], ids: string[]): void {
+  for (const [index, node] of after.entries()) {
+    const previous = before[index];
+    if (previous === undefined || previous === node) {
       continue;
     }
-    if (sameView(then.view, now.view) && sameIds(then.children, now.children)) {
-      collect(then.children, now.children, ids);
+    if (sameView(previous.view, node.view) && sameIds(previous.children, node.children)) {
+      collectChanges(previous.children, node.children, ids);
     } else {
-      ids.push(now.id);
+      ids.push(node.id);
     }
   }
 }

@@ -11,30 +11,30 @@ import {
   topicMap,
   unknownTopics,
 } from '../naming/topicMap.ts';
-import { joined, list } from './labels.ts';
+import { commaList, joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** A place that can be opened. */
-export interface ShownPlace extends TopicPlace {
+export interface TopicReference extends TopicPlace {
   readonly uri: { toString(): string };
   readonly service: string;
   /** Relative to the service's folder. */
   readonly pathInService: string;
 }
 
-type Topic = MappedTopic<ShownPlace>;
+type Topic = MappedTopic<TopicReference>;
 
 /**
  * @param isOnCluster whether the connected cluster has a topic; nobody knows of any while none is connected
  */
 export function workspaceTopicsTree(
-  places: readonly ShownPlace[],
+  references: readonly TopicReference[],
   isOnCluster: (topic: string) => boolean,
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
-  const unknown = unknownTopics(places);
+  const unknown = unknownTopics(references);
   return [
-    ...topicMap(places).map((topic) => topicNode(topic, isOnCluster(topic.name), l10n)),
+    ...topicMap(references).map((topic) => topicNode(topic, isOnCluster(topic.name), l10n)),
     ...(unknown === undefined ? [] : [unknownTopicsNode(unknown, l10n)]),
   ];
 }
@@ -50,14 +50,14 @@ function topicNode(topic: Topic, isOnCluster: boolean, l10n: FormattingLocalizer
     target: { topic: name },
     view: {
       label: name,
-      description: joined([flowText(topic, l10n), isOnCluster ? l10n.t('on the cluster') : undefined]),
+      description: joinLabels([flowText(topic, l10n), isOnCluster ? l10n.t('on the cluster') : undefined]),
       tooltip: [name, ...details].join('\n'),
       icon: 'layers',
       context: 'workspaceTopic',
       collapsible: 'collapsed',
-      spoken: joined([name, ...details]),
+      accessibilityLabel: joinLabels([name, ...details]),
     },
-    children: [...serviceNodes(topic, l10n), ...referenceNodes(topic, l10n)],
+    children: [...serviceNodes(topic, l10n), ...otherReferenceNodes(topic, l10n)],
   };
 }
 
@@ -65,29 +65,31 @@ function unknownTopicsNode(topic: Topic, l10n: FormattingLocalizer): TreeNode {
   const label = l10n.t('Unknown topics');
   const details = usageTexts(topic, l10n);
   const reason = l10n.t('The topic names are set at run time, or Eddy could not determine them.');
-  return groupNode('unknown topics', serviceNodes(topic, l10n), {
+  return folderNode('unknown topics', serviceNodes(topic, l10n), {
     label,
-    description: list(servicesOf([...topic.writes, ...topic.reads])),
+    description: commaList(servicesOf([...topic.writes, ...topic.reads])),
     tooltip: [reason, ...details].join('\n'),
     icon: 'question',
     collapsible: 'collapsed',
-    spoken: joined([label, ...details]),
+    accessibilityLabel: joinLabels([label, ...details]),
   });
 }
 
 function flowText({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): string {
-  const arrow = `${list(servicesOf(writes))} → ${list(servicesOf(reads))}`.trim();
-  return joined([
+  const arrow = `${commaList(servicesOf(writes))} → ${commaList(servicesOf(reads))}`.trim();
+  return joinLabels([
     writes.length + reads.length === 0 ? undefined : arrow,
-    unknown.length === 0 ? undefined : l10n.t('direction unknown: {0}', list(servicesOf(unknown))),
+    unknown.length === 0 ? undefined : l10n.t('direction unknown: {0}', commaList(servicesOf(unknown))),
   ]);
 }
 
 function usageTexts({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): readonly string[] {
   return [
-    ...(writes.length === 0 ? [] : [l10n.t('Published by {0}', list(servicesOf(writes)))]),
-    ...(reads.length === 0 ? [] : [l10n.t('Read by {0}', list(servicesOf(reads)))]),
-    ...(unknown.length === 0 ? [] : [l10n.t('Used by {0}, direction unknown', list(servicesOf(unknown)))]),
+    ...(writes.length === 0 ? [] : [l10n.t('Published by {0}', commaList(servicesOf(writes)))]),
+    ...(reads.length === 0 ? [] : [l10n.t('Read by {0}', commaList(servicesOf(reads)))]),
+    ...(unknown.length === 0
+      ? []
+      : [l10n.t('Used by {0}, direction unknown', commaList(servicesOf(unknown)))]),
   ];
 }
 
@@ -99,7 +101,7 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
   ] as const;
   return groups.flatMap(({ act, ...view }) =>
     servicesOf(topic[act]).map((service) =>
-      groupNode(`${topic.name} ${act} ${service}`, placesOf(service, topic[act]), {
+      folderNode(`${topic.name} ${act} ${service}`, serviceReferenceNodes(service, topic[act]), {
         label: service,
         ...view,
       }),
@@ -108,16 +110,19 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
 }
 
 /** Omits the files that are already listed with an unknown direction. */
-function referenceNodes({ name, named, unknown }: Topic, l10n: FormattingLocalizer): readonly TreeNode[] {
+function otherReferenceNodes(
+  { name, named, unknown }: Topic,
+  l10n: FormattingLocalizer,
+): readonly TreeNode[] {
   const listed = new Set(unknown.map(({ uri }) => uri.toString()));
   const nodes = named
     .filter(({ uri }) => !listed.has(uri.toString()))
-    .map((place) => placeNode(place, place.path));
+    .map((reference) => referenceNode(reference, reference.path));
   const view = { label: l10n.t('Other references'), icon: 'references' };
-  return nodes.length === 0 ? [] : [groupNode(`${name} named`, nodes, view)];
+  return nodes.length === 0 ? [] : [folderNode(`${name} named`, nodes, view)];
 }
 
-function groupNode(
+function folderNode(
   id: string,
   children: readonly TreeNode[],
   view: Pick<ItemView, 'label' | 'icon'> & Partial<ItemView>,
@@ -128,21 +133,21 @@ function groupNode(
     view: {
       context: 'workspaceTopicPlaces',
       collapsible: 'expanded',
-      spoken: joined([view.label, view.description]),
+      accessibilityLabel: joinLabels([view.label, view.description]),
       ...view,
     },
     children,
   };
 }
 
-/** @param shown its path as far as the rows above do not say it */
-function placeNode({ name, act, path, line, uri }: ShownPlace, shown: string): TreeNode {
-  const cut = shown.lastIndexOf('/');
-  const label = `${shown.slice(cut + 1)}:${line + 1}`;
-  const folder = shown.slice(0, Math.max(cut, 0));
-  const place = `${uri}#${line}`;
+/** @param displayPath its path as far as the rows above do not say it */
+function referenceNode({ name, act, path, line, uri }: TopicReference, displayPath: string): TreeNode {
+  const lastSlash = displayPath.lastIndexOf('/');
+  const label = `${displayPath.slice(lastSlash + 1)}:${line + 1}`;
+  const folder = displayPath.slice(0, Math.max(lastSlash, 0));
+  const location = `${uri}#${line}`;
   return {
-    id: `${name} ${act} ${place}`,
+    id: `${name} ${act} ${location}`,
     target: {},
     view: {
       label,
@@ -151,16 +156,16 @@ function placeNode({ name, act, path, line, uri }: ShownPlace, shown: string): T
       icon: 'go-to-file',
       context: 'workspaceTopicPlace',
       collapsible: 'none',
-      spoken: joined([label, folder]),
+      accessibilityLabel: joinLabels([label, folder]),
       command: 'eddy.workspaceTopics.open',
-      argument: place,
+      argument: location,
     },
     children: [],
   };
 }
 
-function placesOf(service: string, places: readonly ShownPlace[]): readonly TreeNode[] {
-  return places
-    .filter((place) => place.service === service)
-    .map((place) => placeNode(place, place.pathInService));
+function serviceReferenceNodes(service: string, references: readonly TopicReference[]): readonly TreeNode[] {
+  return references
+    .filter((reference) => reference.service === service)
+    .map((reference) => referenceNode(reference, reference.pathInService));
 }

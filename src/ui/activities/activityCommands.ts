@@ -5,8 +5,8 @@
 
 import * as vscode from 'vscode';
 import type { Activities } from '../../clusters/live/activities.ts';
-import { activityIcon, activityWords } from '../../sidebar/activityWords.ts';
-import { joined } from '../../sidebar/labels.ts';
+import { activityIcon, activityLabels } from '../../sidebar/activityWords.ts';
+import { joinLabels } from '../../sidebar/labels.ts';
 import type { Handlers } from '../commands/register.ts';
 
 const contextKey = 'eddy.isActive';
@@ -15,11 +15,11 @@ export function registerActivities({ subscriptions }: vscode.ExtensionContext, a
   const item = vscode.window.createStatusBarItem('eddy.activities', vscode.StatusBarAlignment.Left);
   item.name = vscode.l10n.t('Eddy: Running activities');
   item.command = 'eddy.activity.choose';
-  const show = (): void => {
+  const updateStatusBar = (): void => {
     const { running } = activities;
     const texts = running.map(({ activity }) => {
-      const { label, description } = activityWords(activity, vscode.l10n);
-      return joined([label, description]);
+      const { label, description } = activityLabels(activity, vscode.l10n);
+      return joinLabels([label, description]);
     });
     item.text = `$(pulse) ${vscode.l10n.t('{0} running', running.length)}`;
     item.tooltip = [...texts, vscode.l10n.t('Select to stop.')].join('\n');
@@ -28,22 +28,22 @@ export function registerActivities({ subscriptions }: vscode.ExtensionContext, a
     else item.show();
     void vscode.commands.executeCommand('setContext', contextKey, running.length > 0);
   };
-  show();
-  subscriptions.push(item, activities.onDidChange(show));
+  updateStatusBar();
+  subscriptions.push(item, activities.onDidChange(updateStatusBar));
   return {
     'eddy.activity.stop': ({ activity }) => (activity === undefined ? undefined : activities.stop(activity)),
-    'eddy.activity.choose': () => choose(activities),
+    'eddy.activity.choose': () => pickActivityToStop(activities),
   } satisfies Handlers;
 }
 
-async function choose(activities: Activities): Promise<void> {
+async function pickActivityToStop(activities: Activities): Promise<void> {
   const { running } = activities;
-  const one = running.map(({ activity, stop }) => ({
-    ...activityWords(activity, vscode.l10n),
+  const items = running.map(({ activity, stop }) => ({
+    ...activityLabels(activity, vscode.l10n),
     iconPath: new vscode.ThemeIcon(activityIcon(activity)),
     stop,
   }));
-  const all = {
+  const stopAllItem = {
     label: vscode.l10n.t('Stop all'),
     iconPath: new vscode.ThemeIcon('debug-stop'),
     stop: () => {
@@ -51,6 +51,8 @@ async function choose(activities: Activities): Promise<void> {
     },
   };
   const title = vscode.l10n.t('Select what to stop');
-  const chosen = await vscode.window.showQuickPick(running.length > 1 ? [...one, all] : one, { title });
-  chosen?.stop();
+  const selected = await vscode.window.showQuickPick(running.length > 1 ? [...items, stopAllItem] : items, {
+    title,
+  });
+  selected?.stop();
 }

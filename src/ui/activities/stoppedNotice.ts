@@ -3,14 +3,14 @@
 import * as vscode from 'vscode';
 import type { Activity } from '../../clusters/live/activities.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
-import { activityWords } from '../../sidebar/activityWords.ts';
-import { joined } from '../../sidebar/labels.ts';
+import { activityLabels } from '../../sidebar/activityWords.ts';
+import { joinLabels } from '../../sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';
 
 type PracticeActivity = Extract<Activity, { readonly kind: 'practice' }>;
 
-export async function sayWhatStopped(
+export async function notifyStoppedActivities(
   stopped: readonly Activity[],
   clusters: ClusterAccess,
   practice: PracticePool,
@@ -18,8 +18,8 @@ export async function sayWhatStopped(
   if (stopped.length === 0) return;
   const { t } = vscode.l10n;
   const texts = stopped.map((activity) => {
-    const { label, description } = activityWords(activity, vscode.l10n);
-    return joined([label, description]);
+    const { label, description } = activityLabels(activity, vscode.l10n);
+    return joinLabels([label, description]);
   });
   const consumers = stopped.find((activity) => activity.kind === 'practice');
   const startAgain = t('Start Practice Consumers');
@@ -30,12 +30,13 @@ export async function sayWhatStopped(
     ...(stopped.some(({ kind }) => kind === 'schedule') ? [openPublish] : []),
   ];
   const text = t('Stopped when the window was closed or reloaded: {0}', texts.join(', '));
-  const chosen = await vscode.window.showInformationMessage(text, ...actions);
-  if (chosen === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
-  if (chosen === startAgain && consumers !== undefined) await resume(consumers, clusters, practice);
+  const selected = await vscode.window.showInformationMessage(text, ...actions);
+  if (selected === openPublish) await runCommand('eddy.panel.open', { view: 'publish' });
+  if (selected === startAgain && consumers !== undefined)
+    await restartPracticeConsumers(consumers, clusters, practice);
 }
 
-async function resume(
+async function restartPracticeConsumers(
   { group, topic, protocol, consumers, messagesPerSecond }: PracticeActivity,
   clusters: ClusterAccess,
   practice: PracticePool,

@@ -9,15 +9,18 @@ import type { TargetOf } from '../commands/targets.ts';
 
 export async function abortTransaction({
   service,
-  transactionalId: given,
+  transactionalId: requestedId,
 }: TargetOf<'cluster'>): Promise<void> {
   const open = await service.admin.describeOpenTransactions(0);
-  const chosen = given === undefined ? await pick(open) : open.find((one) => one.transactionalId === given);
-  if (chosen === undefined) {
-    if (given !== undefined) sayEnded(given);
+  const selected =
+    requestedId === undefined
+      ? await pickTransaction(open)
+      : open.find((transaction) => transaction.transactionalId === requestedId);
+  if (selected === undefined) {
+    if (requestedId !== undefined) notifyAlreadyEnded(requestedId);
     return;
   }
-  const { transactionalId, startedAt } = chosen;
+  const { transactionalId, startedAt } = selected;
   const action = vscode.l10n.t('Abort');
   const question = vscode.l10n.t('Abort the transaction of {0}?', transactionalId);
   const detail = vscode.l10n.t(
@@ -25,19 +28,23 @@ export async function abortTransaction({
   );
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
   // The next transaction of the same producer is not the one that was asked about.
-  const now = await service.admin.describeOpenTransactions(0);
-  if (now.some((one) => one.transactionalId === transactionalId && one.startedAt === startedAt)) {
+  const stillOpen = await service.admin.describeOpenTransactions(0);
+  if (
+    stillOpen.some(
+      (transaction) => transaction.transactionalId === transactionalId && transaction.startedAt === startedAt,
+    )
+  ) {
     await service.admin.abortTransaction(transactionalId);
-  } else sayEnded(transactionalId);
+  } else notifyAlreadyEnded(transactionalId);
 }
 
-function sayEnded(transactionalId: string): void {
+function notifyAlreadyEnded(transactionalId: string): void {
   void vscode.window.showInformationMessage(
     vscode.l10n.t('The transaction of {0} has already ended.', transactionalId),
   );
 }
 
-async function pick(open: readonly OpenTransaction[]): Promise<OpenTransaction | undefined> {
+async function pickTransaction(open: readonly OpenTransaction[]): Promise<OpenTransaction | undefined> {
   if (open.length === 0) {
     void vscode.window.showInformationMessage(vscode.l10n.t('No transaction is open.'));
     return undefined;

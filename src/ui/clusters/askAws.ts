@@ -10,7 +10,7 @@ import { type ClusterStep, changed, secretStep } from './clusterStep.ts';
 
 export function awsSteps(l10n: Localizer): readonly ClusterStep[] {
   const hasKeys = (draft: ClusterDraft): boolean => isNeeded(draft) && draft.saved.hasAwsKeys === true;
-  const token = {
+  const tokenOptions = {
     prompt: l10n.t('Session token of temporary keys; leave empty for others'),
     none: l10n.t('No session token'),
   };
@@ -18,7 +18,7 @@ export function awsSteps(l10n: Localizer): readonly ClusterStep[] {
     sourceStep(l10n),
     secretStep('accessKeyId', { prompt: l10n.t('Access key ID') }, hasKeys, l10n),
     secretStep('secretAccessKey', { prompt: l10n.t('Secret access key') }, hasKeys, l10n),
-    secretStep('sessionToken', token, hasKeys, l10n),
+    secretStep('sessionToken', tokenOptions, hasKeys, l10n),
     regionStep(l10n),
   ];
 }
@@ -27,7 +27,7 @@ function isNeeded({ saved }: ClusterDraft): boolean {
   return usesSasl(saved) && saved.mechanism === 'AWS_MSK_IAM';
 }
 
-interface Source {
+interface CredentialSource {
   readonly awsProfile: SavedCluster['awsProfile'] | undefined;
   readonly hasAwsKeys: boolean;
 }
@@ -35,10 +35,10 @@ interface Source {
 function sourceStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded,
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       // A file that cannot be read is told of when the profile is used.
       const profiles = [...(await readProfiles().catch(() => new Map())).keys()];
-      const choices: readonly Choice<Source>[] = [
+      const choices: readonly Choice<CredentialSource>[] = [
         {
           label: l10n.t('Environment'),
           detail: l10n.t('AWS_ACCESS_KEY_ID or AWS_PROFILE, otherwise the default profile'),
@@ -56,12 +56,12 @@ function sourceStep(l10n: Localizer): ClusterStep {
         })),
       ];
       const { awsProfile, hasAwsKeys = false } = draft.saved;
-      const now = choices.find(
+      const current = choices.find(
         ({ value }) => value.awsProfile === awsProfile && value.hasAwsKeys === hasAwsKeys,
       );
       const placeholder = l10n.t('AWS credentials');
-      const answer = await askChoice(placeholder, choices, now?.value, place);
-      return changed(draft, answer, (source) => ({ ...source }));
+      const result = await askChoice(placeholder, choices, current?.value, position);
+      return changed(draft, result, (source) => ({ ...source }));
     },
   };
 }
@@ -70,15 +70,15 @@ function regionStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded: (draft) =>
       isNeeded(draft) && draft.saved.bootstrapServers.every((server) => regionOf(server) === undefined),
-    ask: async (draft, place) => {
-      const problem = (text: string) =>
+    ask: async (draft, position) => {
+      const validate = (text: string) =>
         /^[a-z]+(-[a-z]+)+-\d+$/.test(text) ? undefined : l10n.t('Enter a region, for example eu-west-1.');
-      const question = {
+      const options = {
         prompt: l10n.t('AWS region of the cluster'),
         value: draft.saved.awsRegion ?? '',
-        problem,
+        problem: validate,
       };
-      return changed(draft, await askText(question, place), (awsRegion) => ({ awsRegion }));
+      return changed(draft, await askText(options, position), (awsRegion) => ({ awsRegion }));
     },
   };
 }

@@ -9,17 +9,17 @@ import { tlsSteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
 /** @returns undefined when the user changes their mind */
-export function askForCluster(
+export function promptForCluster(
   draft: ClusterDraft,
   isNew: boolean,
   l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
   const title = isNew ? l10n.t('Connect to Kafka Cluster') : l10n.t('Edit Cluster {0}', draft.saved.name);
-  return askSteps(title, stepsFor(l10n), draft);
+  return askSteps(title, clusterSteps(l10n), draft);
 }
 
 /** Of a cluster whose address and login are known. */
-export function askNameAndRights(
+export function promptForNameAndAccess(
   draft: ClusterDraft,
   _isNew: boolean,
   l10n: Localizer,
@@ -27,7 +27,7 @@ export function askNameAndRights(
   return askSteps(l10n.t('Import Cluster'), [nameStep(l10n), readOnlyStep(l10n)], draft);
 }
 
-export function askForRegistry(
+export function promptForRegistry(
   draft: ClusterDraft,
   _isNew: boolean,
   l10n: Localizer,
@@ -35,7 +35,7 @@ export function askForRegistry(
   return askSteps(draft.saved.name, registrySteps(l10n), draft);
 }
 
-function stepsFor(l10n: Localizer): readonly ClusterStep[] {
+function clusterSteps(l10n: Localizer): readonly ClusterStep[] {
   return [
     serversStep(l10n),
     nameStep(l10n),
@@ -49,8 +49,8 @@ function stepsFor(l10n: Localizer): readonly ClusterStep[] {
 
 function serversStep(l10n: Localizer): ClusterStep {
   return {
-    ask: async (draft, place) => {
-      const answer = await askText(
+    ask: async (draft, position) => {
+      const result = await askText(
         {
           prompt: l10n.t('Bootstrap servers: one or more host:port addresses, separated by commas'),
           placeholder: 'kafka-1.example.com:9092,kafka-2.example.com:9092',
@@ -60,20 +60,22 @@ function serversStep(l10n: Localizer): ClusterStep {
               ? l10n.t('Enter each server as host:port, for example localhost:9092.')
               : undefined,
         },
-        place,
+        position,
       );
-      return changed(draft, answer, (text) => ({ bootstrapServers: parseServers(text) ?? [] }));
+      return changed(draft, result, (text) => ({ bootstrapServers: parseServers(text) ?? [] }));
     },
   };
 }
 
 function nameStep(l10n: Localizer): ClusterStep {
   return {
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       const value = draft.saved.name === '' ? (draft.saved.bootstrapServers[0] ?? '') : draft.saved.name;
       const prompt = l10n.t('Display name of the cluster');
-      const problem = (text: string) => (text === '' ? l10n.t('Enter a name.') : undefined);
-      return changed(draft, await askText({ prompt, value, problem }, place), (name) => ({ name }));
+      const validate = (text: string) => (text === '' ? l10n.t('Enter a name.') : undefined);
+      return changed(draft, await askText({ prompt, value, problem: validate }, position), (name) => ({
+        name,
+      }));
     },
   };
 }
@@ -90,17 +92,17 @@ function protocolStep(l10n: Localizer): ClusterStep {
     },
   ];
   return {
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       const placeholder = l10n.t('Security protocol (security.protocol)');
-      const answer = await askChoice(placeholder, choices, draft.saved.protocol, place);
-      return changed(draft, answer, (protocol) => ({ protocol }));
+      const result = await askChoice(placeholder, choices, draft.saved.protocol, position);
+      return changed(draft, result, (protocol) => ({ protocol }));
     },
   };
 }
 
 function readOnlyStep(l10n: Localizer): ClusterStep {
   return {
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       const choices = [
         { label: l10n.t('$(edit) Read and write'), value: false },
         {
@@ -110,8 +112,8 @@ function readOnlyStep(l10n: Localizer): ClusterStep {
         },
       ];
       const placeholder = l10n.t('Access mode');
-      const answer = await askChoice(placeholder, choices, draft.saved.readOnly, place);
-      return changed(draft, answer, (readOnly) => ({ readOnly }));
+      const result = await askChoice(placeholder, choices, draft.saved.readOnly, position);
+      return changed(draft, result, (readOnly) => ({ readOnly }));
     },
   };
 }

@@ -32,10 +32,10 @@ function mechanismStep(l10n: Localizer): ClusterStep {
   const choices = saslMechanisms.map((value) => ({ label: value, detail: details[value], value }));
   return {
     isNeeded: ({ saved }) => usesSasl(saved),
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       const placeholder = l10n.t('Authentication mechanism (sasl.mechanism)');
-      const answer = await askChoice(placeholder, choices, draft.saved.mechanism ?? 'PLAIN', place);
-      return changed(draft, answer, (mechanism) => ({ mechanism }));
+      const result = await askChoice(placeholder, choices, draft.saved.mechanism ?? 'PLAIN', position);
+      return changed(draft, result, (mechanism) => ({ mechanism }));
     },
   };
 }
@@ -47,11 +47,11 @@ function passwordSteps(l10n: Localizer): readonly ClusterStep[] {
   return [
     {
       isNeeded,
-      ask: async (draft, place) => {
-        const needed = l10n.t('Enter a user name.');
-        const problem = (text: string) => (text === '' ? needed : undefined);
-        const question = { prompt: l10n.t('User name'), value: draft.saved.username ?? '', problem };
-        return changed(draft, await askText(question, place), (username) => ({ username }));
+      ask: async (draft, position) => {
+        const requiredMessage = l10n.t('Enter a user name.');
+        const validate = (text: string) => (text === '' ? requiredMessage : undefined);
+        const options = { prompt: l10n.t('User name'), value: draft.saved.username ?? '', problem: validate };
+        return changed(draft, await askText(options, position), (username) => ({ username }));
       },
     },
     secretStep('password', { prompt }, isNeeded, l10n),
@@ -60,9 +60,9 @@ function passwordSteps(l10n: Localizer): readonly ClusterStep[] {
 
 function tokenSteps(l10n: Localizer): readonly ClusterStep[] {
   const isNeeded = ({ saved }: ClusterDraft): boolean => usesSasl(saved) && saved.mechanism === 'OAUTHBEARER';
-  const fetches = (draft: ClusterDraft): boolean =>
+  const usesTokenEndpoint = (draft: ClusterDraft): boolean =>
     isNeeded(draft) && (draft.saved.tokenEndpoint ?? '') !== '';
-  const pastes = (draft: ClusterDraft): boolean => isNeeded(draft) && !fetches(draft);
+  const usesPastedToken = (draft: ClusterDraft): boolean => isNeeded(draft) && !usesTokenEndpoint(draft);
   const endpoint = {
     prompt: l10n.t('Token endpoint URL. Leave it empty to paste a token.'),
     isNeeded,
@@ -71,11 +71,11 @@ function tokenSteps(l10n: Localizer): readonly ClusterStep[] {
   const scope = l10n.t('Scope, if the token endpoint requires one');
   return [
     optionalStep('tokenEndpoint', endpoint),
-    optionalStep('clientId', { prompt: l10n.t('Client ID'), isNeeded: fetches }),
-    secretStep('clientSecret', { prompt: l10n.t('Client secret') }, fetches, l10n),
-    encodingStep((draft) => fetches(draft) && dependsOnEncoding(draft), l10n),
-    optionalStep('scope', { prompt: scope, isNeeded: fetches }),
-    secretStep('token', { prompt: l10n.t('Token (JWT)') }, pastes, l10n),
+    optionalStep('clientId', { prompt: l10n.t('Client ID'), isNeeded: usesTokenEndpoint }),
+    secretStep('clientSecret', { prompt: l10n.t('Client secret') }, usesTokenEndpoint, l10n),
+    encodingStep((draft) => usesTokenEndpoint(draft) && dependsOnEncoding(draft), l10n),
+    optionalStep('scope', { prompt: scope, isNeeded: usesTokenEndpoint }),
+    secretStep('token', { prompt: l10n.t('Token (JWT)') }, usesPastedToken, l10n),
   ];
 }
 
@@ -94,11 +94,11 @@ function encodingStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localize
   ] as const;
   return {
     isNeeded,
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       const placeholder = l10n.t('Special characters in the client ID and secret');
-      const now = draft.saved.headerUrlencode ?? true;
-      const answer = await askChoice<boolean>(placeholder, choices, now, place);
-      return changed(draft, answer, (headerUrlencode) => ({ headerUrlencode }));
+      const current = draft.saved.headerUrlencode ?? true;
+      const result = await askChoice<boolean>(placeholder, choices, current, position);
+      return changed(draft, result, (headerUrlencode) => ({ headerUrlencode }));
     },
   };
 }

@@ -15,7 +15,7 @@ import { authorityStep, identitySteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
 export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
-  const asOfCluster = [
+  const sharedSteps = [
     ...credentialSteps(l10n),
     authorityStep(l10n),
     ...identitySteps(l10n.t('Client certificate, if the registry requires one'), l10n),
@@ -23,26 +23,27 @@ export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
   return [
     urlStep(l10n),
     authStep(l10n),
-    ...asOfCluster.map(ofRegistry),
+    ...sharedSteps.map(adaptToRegistry),
     cloudStep('logicalCluster', l10n.t('ID of the registry in Confluent Cloud (lsrc-…)')),
     cloudStep('identityPool', l10n.t('ID of the identity pool (pool-…)')),
-    idStep(l10n),
+    idLengthStep(l10n),
   ].map((step) => ({
     ...step,
-    ask: (draft, place) => step.ask(draft, { ...place, title: l10n.t('{0}: Schema Registry', place.title) }),
+    ask: (draft, position) =>
+      step.ask(draft, { ...position, title: l10n.t('{0}: Schema Registry', position.title) }),
   }));
 }
 
-function ofRegistry(step: ClusterStep): ClusterStep {
+function adaptToRegistry(step: ClusterStep): ClusterStep {
   return {
     isNeeded: (draft) => step.isNeeded?.(registryDraft(draft)) ?? true,
-    ask: async (draft, place) =>
-      mapped(await step.ask(registryDraft(draft), place), (answered) => withRegistryDraft(draft, answered)),
+    ask: async (draft, position) =>
+      mapped(await step.ask(registryDraft(draft), position), (updated) => withRegistryDraft(draft, updated)),
   };
 }
 
 function urlStep(l10n: Localizer): ClusterStep {
-  const question = {
+  const options = {
     prompt: l10n.t('Schema registry URL. Leave it empty if there is none.'),
     placeholder: 'https://registry.example.com:8081',
     problem: (text: string) =>
@@ -51,9 +52,9 @@ function urlStep(l10n: Localizer): ClusterStep {
         : l10n.t('Enter a URL such as http://localhost:8081. The login follows in the next step.'),
   };
   return {
-    ask: async (draft, place) => {
-      const answer = await askText({ ...question, value: draft.saved.schemaRegistry?.url ?? '' }, place);
-      return mapped(answer, (text) => withRegistryUrl(draft, text));
+    ask: async (draft, position) => {
+      const result = await askText({ ...options, value: draft.saved.schemaRegistry?.url ?? '' }, position);
+      return mapped(result, (text) => withRegistryUrl(draft, text));
     },
   };
 }
@@ -62,7 +63,7 @@ function authStep(l10n: Localizer): ClusterStep {
   return fieldStep(
     'auth',
     () => true,
-    ({ url, auth }, place) => {
+    ({ url, auth }, position) => {
       const description =
         endpointProblem(url) === 'unencrypted' ? l10n.t('can be intercepted without https://') : '';
       const choices = [
@@ -84,7 +85,7 @@ function authStep(l10n: Localizer): ClusterStep {
         l10n.t('Authentication of the schema registry'),
         choices,
         auth,
-        place,
+        position,
       );
     },
   );
@@ -95,11 +96,11 @@ function cloudStep(field: 'logicalCluster' | 'identityPool', prompt: string): Cl
     field,
     ({ auth, url, [field]: value }) =>
       auth === 'bearer' && (url.includes('.confluent.cloud') || value !== undefined),
-    (registry, place) => askText({ prompt, value: registry[field] ?? '' }, place),
+    (registry, position) => askText({ prompt, value: registry[field] ?? '' }, position),
   );
 }
 
-function idStep(l10n: Localizer): ClusterStep {
+function idLengthStep(l10n: Localizer): ClusterStep {
   const choices = [
     { label: l10n.t('{0} bytes', 4), detail: 'Apicurio 3, Confluent', value: undefined },
     { label: l10n.t('{0} bytes', 8), detail: 'Apicurio 2', value: 8 },
@@ -108,20 +109,20 @@ function idStep(l10n: Localizer): ClusterStep {
   return fieldStep(
     'idBytes',
     ({ url }) => isApicurio(url),
-    ({ idBytes }, place) => askChoice<8 | undefined>(placeholder, choices, idBytes, place),
+    ({ idBytes }, position) => askChoice<8 | undefined>(placeholder, choices, idBytes, position),
   );
 }
 
 function fieldStep<Field extends keyof SavedRegistry>(
   field: Field,
   isNeeded: (registry: SavedRegistry) => boolean,
-  ask: (registry: SavedRegistry, place: StepPlace) => Promise<Answer<SavedRegistry[Field]>>,
+  prompt: (registry: SavedRegistry, position: StepPlace) => Promise<Answer<SavedRegistry[Field]>>,
 ): ClusterStep {
   return {
     isNeeded: ({ saved }) => saved.schemaRegistry !== undefined && isNeeded(saved.schemaRegistry),
-    ask: async (draft, place) => {
+    ask: async (draft, position) => {
       const registry = draft.saved.schemaRegistry ?? { url: '' };
-      return changed(draft, await ask(registry, place), (value) => ({
+      return changed(draft, await prompt(registry, position), (value) => ({
         schemaRegistry: { ...registry, [field]: value },
       }));
     },

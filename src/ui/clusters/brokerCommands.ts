@@ -5,7 +5,7 @@ import { errorMessage } from '../../base/errors.ts';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import type { NodeRequest } from '../../server/control.ts';
 import type { Handlers } from '../commands/register.ts';
-import { askForFault } from './askFault.ts';
+import { promptForFault } from './askFault.ts';
 import type { Clusters } from './clusters.ts';
 
 export function brokerCommands(clusters: Clusters) {
@@ -36,7 +36,7 @@ async function slow(clusters: Clusters, nodeId: number): Promise<void> {
 }
 
 async function injectFault(clusters: Clusters, nodeId: number): Promise<void> {
-  const fault = await askForFault(nodeId);
+  const fault = await promptForFault(nodeId);
   if (fault !== undefined) {
     await change(clusters, { type: 'injectFault', nodeId, fault });
   }

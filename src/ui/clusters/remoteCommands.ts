@@ -11,7 +11,7 @@ import { elsewhereText } from '../../connection/savedPlace.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
-import { askForCluster, askForRegistry, askNameAndRights } from './askCluster.ts';
+import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './askCluster.ts';
 import type { Clusters } from './clusters.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
@@ -26,10 +26,10 @@ export function remoteCommands(clusters: Clusters, remotes: RemoteClusters, log:
     },
     'eddy.cluster.import': (uri) =>
       importOne(clusters, remotes, examine, uri instanceof vscode.Uri ? uri : undefined, log),
-    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, examine, askForCluster),
+    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, examine, promptForCluster),
     async 'eddy.cluster.editRegistry'({ id = clusters.remote?.id }) {
       const saved = await findSavedCluster(remotes.list, id);
-      if (saved !== undefined) await edit(clusters, remotes, saved, examine, askForRegistry);
+      if (saved !== undefined) await edit(clusters, remotes, saved, examine, promptForRegistry);
     },
     'eddy.cluster.test': (saved) => test(saved, examine),
     'eddy.cluster.remove': (saved) => remove(clusters, remotes, saved),
@@ -80,7 +80,8 @@ async function importOne(
 ): Promise<void> {
   const imported = await importFromFile(blankCluster(), uri, log);
   if (imported === undefined) return;
-  const ask = isComplete(imported) && isComplete(registryDraft(imported)) ? askNameAndRights : undefined;
+  const ask =
+    isComplete(imported) && isComplete(registryDraft(imported)) ? promptForNameAndAccess : undefined;
   await saveNew(clusters, remotes, await askUntilItWorks(imported, true, examine, ask));
 }
 
@@ -110,7 +111,7 @@ async function edit(
   remotes: RemoteClusters,
   saved: SavedCluster,
   examine: Examine,
-  ask: typeof askForCluster,
+  ask: typeof promptForCluster,
 ): Promise<void> {
   const start = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
   const draft = await askUntilItWorks(start, false, examine, ask);
@@ -127,7 +128,7 @@ async function askUntilItWorks(
   start: ClusterDraft,
   isNew: boolean,
   examine: Examine,
-  askFirst: typeof askForCluster = askForCluster,
+  askFirst: typeof promptForCluster = promptForCluster,
 ): Promise<ClusterDraft | undefined> {
   let ask = askFirst;
   for (let known = start; ; ) {
@@ -150,7 +151,7 @@ async function askUntilItWorks(
     if (choice === keep) return draft;
     if (choice !== change) return undefined;
     known = draft;
-    ask = failed === 'registry' ? askForRegistry : askForCluster;
+    ask = failed === 'registry' ? promptForRegistry : promptForCluster;
   }
 }
 

@@ -5,9 +5,9 @@
 
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { joined } from '../../sidebar/labels.ts';
-import { sizeText, type TopicFacts } from '../../sidebar/topicFacts.ts';
-import { readerText } from '../../sidebar/topicItems.ts';
+import { joinLabels } from '../../sidebar/labels.ts';
+import { type TopicSummary, topicSizeText } from '../../sidebar/topicFacts.ts';
+import { topicGroupText } from '../../sidebar/topicItems.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { zoneOptions } from '../common/timeZone.ts';
 import { type NamedPlace, type NameSources, placesIn } from '../naming/places.ts';
@@ -45,17 +45,17 @@ export class TopicHover implements vscode.HoverProvider {
     return new vscode.MarkdownString().appendText(text);
   }
 
-  #text(topic: string, cluster: string, facts: TopicFacts): vscode.MarkdownString {
+  #text(topic: string, cluster: string, facts: TopicSummary): vscode.MarkdownString {
     const text = new vscode.MarkdownString(undefined, true);
     const caveat = this.#watch.caveat(this.#l10n);
-    text.appendText(joined([this.#l10n.t('{0} on {1}', topic, cluster), caveat]));
+    text.appendText(joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), caveat]));
     text.appendMarkdown('\n\n');
-    text.appendText(sizeText(facts, this.#l10n));
+    text.appendText(topicSizeText(facts, this.#l10n));
     text.appendMarkdown('\n\n');
     if (facts.groups.length === 0) text.appendText(this.#l10n.t('No consumer group reads this topic.'));
     for (const reader of facts.groups) {
       text.appendMarkdown('\n- ');
-      text.appendText(this.#l10n.t('{0}: {1}', reader.group.groupId, readerText(reader, this.#l10n)));
+      text.appendText(this.#l10n.t('{0}: {1}', reader.group.groupId, topicGroupText(reader, this.#l10n)));
     }
     return text;
   }

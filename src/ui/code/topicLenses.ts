@@ -7,8 +7,8 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PlacedName } from '../../lint/control.ts';
-import { joined } from '../../sidebar/labels.ts';
-import { readersText } from '../../sidebar/topicFacts.ts';
+import { joinLabels } from '../../sidebar/labels.ts';
+import { consumerGroupsText } from '../../sidebar/topicFacts.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { zoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
@@ -90,8 +90,8 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     const said =
       facts === undefined
         ? this.#l10n.t('Topic not found on {0}: create it', cluster)
-        : readersText(facts, this.#l10n);
-    const title = joined([this.#watch.caveat(this.#l10n), said]);
+        : consumerGroupsText(facts, this.#l10n);
+    const title = joinLabels([this.#watch.caveat(this.#l10n), said]);
     return {
       title: isAlone ? title : this.#l10n.t('{0}: {1}', topic, title),
       tooltip:

@@ -8,7 +8,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { asOfText, noMajorityText } from '../../sidebar/labels.ts';
-import { factsOf, type TopicFacts } from '../../sidebar/topicFacts.ts';
+import { summarizeTopics, type TopicSummary } from '../../sidebar/topicFacts.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
 export class TopicWatch implements vscode.Disposable {
@@ -19,7 +19,7 @@ export class TopicWatch implements vscode.Disposable {
   /** While any topic is wanted. */
   #watching: Disposable | undefined;
   #wanted: ReadonlySet<string> = new Set();
-  #facts: ReadonlyMap<string, TopicFacts> | undefined;
+  #facts: ReadonlyMap<string, TopicSummary> | undefined;
 
   /** Fires after every answer, and when the cluster is another or none. */
   readonly onDidChange = this.#changed.event;
@@ -44,7 +44,7 @@ export class TopicWatch implements vscode.Disposable {
   }
 
   /** undefined when the cluster has no such topic, or has not answered. */
-  facts(topic: string): TopicFacts | undefined {
+  facts(topic: string): TopicSummary | undefined {
     return this.#facts?.get(topic);
   }
 
@@ -73,7 +73,7 @@ export class TopicWatch implements vscode.Disposable {
   #look(): void {
     if (this.#watching === undefined) return;
     const { reading } = this.#live;
-    this.#facts = reading && factsOf(reading);
+    this.#facts = reading && summarizeTopics(reading);
     this.#changed.fire();
   }
 }

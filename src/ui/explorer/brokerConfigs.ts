@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { BrokerInfo } from '../../client/model.ts';
-import { allBrokers, brokerOwner, type ConfigOwner } from '../../sidebar/configOwner.ts';
+import { brokerConfigOwner, type ConfigOwner, clusterConfigOwner } from '../../sidebar/configOwner.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { editConfigs } from './editConfigs.ts';
 
@@ -22,11 +22,11 @@ export async function editBrokerConfigs({ service, broker, l10n }: TargetOf<'clu
 async function pick(brokers: readonly BrokerInfo[], l10n: FormattingLocalizer): Promise<Item | undefined> {
   const [first] = brokers;
   if (first === undefined) return undefined;
-  const all = { label: l10n.t('All brokers'), owner: allBrokers(first.id) };
+  const all = { label: l10n.t('All brokers'), owner: clusterConfigOwner(first.id) };
   const items = [all, ...brokers.map(({ id }) => itemOf(id, l10n))];
   return await vscode.window.showQuickPick(items, { title: l10n.t('Select whose configs to change') });
 }
 
 function itemOf(broker: number, l10n: FormattingLocalizer): Item {
-  return { label: l10n.t('Broker {0}', broker), owner: brokerOwner(broker) };
+  return { label: l10n.t('Broker {0}', broker), owner: brokerConfigOwner(broker) };
 }

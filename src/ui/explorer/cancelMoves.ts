@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PartitionMove } from '../../client/adminService.ts';
-import { list } from '../../sidebar/labels.ts';
+import { commaList } from '../../sidebar/labels.ts';
 import { readOnlyReason } from '../commands/mayWrite.ts';
 import type { TargetOf } from '../commands/targets.ts';
 
@@ -44,8 +44,8 @@ async function choose(
 
 /** The number of replicas may change with a move: then brokers only get them, or only lose them. */
 function routeText({ from, to }: PartitionMove, l10n: FormattingLocalizer): string {
-  if (from.length === 0) return l10n.t('new replica on broker {0}', list(to));
+  if (from.length === 0) return l10n.t('new replica on broker {0}', commaList(to));
   return to.length === 0
-    ? l10n.t('no longer on broker {0}', list(from))
-    : l10n.t('from broker {0} to {1}', list(from), list(to));
+    ? l10n.t('no longer on broker {0}', commaList(from))
+    : l10n.t('from broker {0} to {1}', commaList(from), commaList(to));
 }

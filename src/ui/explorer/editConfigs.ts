@@ -33,8 +33,8 @@ function pickConfig(
   { title, last }: { readonly title: string; readonly last: string | undefined },
   l10n: FormattingLocalizer,
 ): Promise<ConfigEntry | undefined> {
-  const changed = entries.filter(({ source }) => owner.changed.includes(source));
-  const others = entries.filter(({ source }) => !owner.changed.includes(source));
+  const changed = entries.filter(({ source }) => owner.overrideSources.includes(source));
+  const others = entries.filter(({ source }) => !owner.overrideSources.includes(source));
   const separator = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator }) as Item;
   const items: readonly Item[] = [
     ...(changed.length === 0 ? [] : [separator(l10n.t('changed from default'))]),
@@ -63,7 +63,7 @@ function pickConfig(
 }
 
 function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): Item {
-  const isChanged = owner.changed.includes(entry.source);
+  const isChanged = owner.overrideSources.includes(entry.source);
   const icon = entry.readOnly ? 'lock' : isChanged ? 'circle-filled' : 'circle-outline';
   const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
   return {
@@ -77,12 +77,12 @@ function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalize
 }
 
 function defaultOf(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
-  return entry.synonyms.find(({ source }) => !owner.changed.includes(source))?.value;
+  return entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
 }
 
 /** What holds once the owner's own value is taken back. */
 function below(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
-  return entry.synonyms.find(({ source }) => source !== owner.own)?.value;
+  return entry.synonyms.find(({ source }) => source !== owner.writableSource)?.value;
 }
 
 async function changeConfig(
@@ -96,7 +96,7 @@ async function changeConfig(
     return void (await vscode.window.showInformationMessage(why, { modal: true }));
   }
   const place = { title: entry.name, step: 1, total: 1 };
-  if (entry.source === owner.own) {
+  if (entry.source === owner.writableSource) {
     const choices = [
       { label: l10n.t('Change value…'), value: false },
       { label: l10n.t('Reset to default: {0}', below(entry, owner) ?? ''), value: true },

@@ -13,18 +13,18 @@ import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { RegistryWatch, schemasTopic } from '../../clusters/live/registryWatch.ts';
-import type { KnownAcls } from '../../sidebar/aclItems.ts';
+import type { AclsState } from '../../sidebar/aclItems.ts';
 import {
-  type Arrangement,
   arrangeTopics,
-  plainArrangement,
-  topicsAtOnce,
+  defaultViewOptions,
+  type TreeViewOptions,
+  topicPageSize,
 } from '../../sidebar/arrangement.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
-import { configsId, type KnownConfigs } from '../../sidebar/configItems.ts';
-import { brokerOwner, topicOwner } from '../../sidebar/configOwner.ts';
+import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';
+import { brokerConfigOwner, topicConfigOwner } from '../../sidebar/configOwner.ts';
 import { groupsTree } from '../../sidebar/groupsTree.ts';
-import { schemasId } from '../../sidebar/schemaItems.ts';
+import { schemasNodeId } from '../../sidebar/schemaItems.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
@@ -60,10 +60,10 @@ export class Explorer implements vscode.Disposable {
   /** While one of the views is visible. */
   #watching: Disposable | undefined;
   #showInternal: boolean;
-  #arrangement: Arrangement;
+  #arrangement: TreeViewOptions;
   /** By the row they are below. */
-  readonly #configs = new Map<string, KnownConfigs>();
-  #acls: { readonly of: ClusterConnection | undefined; readonly known: KnownAcls } = nothingKnown;
+  readonly #configs = new Map<string, ConfigsResult>();
+  #acls: { readonly of: ClusterConnection | undefined; readonly known: AclsState } = nothingKnown;
 
   constructor(
     live: LiveCluster,
@@ -81,7 +81,7 @@ export class Explorer implements vscode.Disposable {
     this.#memory = memory;
     this.#showInternal = memory.get(internalKey, false);
     this.#arrangement = {
-      ...plainArrangement,
+      ...defaultViewOptions,
       sort: memory.get(sortKey, 'name'),
       pinned: new Set(memory.get<readonly string[]>(pinnedKey, [])),
     };
@@ -104,7 +104,7 @@ export class Explorer implements vscode.Disposable {
       activities.onDidChange(() => this.#draw()),
       this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
       this.#clusterPane.onDidList(({ id, subject }) => {
-        if (id === schemasId || id === `subject ${subject}`) void this.registry.open(subject);
+        if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.open(subject);
       }),
     );
     void vscode.commands.executeCommand('setContext', internalKey, this.#showInternal);
@@ -160,10 +160,10 @@ export class Explorer implements vscode.Disposable {
   async setFilter(filter: string): Promise<void> {
     this.#clusterPane.view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
     await vscode.commands.executeCommand('setContext', filterKey, filter !== '');
-    await this.#arrange({ filter, most: topicsAtOnce });
+    await this.#arrange({ filter, maxRows: topicPageSize });
   }
 
-  async setSort(sort: Arrangement['sort']): Promise<void> {
+  async setSort(sort: TreeViewOptions['sort']): Promise<void> {
     await this.#memory.update(sortKey, sort);
     await this.#arrange({ sort });
   }
@@ -178,7 +178,7 @@ export class Explorer implements vscode.Disposable {
   }
 
   async showMore(): Promise<void> {
-    await this.#arrange({ most: this.#arrangement.most + topicsAtOnce });
+    await this.#arrange({ maxRows: this.#arrangement.maxRows + topicPageSize });
   }
 
   dispose(): void {
@@ -187,7 +187,7 @@ export class Explorer implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  async #arrange(change: Partial<Arrangement>): Promise<void> {
+  async #arrange(change: Partial<TreeViewOptions>): Promise<void> {
     this.#arrangement = { ...this.#arrangement, ...change };
     this.#draw();
     await this.#live.now();
@@ -199,8 +199,8 @@ export class Explorer implements vscode.Disposable {
    */
   async #readConfigs({ id, topic, broker }: Handle): Promise<void> {
     const { current } = this.#clusters;
-    const owner = topic === undefined ? brokerOwner(broker ?? -1) : topicOwner(topic);
-    if (current === undefined || id !== configsId(owner)) return;
+    const owner = topic === undefined ? brokerConfigOwner(broker ?? -1) : topicConfigOwner(topic);
+    if (current === undefined || id !== configsNodeId(owner)) return;
     const known = await owner.read(current.service.admin).catch(toKafkaError);
     // Another cluster may have a topic of this name, too.
     if (current !== this.#clusters.current) return;
@@ -253,17 +253,17 @@ export class Explorer implements vscode.Disposable {
     const state: ExplorerState = {
       status: this.#clusters.local.status,
       remotes: this.#remotes.list,
-      here: this.#remotes.here,
+      currentLocation: this.#remotes.here,
       remote: this.#clusters.remote,
       reading: this.#live.reading,
       failure: this.#live.failure,
       showInternal: this.#showInternal,
-      arrangement: this.#arrangement,
+      viewOptions: this.#arrangement,
       activities: this.#activities.running,
       acls: this.#acls.known,
       registry: this.registry.known,
       security: this.#clusters.local.security.settings,
-      configs: (owner) => this.#configs.get(configsId(owner)),
+      configs: (owner) => this.#configs.get(configsNodeId(owner)),
       mark: (topic, all) => this.#naming.mark(topic, all),
     };
     this.#clusterPane.show(clusterTree(state, this.#l10n));

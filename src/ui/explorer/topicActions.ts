@@ -13,8 +13,8 @@ import {
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { topicOwner } from '../../sidebar/configOwner.ts';
-import { electionText } from '../../sidebar/electionWords.ts';
+import { topicConfigOwner } from '../../sidebar/configOwner.ts';
+import { electionSummary } from '../../sidebar/electionWords.ts';
 import { messagesText } from '../../sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -32,7 +32,7 @@ type Chosen = TargetOf<'topic'>;
 export function topicActions(clusters: ClusterAccess) {
   return {
     'eddy.topic.editConfigs': ({ service, topic, l10n }) =>
-      editConfigs(service.admin, topicOwner(topic), l10n.t('Configs of {0}', topic), l10n),
+      editConfigs(service.admin, topicConfigOwner(topic), l10n.t('Configs of {0}', topic), l10n),
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': deleteRecords,
     'eddy.topic.publishFile': publishFile,
@@ -56,7 +56,7 @@ export function topicActions(clusters: ClusterAccess) {
 /** Without a topic, the election covers all partitions. */
 async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Promise<void> {
   const elected = await withViewProgress(() => service.admin.electPreferredLeaders(topic));
-  const { text, isWarning } = electionText(elected, l10n);
+  const { text, isWarning } = electionSummary(elected, l10n);
   if (isWarning) void vscode.window.showWarningMessage(text);
   else void vscode.window.showInformationMessage(text);
 }

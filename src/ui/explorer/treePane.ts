@@ -3,7 +3,7 @@
  * say is the caller's.
  */
 import * as vscode from 'vscode';
-import { changesBetween, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
+import { diffTrees, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
 
 /** What VS Code holds of a row, and what commands get: the same object as long as the row is there. */
 export interface Handle extends Target {
@@ -67,7 +67,7 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
     for (const id of this.#handles.keys()) {
       if (!this.#nodes.has(id)) this.#handles.delete(id);
     }
-    const { root, ids } = changesBetween(before, roots);
+    const { root, ids } = diffTrees(before, roots);
     if (root) this.#changed.fire(undefined);
     for (const id of ids) {
       const handle = this.#handles.get(id);
@@ -121,7 +121,7 @@ function toTreeItem({ id, target, view }: TreeNode): vscode.TreeItem {
     item.iconPath = new vscode.ThemeIcon(view.icon, color);
   }
   item.contextValue = view.context;
-  item.accessibilityInformation = { label: view.spoken };
+  item.accessibilityInformation = { label: view.accessibilityLabel };
   if (view.description !== undefined) {
     item.description = view.description;
   }

@@ -10,14 +10,14 @@ import { ruler } from '../../naming/check.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { isDeparture } from '../../naming/policy.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
-import { NamingMarks } from '../../sidebar/namingMarks.ts';
-import type { NamingMark } from '../../sidebar/topicItems.ts';
+import { NamingWarningCache } from '../../sidebar/namingMarks.ts';
+import type { NamingWarning } from '../../sidebar/topicItems.ts';
 import type { Conventions } from './conventions.ts';
 import { findingText } from './settings.ts';
 
 export class TopicNaming implements PanelNameRules, vscode.Disposable {
   readonly #conventions: Conventions;
-  readonly #marks: NamingMarks;
+  readonly #marks: NamingWarningCache;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #listener: vscode.Disposable;
 
@@ -27,15 +27,15 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
   constructor(conventions: Conventions) {
     this.#conventions = conventions;
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
-    this.#marks = new NamingMarks((name, existing) => conventions.check(name, existing), l10n);
+    this.#marks = new NamingWarningCache((name, existing) => conventions.check(name, existing), l10n);
     this.#listener = conventions.onDidChange(() => {
-      this.#marks.forget();
+      this.#marks.clear();
       this.#changed.fire();
     });
   }
 
-  mark(topic: string, all: readonly string[]): NamingMark | undefined {
-    return this.#marks.mark(topic, all);
+  mark(topic: string, all: readonly string[]): NamingWarning | undefined {
+    return this.#marks.get(topic, all);
   }
 
   /** The rules for a new topic's name, as they are now. */

@@ -1,13 +1,13 @@
 /** Which topics the tree shows: filtered, pinned ones first, and no more at once than can be drawn. */
 import assert from 'node:assert/strict';
 import { noSecurity } from '../../../src/clusters/embedded/securityOf.ts';
-import { arrangeTopics, matcher, plainArrangement } from '../../../src/sidebar/arrangement.ts';
+import { arrangeTopics, createNameFilter, defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
 import { clusterTree } from '../../../src/sidebar/clusterTree.ts';
 import { partition, reading, topic, words } from './support.ts';
 
 const topics = ['b.order', 'a.order', 'c.pay', 'd.order.dlq'].map((name) => topic(name, [partition(0)]));
-const names = (change: Partial<typeof plainArrangement>, records: Record<string, number> = {}) =>
-  arrangeTopics(topics, { ...plainArrangement, ...change }, (name) => records[name]).shown.map(
+const names = (change: Partial<typeof defaultViewOptions>, records: Record<string, number> = {}) =>
+  arrangeTopics(topics, { ...defaultViewOptions, ...change }, (name) => records[name]).shown.map(
     ({ name }) => name,
   );
 
@@ -25,7 +25,7 @@ describe('the arrangement of topics', () => {
   it('leaves out what does not contain every word of the filter', () => {
     assert.deepEqual(names({ filter: 'ORDER' }), ['a.order', 'b.order', 'd.order.dlq']);
     assert.deepEqual(names({ filter: 'dlq order' }), ['d.order.dlq']);
-    assert.equal(matcher('  ')('anything'), true);
+    assert.equal(createNameFilter('  ')('anything'), true);
   });
 
   it('shows so many at once, and says how many are left', () => {
@@ -34,12 +34,12 @@ describe('the arrangement of topics', () => {
       {
         status: { kind: 'running', bootstrapServers: ['a:1'], nodes: [], memory: undefined },
         remotes: [],
-        here: 'local',
+        currentLocation: 'local',
         remote: undefined,
         reading: reading({ cluster: { ...reading().cluster, topics: many } }),
         failure: undefined,
         showInternal: false,
-        arrangement: plainArrangement,
+        viewOptions: defaultViewOptions,
         activities: [],
         acls: undefined,
         security: noSecurity.settings,

@@ -6,7 +6,7 @@ import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus
 import { noSecurity, safeSettings } from '../../../src/clusters/embedded/securityOf.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
-import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
+import { defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 import { heldPartition, orders, partition, reading, topic, words } from './support.ts';
@@ -32,10 +32,10 @@ function draw(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
     reading: reading(),
     failure: undefined,
     remotes: [],
-    here: 'local',
+    currentLocation: 'local',
     remote: undefined,
     showInternal: false,
-    arrangement: plainArrangement,
+    viewOptions: defaultViewOptions,
     activities: [],
     acls: undefined,
     security: noSecurity.settings,
@@ -73,7 +73,7 @@ describe('cluster tree', () => {
     assert.deepEqual([row?.view.label, row?.view.description], ['Running', '1']);
     const [child] = row?.children ?? [];
     assert.deepEqual(
-      [child?.view.spoken, child?.view.context, child?.target.activity],
+      [child?.view.accessibilityLabel, child?.view.context, child?.target.activity],
       ['Publishing every 90 s · orders', 'activity', 'schedule'],
     );
   });
@@ -148,7 +148,7 @@ describe('cluster tree', () => {
   it('marks the controller by a word and an icon of its own', () => {
     assert.equal(node('broker 1').view.description, 'controller · leader of 2');
     assert.notEqual(node('broker 1').view.icon, node('broker 2').view.icon);
-    assert.match(node('broker 1').view.spoken, /controller/);
+    assert.match(node('broker 1').view.accessibilityLabel, /controller/);
   });
 
   it('keeps the row of a killed broker, although the cluster no longer lists it', () => {
@@ -192,8 +192,8 @@ describe('cluster tree', () => {
     const [slow, isolated] = [node('broker 1', roots).view, node('broker 2', roots).view];
     assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 2');
     assert.equal(isolated.description, 'isolated · leader of 1');
-    assert.equal(slow.spoken, `Broker 1 · ${slow.description}`);
-    assert.equal(isolated.spoken, `Broker 2 · ${isolated.description}`);
+    assert.equal(slow.accessibilityLabel, `Broker 1 · ${slow.description}`);
+    assert.equal(isolated.accessibilityLabel, `Broker 2 · ${isolated.description}`);
     assert.match(
       slow.tooltip ?? '',
       /each message between this broker and the others is delayed by 1,500 ms\./,
@@ -259,7 +259,7 @@ describe('cluster tree', () => {
     assert.equal(calm.view.description, '127.0.0.1:9092');
     const full = node('cluster', draw({ status: { ...running, memory: { ...memory, refusing: true } } }));
     assert.equal(full.view.description, '127.0.0.1:9092 · memory full');
-    assert.match(full.view.spoken, /memory full/);
+    assert.match(full.view.accessibilityLabel, /memory full/);
     assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
   });
 
@@ -281,9 +281,12 @@ describe('cluster tree', () => {
   });
 
   it('gives messages, offsets and leader of a partition, short in the row and in full to screen readers', () => {
-    const { label, description, spoken } = node(`partition ${orders}/1`).view;
+    const { label, description, accessibilityLabel } = node(`partition ${orders}/1`).view;
     assert.deepEqual([label, description], ['P1', '1,001 messages · 0–1001 · leader 2']);
-    assert.equal(spoken, 'Partition 1 · leader 2 · ISR 1, 2, 3 · offsets 0 to 1001 · up to 1,001 messages');
+    assert.equal(
+      accessibilityLabel,
+      'Partition 1 · leader 2 · ISR 1, 2, 3 · offsets 0 to 1001 · up to 1,001 messages',
+    );
   });
 
   it('sums the messages of a topic', () => {
@@ -328,7 +331,7 @@ describe('cluster tree', () => {
     const ids: string[] = [];
     const visit = (item: TreeNode): void => {
       ids.push(item.id);
-      assert.ok(item.view.spoken.length > 0);
+      assert.ok(item.view.accessibilityLabel.length > 0);
       item.children.forEach(visit);
     };
     draw({ showInternal: true }).forEach(visit);

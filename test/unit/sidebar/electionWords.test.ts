@@ -1,7 +1,7 @@
 /** What an election came to, in words. */
 import assert from 'node:assert/strict';
 import { localError } from '../../../src/client/errors.ts';
-import { electionText } from '../../../src/sidebar/electionWords.ts';
+import { electionSummary } from '../../../src/sidebar/electionWords.ts';
 import { words } from './support.ts';
 
 describe('an election of preferred leaders in words', () => {
@@ -11,21 +11,21 @@ describe('an election of preferred leaders in words', () => {
     Array.from({ length: count }, (_, partition) => ({ topic: 'bills', partition, error }));
 
   it('says when there was nothing to do', () => {
-    assert.deepEqual(electionText({ items: [], failures: [] }, words), {
+    assert.deepEqual(electionSummary({ items: [], failures: [] }, words), {
       text: 'Every partition already has its preferred leader.',
       isWarning: false,
     });
   });
 
   it('says how many partitions have another leader now', () => {
-    assert.deepEqual(electionText({ items: moved, failures: [] }, words), {
+    assert.deepEqual(electionSummary({ items: moved, failures: [] }, words), {
       text: 'Partitions led by their preferred leader again: 2.',
       isWarning: false,
     });
   });
 
   it('names the partitions whose preferred leader cannot lead, a few of them', () => {
-    const { text, isWarning } = electionText({ items: moved, failures: failed(5) }, words);
+    const { text, isWarning } = electionSummary({ items: moved, failures: failed(5) }, words);
     assert.equal(isWarning, true);
     assert.equal(
       text,
@@ -36,6 +36,6 @@ describe('an election of preferred leaders in words', () => {
 
   it('says of other failures what the cluster says', () => {
     const refused = { topic: 'orders', partition: 0, error: localError('READ_ONLY', 'No.') };
-    assert.equal(electionText({ items: [], failures: [refused] }, words).text, 'orders-0: READ_ONLY: No.');
+    assert.equal(electionSummary({ items: [], failures: [refused] }, words).text, 'orders-0: READ_ONLY: No.');
   });
 });

@@ -1,7 +1,7 @@
 /** What the view of consumer groups says. */
 import assert from 'node:assert/strict';
 import type { ClusterReading, KnownGroup } from '../../../src/clusters/live/clusterReading.ts';
-import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
+import { defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
@@ -11,7 +11,7 @@ const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect 
 
 function draw(change: Partial<ExplorerState> = {}): GroupsTree {
   return groupsTree(
-    { reading: reading(), failure: undefined, arrangement: plainArrangement, ...change },
+    { reading: reading(), failure: undefined, viewOptions: defaultViewOptions, ...change },
     words,
   );
 }
@@ -25,7 +25,7 @@ function node(id: string, change: Partial<ClusterReading> = {}): TreeNode {
 describe('groups tree', () => {
   it('has a row for each group that the filter leaves, and their number beside its title', () => {
     const ids = (filter: string) => {
-      const { rows, description } = draw({ arrangement: { ...plainArrangement, filter } });
+      const { rows, description } = draw({ viewOptions: { ...defaultViewOptions, filter } });
       return [rows.map(({ id }) => id), description];
     };
     assert.deepEqual(ids(''), [['group billing'], '1']);
@@ -101,15 +101,20 @@ describe('groups tree', () => {
       node('group billing').children.map((child) => child.id),
       ['member billing b', 'member billing a', `lag billing ${orders}/2`],
     );
-    const { description, spoken } = node(`lag billing ${orders}/2`).view;
+    const { description, accessibilityLabel } = node(`lag billing ${orders}/2`).view;
     assert.equal(description, 'lag 2 · 1000 of 1002');
-    assert.equal(spoken, `Partition 2 · lag 2 · committed 1000 · end offset 1002 · no consumer · ${orders}`);
+    assert.equal(
+      accessibilityLabel,
+      `Partition 2 · lag 2 · committed 1000 · end offset 1002 · no consumer · ${orders}`,
+    );
   });
 
   it('marks a group whose coordinator cannot be asked, and keeps what it knew', () => {
     const groups = (known: object = {}) =>
       reading().groups.map((group) => ({ ...group, ...known, lastKnown: true }));
-    const { description, icon, tooltip, spoken } = node('group billing', { groups: groups() }).view;
+    const { description, icon, tooltip, accessibilityLabel } = node('group billing', {
+      groups: groups(),
+    }).view;
     assert.equal(description, 'lag 3 · 2 members · 1 idle · last known: Stable');
     assert.match(
       node('group billing', { groups: groups({ at: 1 }) }).view.description ?? '',
@@ -117,7 +122,7 @@ describe('groups tree', () => {
     );
     assert.equal(icon, 'history');
     assert.match(String(tooltip), /The group coordinator is not responding\./);
-    assert.match(spoken ?? '', /last known/);
+    assert.match(accessibilityLabel ?? '', /last known/);
   });
 
   it('has a group that may not be described as it is listed, and says what is missing', () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { lagOf, removedOf, totalLag } from '../../../src/client/groups/lag.ts';
 import type { GroupPartition } from '../../../src/client/model.ts';
 import { messagesText } from '../../../src/sidebar/labels.ts';
-import { lagNotes, lagText } from '../../../src/sidebar/lagWords.ts';
+import { lagText, lagTooltipLines } from '../../../src/sidebar/lagWords.ts';
 import { words } from './support.ts';
 
 function partition(start: number, end: number, committed: number | undefined): GroupPartition {
@@ -30,8 +30,8 @@ describe('lag in words', () => {
   });
 
   it('says in a tooltip what happened and what decides', () => {
-    assert.deepEqual(lagNotes([partition(0, 100, 40)], words), []);
-    assert.deepEqual(lagNotes([partition(50, 100, 0), partition(0, 10, 500)], words), [
+    assert.deepEqual(lagTooltipLines([partition(0, 100, 40)], words), []);
+    assert.deepEqual(lagTooltipLines([partition(50, 100, 0), partition(0, 10, 500)], words), [
       '50 removed before they were read.',
       'Partition 0: committed offset 500 is beyond the end, 10.',
       'auto.offset.reset determines where its consumers continue.',

@@ -2,35 +2,35 @@
 import assert from 'node:assert/strict';
 import { check } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { NamingMarks } from '../../../src/sidebar/namingMarks.ts';
+import { NamingWarningCache } from '../../../src/sidebar/namingMarks.ts';
 import { orders, words } from './support.ts';
 
 describe('naming marks', () => {
   it('marks a departure with a word, the reason and the better name', () => {
-    const marks = new NamingMarks(
+    const marks = new NamingWarningCache(
       (name, existing) => check(name, defaultConvention, { service: 'ecommerce', existing }),
       words,
     );
-    const mark = marks.mark('order-created', ['order-created']);
-    assert.equal(mark?.word, 'naming issue');
+    const mark = marks.get('order-created', ['order-created']);
+    assert.equal(mark?.label, 'naming issue');
     assert.ok((mark?.explanation ?? '').length > 0);
     assert.ok((mark?.suggestion ?? '').startsWith('ecommerce.'));
-    assert.equal(marks.mark(orders, [orders]), undefined);
+    assert.equal(marks.get(orders, [orders]), undefined);
   });
 
   it('judges again only when the names on the cluster change', () => {
     let judged = 0;
-    const marks = new NamingMarks(() => {
+    const marks = new NamingWarningCache(() => {
       judged++;
       return [];
     }, words);
-    marks.mark('a', ['a', 'b']);
-    marks.mark('a', ['a', 'b']);
+    marks.get('a', ['a', 'b']);
+    marks.get('a', ['a', 'b']);
     assert.equal(judged, 1);
-    marks.mark('a', ['a', 'b', 'c']);
+    marks.get('a', ['a', 'b', 'c']);
     assert.equal(judged, 2);
-    marks.forget();
-    marks.mark('a', ['a', 'b', 'c']);
+    marks.clear();
+    marks.get('a', ['a', 'b', 'c']);
     assert.equal(judged, 3);
   });
 });

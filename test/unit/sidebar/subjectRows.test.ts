@@ -4,8 +4,8 @@ import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
 import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
-import { plainArrangement } from '../../../src/sidebar/arrangement.ts';
-import { schemasNode, subjectsOfTopics } from '../../../src/sidebar/schemaItems.ts';
+import { defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
+import { schemasNode, topicSubjectNodes } from '../../../src/sidebar/schemaItems.ts';
 import { indexTree } from '../../../src/sidebar/tree.ts';
 
 const l10n = createFormattingLocalizer(englishLocalizer, 'en');
@@ -27,10 +27,10 @@ function watching(...subjects: readonly string[]) {
   };
   const watch = new RegistryWatch(() => {});
   watch.connect(registry as RegistryAdmin);
-  const rows = (arrangement = plainArrangement): readonly string[] => {
+  const rows = (arrangement = defaultViewOptions): readonly string[] => {
     assert.ok(watch.known);
     return [...indexTree([schemasNode(watch.known, arrangement, l10n)]).values()].map(
-      ({ view }) => view.spoken,
+      ({ view }) => view.accessibilityLabel,
     );
   };
   return { watch, state, rows };
@@ -66,7 +66,7 @@ describe('subjects in the tree', () => {
     await watch.open('s5');
     assert.deepEqual([...(watch.known?.details.keys() ?? [])], ['s5']);
     assert.match(rows().at(-1) ?? '', /^More subjects: 1,001/);
-    assert.match(rows({ ...plainArrangement, filter: 's1999' })[0] ?? '', /1 of 2,000, filtered/);
+    assert.match(rows({ ...defaultViewOptions, filter: 's1999' })[0] ?? '', /1 of 2,000, filtered/);
   });
 
   for (const [failure, isRetried] of [
@@ -103,7 +103,7 @@ describe('subjects in the tree', () => {
     );
     await watch.refresh();
     const labels = (topic: string) =>
-      subjectsOfTopics(watch.known, l10n)(topic).map(({ view }) => view.label);
+      topicSubjectNodes(watch.known, l10n)(topic).map(({ view }) => view.label);
     assert.deepEqual(['orders', 'orders-eu'].map(labels), [['shop.Order', 'Value schema'], ['Key schema']]);
   });
 });

@@ -1,16 +1,21 @@
 /** What is said above a topic's name in source code, and in its hover. */
 import assert from 'node:assert/strict';
-import { factsOf, readersText, sizeText, type TopicFacts } from '../../../src/sidebar/topicFacts.ts';
+import {
+  consumerGroupsText,
+  summarizeTopics,
+  type TopicSummary,
+  topicSizeText,
+} from '../../../src/sidebar/topicFacts.ts';
 import { orders, reading, words } from './support.ts';
 
-function facts(): TopicFacts {
-  const found = factsOf(reading()).get(orders);
+function facts(): TopicSummary {
+  const found = summarizeTopics(reading()).get(orders);
   assert.ok(found !== undefined);
   return found;
 }
 
 /** The group of the reading, under several ids. */
-function readBy(...ids: readonly string[]): TopicFacts {
+function readBy(...ids: readonly string[]): TopicSummary {
   const [billing] = facts().groups;
   assert.ok(billing !== undefined);
   return { ...facts(), groups: ids.map((groupId) => ({ ...billing, group: { ...billing.group, groupId } })) };
@@ -18,32 +23,32 @@ function readBy(...ids: readonly string[]): TopicFacts {
 
 describe('what is said of a topic in code', () => {
   it('who reads it, and how far behind', () => {
-    assert.equal(readersText(facts(), words), 'billing: lag 3');
-    assert.equal(readersText(readBy('a', 'b'), words), 'a: lag 3 · b: lag 3');
+    assert.equal(consumerGroupsText(facts(), words), 'billing: lag 3');
+    assert.equal(consumerGroupsText(readBy('a', 'b'), words), 'a: lag 3 · b: lag 3');
   });
 
   it('that nobody does', () => {
-    assert.equal(readersText({ ...facts(), groups: [] }, words), 'no consumer group');
+    assert.equal(consumerGroupsText({ ...facts(), groups: [] }, words), 'no consumer group');
   });
 
   it('not that nobody does where a group may not be described', () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
     const groups = reading().groups.map((group) => ({ ...group, partitions: [], failure }));
-    const hidden = factsOf(reading({ groups })).get(orders);
-    assert.equal(hidden && readersText(hidden, words), 'no known consumer group');
+    const hidden = summarizeTopics(reading({ groups })).get(orders);
+    assert.equal(hidden && consumerGroupsText(hidden, words), 'no known consumer group');
   });
 
   it('as many groups as a line holds', () => {
-    assert.match(readersText(readBy('a', 'b', 'c', 'd'), words), /c: lag 3 · 1 more group$/);
-    assert.match(readersText(readBy('a', 'b', 'c', 'd', 'e'), words), / · 2 more groups$/);
+    assert.match(consumerGroupsText(readBy('a', 'b', 'c', 'd'), words), /c: lag 3 · 1 more group$/);
+    assert.match(consumerGroupsText(readBy('a', 'b', 'c', 'd', 'e'), words), / · 2 more groups$/);
   });
 
   it('how large it is, as far as anybody can say', () => {
-    assert.equal(sizeText(facts(), words), '3 partitions · up to 3,003 messages');
-    assert.equal(sizeText({ ...facts(), partitions: 1, messages: undefined }, words), '1 partition');
+    assert.equal(topicSizeText(facts(), words), '3 partitions · up to 3,003 messages');
+    assert.equal(topicSizeText({ ...facts(), partitions: 1, messages: undefined }, words), '1 partition');
   });
 
   it('nothing of a topic that is not there', () => {
-    assert.equal(factsOf(reading()).get('orders'), undefined);
+    assert.equal(summarizeTopics(reading()).get('orders'), undefined);
   });
 });

@@ -1,7 +1,7 @@
 /** Only what changed is drawn again, and everything that changed is. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { changesBetween, indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
+import { diffTrees, indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 
 function node(id: string, children: readonly TreeNode[] = [], label = id): TreeNode {
   const view = { label, icon: 'x', context: 'x', collapsible: 'none', spoken: label } as const;
@@ -11,30 +11,30 @@ function node(id: string, children: readonly TreeNode[] = [], label = id): TreeN
 describe('tree changes', () => {
   it('finds none between equal trees', () => {
     const draw = (): readonly TreeNode[] => [node('a', [node('b'), node('c')])];
-    assert.deepEqual(changesBetween(draw(), draw()), { root: false, ids: [] });
+    assert.deepEqual(diffTrees(draw(), draw()), { root: false, ids: [] });
   });
 
   it('names the one row that differs, not its parents', () => {
     const before = [node('a', [node('b', [node('c')]), node('d')])];
     const after = [node('a', [node('b', [node('c', [], 'new')]), node('d')])];
-    assert.deepEqual(changesBetween(before, after), { root: false, ids: ['c'] });
+    assert.deepEqual(diffTrees(before, after), { root: false, ids: ['c'] });
   });
 
   it('names the parent whose children came, went or moved', () => {
     const before = [node('a', [node('b'), node('c')])];
     for (const children of [[node('b')], [node('b'), node('c'), node('d')], [node('c'), node('b')]]) {
-      assert.deepEqual(changesBetween(before, [node('a', children)]), { root: false, ids: ['a'] });
+      assert.deepEqual(diffTrees(before, [node('a', children)]), { root: false, ids: ['a'] });
     }
   });
 
   it('names nothing below a node that is drawn again anyway', () => {
     const before = [node('a', [node('b')])];
     const after = [node('a', [node('b', [], 'new')], 'new')];
-    assert.deepEqual(changesBetween(before, after), { root: false, ids: ['a'] });
+    assert.deepEqual(diffTrees(before, after), { root: false, ids: ['a'] });
   });
 
   it('says root when the top level differs', () => {
-    assert.deepEqual(changesBetween([node('a')], [node('b')]), { root: true, ids: [] });
+    assert.deepEqual(diffTrees([node('a')], [node('b')]), { root: true, ids: [] });
   });
 
   it('draws the new tree if the named nodes are drawn again, whatever changed', () => {
@@ -42,7 +42,7 @@ describe('tree changes', () => {
     fc.assert(
       fc.property(tree, tree, (one, two) => {
         const [before, after] = [[build(one, '')], [build(two, '')]];
-        const { root, ids } = changesBetween(before, after);
+        const { root, ids } = diffTrees(before, after);
         const now = indexTree(after);
         const redrawn = root ? after : before.map((item) => redraw(item, ids, now));
         assert.deepEqual(redrawn, after);

@@ -1,10 +1,10 @@
 /** What the view Topics in This Workspace shows of a topic. */
 import assert from 'node:assert/strict';
 import type { TreeNode } from '../../../src/sidebar/tree.ts';
-import { type ShownPlace, workspaceTopicsTree } from '../../../src/sidebar/workspaceTopicsTree.ts';
+import { type TopicReference, workspaceTopicsTree } from '../../../src/sidebar/workspaceTopicsTree.ts';
 import { words } from './support.ts';
 
-function place(act: ShownPlace['act'], service: string, path: string, line = 0): ShownPlace {
+function place(act: TopicReference['act'], service: string, path: string, line = 0): TopicReference {
   const pathInService = path.slice(path.indexOf('/') + 1);
   return {
     name: 'orders',
@@ -49,7 +49,7 @@ describe('Topics in This Workspace', () => {
   it('says in words what an arrow shows', () => {
     const [topic] = workspaceTopicsTree(places.slice(0, 1), () => false, words);
     assert.equal(topic?.view.description, 'shop →');
-    assert.equal(topic?.view.spoken, 'orders · Published by shop');
+    assert.equal(topic?.view.accessibilityLabel, 'orders · Published by shop');
   });
 
   it('shows an unknown direction once, and only for a service without a known direction', () => {

@@ -7,7 +7,7 @@ import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { SeenMessage, TopicShape } from '../../../kafkaFile/service/facts.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import { messagesText } from '../../../sidebar/labels.ts';
-import { messagesByTopic, readerText } from '../../../sidebar/topicItems.ts';
+import { messagesByTopic, topicGroupText } from '../../../sidebar/topicItems.ts';
 
 /** By name, Kafka's own last. */
 export async function topicShapes(service: ClusterService): Promise<readonly TopicShape[]> {
@@ -36,7 +36,7 @@ export async function topicLines(
   const readers = groupsByTopic(groups).get(topic) ?? [];
   return [
     ...(messages === undefined ? [] : [messagesText(messages, l10n)]),
-    ...readers.map((reader) => l10n.t('{0}: {1}', reader.group.groupId, readerText(reader, l10n))),
+    ...readers.map((reader) => l10n.t('{0}: {1}', reader.group.groupId, topicGroupText(reader, l10n))),
   ];
 }
 
