@@ -1,6 +1,6 @@
 /**
- * The composition root: makes everything, hands everybody what they need, and disposes of everything. It
- * holds no behaviour of its own.
+ * The composition root. It creates the parts of the extension, connects them and disposes of them. It has no
+ * logic of its own.
  */
 
 import { join } from 'node:path';
@@ -104,7 +104,8 @@ export function activate(context: vscode.ExtensionContext): void {
   const shared = { clusters, live, practice, activities, shown: dashboardState };
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
   const changed = () => void topicsChanged();
-  // Each feature returns its command handlers. The compiler reports a command of the table that has none.
+  // Each feature returns its command handlers. The compiler reports any command in the table that has no
+  // handler.
   const handlers = {
     ...registerClusterCommands(context, clusters, log),
     ...remoteCommands(clusters, remotes, log),
@@ -171,12 +172,12 @@ function createLocalCluster(context: vscode.ExtensionContext, keys: KeyStore, lo
   });
 }
 
-/** What runs in a thread of its own. */
+/** Returns the path of the bundle that a worker thread runs. */
 function bundlePath({ extensionUri }: vscode.ExtensionContext, name: string): string {
   return vscode.Uri.joinPath(extensionUri, 'dist', `${name}.cjs`).fsPath;
 }
 
-/** The host waits for this: the worker and its ports are free when it resolves. */
+/** VS Code waits for this promise. When it resolves, the worker has exited and its ports are free. */
 export async function deactivate(): Promise<void> {
   running?.remembered.dispose();
   await running?.clusters.close();

@@ -38,12 +38,12 @@ export function toolbarItem(view: string, group: string, when?: string): MenuIte
   return menu('view/title', `view == eddy.${view}${when === undefined ? '' : ` && ${when}`}`, group);
 }
 
-/** An item on the rows of the Kafka view whose context value matches. */
+/** A menu item for the rows of the Kafka view whose context value matches `context`. */
 export function rowItem(context: string | RegExp, ...groups: readonly string[]): MenuItem {
   return menu('view/item/context', `view == eddy.explorer && ${viewItemClause(context)}`, ...groups);
 }
 
-/** Like `rowItem`, but also in the Consumer Groups view. */
+/** Like `rowItem`, but the item also appears in the Consumer Groups view. */
 export function groupRowItem(context: RegExp, ...groups: readonly string[]): MenuItem {
   return menu(
     'view/item/context',

@@ -220,7 +220,8 @@ export const commandTable = {
     menus: [menu('editor/title', kafkaFile, 'navigation@9'),
       toolbarItem('explorer', 'navigation@2', connected)] },
 
-  // The next three check read-only themselves, because a block can name its own cluster.
+  // The next three commands check for a read-only cluster themselves, because a block can name its own
+  // cluster.
   'eddy.kafkaFile.produce': { title: 'Publish Message at Cursor', target: 'block', palette: kafkaEditor },
   'eddy.kafkaFile.produceMany': { title: 'Publish Multiple Messages at Cursor…', target: 'block',
     palette: kafkaEditor },

@@ -1,4 +1,4 @@
-/** Rows of access rights, resource by resource: who may do what, and who may not. Pure. */
+/** Builds the ACL rows: one for each resource, with the allowed and denied principals below it. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
@@ -8,10 +8,7 @@ import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
 import type { TreeNode } from './tree.ts';
 
-/**
- * What is known of a cluster's rights: those it has, or why they could not be read; undefined where nobody
- * looks at rights.
- */
+/** The ACLs of a cluster, or the error from reading them. Undefined if the cluster has no authorizer. */
 export type AclsState = readonly AclResource[] | KafkaError | undefined;
 
 export function aclsNodes(acls: AclsState, l10n: FormattingLocalizer): readonly TreeNode[] {
@@ -46,7 +43,7 @@ function resourceNode(resource: AclResource, l10n: FormattingLocalizer): TreeNod
   const id = `acl ${resource.type} ${isPrefix} ${name}`;
   const label = isPrefix ? `${name}*` : name;
   const { typeLabel, icon } = describeResourceType(resource, l10n);
-  // A user with five operations is one row.
+  // Rules that differ only in their operation share one row.
   const rulesByPrincipal = new Map<string, AclRule[]>();
   for (const rule of rules) {
     const key = `${rule.principal} ${rule.host} ${rule.isDenied}`;
@@ -109,7 +106,7 @@ function describeResourceType(
     case 'cluster':
       return { typeLabel: l10n.t('cluster'), icon: 'server-environment' };
     default:
-      // Kafka's own words, which whoever uses them knows.
+      // The other resource types keep Kafka's names, untranslated.
       return { typeLabel: type, icon: 'key' };
   }
 }

@@ -1,4 +1,4 @@
-/** The rows of the tree that say what goes on. Pure. */
+/** Builds the tree rows that list the running activities. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
@@ -6,7 +6,7 @@ import { activityIcon, activityLabels } from './activityWords.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
-/** Nothing while nothing goes on. */
+/** Returns no rows if nothing is running. */
 export function activityRows(
   running: readonly RunningActivity[],
   l10n: FormattingLocalizer,

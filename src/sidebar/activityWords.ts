@@ -1,8 +1,8 @@
-/** What goes on, in words. Pure. */
+/** The labels and icons of running activities. */
 import type { Localizer } from '../base/localizer.ts';
 import type { Activity } from '../clusters/live/activities.ts';
 
-/** The description says where, and is empty when the label says all. */
+/** The description is the topic or group of the activity. It is empty if there is none. */
 export interface ActivityLabels {
   readonly label: string;
   readonly description: string;
@@ -30,12 +30,12 @@ export function activityLabels(activity: Activity, l10n: Localizer): ActivityLab
   }
 }
 
-/** A codicon's name. */
+/** Returns the name of a codicon. */
 export function activityIcon({ kind }: Activity): string {
   return kind === 'practice' || kind === 'consumer' ? 'person' : 'send';
 }
 
-/** In the largest unit that it fills: `500 ms`, `90 s`, `5 min`. */
+/** Uses the largest unit that gives a whole number: `500 ms`, `90 s`, `5 min`. */
 function formatInterval(intervalMs: number): string {
   const [unit, unitMs] = units.find(([, size]) => intervalMs % size === 0) ?? ['ms', 1];
   return `${intervalMs / unitMs} ${unit}`;

@@ -1,13 +1,13 @@
-/** Which topics the tree shows, and in which order: a filter, pins, a sort, and so many at once. Pure. */
+/** Filters, sorts and limits the topics that the tree shows. */
 import type { TopicInfo } from '../client/model.ts';
 
 export interface TreeViewOptions {
-  /** Words that names must contain, in any order; empty = everything. */
+  /** Words that a name must contain, in any order. An empty filter matches every name. */
   readonly filter: string;
   readonly sort: 'name' | 'records';
-  /** These come first. */
+  /** Pinned topics are listed first. */
   readonly pinned: ReadonlySet<string>;
-  /** No more rows than these at once: VS Code draws them all when a folder opens. */
+  /** The row limit. It is needed because VS Code renders all children when a row is expanded. */
   readonly maxRows: number;
 }
 
@@ -22,13 +22,13 @@ export const defaultViewOptions: TreeViewOptions = {
 
 export interface ArrangedTopics {
   readonly shown: readonly TopicInfo[];
-  /** Those that match and are not shown, since there are too many. */
+  /** The number of topics that match the filter but exceed the row limit. */
   readonly omittedCount: number;
-  /** Before the filter. */
+  /** The number of topics before filtering. */
   readonly totalCount: number;
 }
 
-/** @param getMessageCount of a topic, for sorting by them; undefined = not known */
+/** @param getMessageCount Returns the message count of a topic for sorting, or undefined if it is unknown. */
 export function arrangeTopics(
   topics: readonly TopicInfo[],
   options: TreeViewOptions,
@@ -52,7 +52,7 @@ export function arrangeTopics(
   };
 }
 
-/** Whether a name contains every word of the filter. */
+/** Returns a predicate that tests whether a name contains every word of the filter, ignoring case. */
 export function createNameFilter(filter: string): (name: string) => boolean {
   const words = filter
     .toLowerCase()

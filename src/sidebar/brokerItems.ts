@@ -1,4 +1,4 @@
-/** Rows of brokers: who runs, who is the controller, what each leads. Pure: data in, nodes out. */
+/** Builds the broker rows, which show each broker's state, role, leader count and faults. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ClusterInfo } from '../client/model.ts';
@@ -11,8 +11,8 @@ import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /**
- * @param nodes those of the embedded cluster, dead ones too; empty for a cluster of somebody else
- * @param configs of brokers whose configs were looked at
+ * @param nodes The embedded cluster's nodes, including those that are down. Empty for any other cluster.
+ * @param configs Returns a broker's configs if they have been loaded.
  */
 export function brokersNode(
   cluster: ClusterInfo,
@@ -24,7 +24,7 @@ export function brokersNode(
   const children = ids.map((id) => {
     const node = brokerNode(id, cluster, nodes, l10n);
     const owner = brokerConfigOwner(id);
-    // Only a broker that runs can say what it goes by.
+    // Only a running broker can return its configs.
     return node.view.collapsible === 'none'
       ? node
       : { ...node, children: [configsNode(owner, configs(owner), l10n)] };
@@ -64,7 +64,7 @@ function brokerNode(
   const state = embeddedNode?.state ?? (isReachable ? 'running' : 'unreachable');
   const networkFault = embeddedNode?.drill;
   const faults = embeddedNode?.faults ?? [];
-  // Cut off from the others, a broker only believes to be the controller.
+  // An isolated broker may still report itself as the controller, although it no longer is.
   const isController = cluster.controllerId === id && networkFault?.kind !== 'isolated';
   const row = {
     id,
@@ -95,9 +95,9 @@ interface BrokerRow {
   readonly id: number;
   readonly address: string;
   readonly isController: boolean;
-  /** What is done to it, by the network or by faults. */
+  /** The network fault and the request faults of the broker, if it has any. */
   readonly faultView: FaultView | undefined;
-  /** Whether the network is part of that: then the others may have given it up. */
+  /** Whether the broker is isolated or delayed, in which case the controller may have fenced it. */
   readonly hasNetworkFault: boolean;
 }
 
@@ -200,7 +200,7 @@ interface FaultView {
   readonly explanation: readonly string[];
 }
 
-/** undefined when nothing is done to the broker. */
+/** Returns undefined if the broker has no faults. */
 function combinedFaultView(
   networkFault: NodeStatus['drill'],
   faults: NonNullable<NodeStatus['faults']>,

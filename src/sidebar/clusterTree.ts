@@ -1,7 +1,7 @@
 /**
- * Clusters, brokers and topics from what is known at one moment: `tree = f(state)`. Pure. A row for each
- * cluster; the one that is worked with is open. Without a cluster it is empty, so that the welcome view
- * shows.
+ * Builds the Kafka view's tree as a pure function of the current state. Each cluster has a row, and the
+ * selected cluster is expanded. If there is no cluster, the tree is empty so that VS Code shows the welcome
+ * view.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -31,25 +31,25 @@ import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
 
 export interface ExplorerState {
-  /** Of the embedded cluster, whether it is worked with or not. */
+  /** The status of the embedded cluster, even if another cluster is selected. */
   readonly status: ClusterStatus;
   /** The clusters that the user has added. */
   readonly remotes: readonly SavedCluster[];
-  /** The place that this window works in, as `placeOf` names it. */
+  /** Where this window runs: on the local machine or on a remote host. */
   readonly currentLocation: string;
-  /** The one of them that is worked with; undefined while it is the embedded one. */
+  /** The selected saved cluster. Undefined if the embedded cluster is selected. */
   readonly remote: SavedCluster | undefined;
-  /** The last that was read; stays while the cluster does not answer. */
+  /** The last data that was read. It is retained while the cluster does not respond. */
   readonly reading: ClusterReading | undefined;
-  /** Why the last attempt to read failed; undefined when it did not. */
+  /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
   readonly showInternal: boolean;
   readonly viewOptions: TreeViewOptions;
   readonly activities: readonly RunningActivity[];
   readonly acls: AclsState;
-  /** Of a cluster that has a schema registry. */
+  /** Undefined if the cluster has no schema registry. */
   readonly registry?: KnownRegistry | undefined;
-  /** Of the embedded cluster. */
+  /** The security settings of the embedded cluster. */
   readonly security: SecuritySettings;
   configs(owner: ConfigOwner): ConfigsResult | undefined;
   mark(topic: string, all: readonly string[]): NamingWarning | undefined;
@@ -58,7 +58,8 @@ export interface ExplorerState {
 export function clusterTree(state: ExplorerState, l10n: FormattingLocalizer): readonly TreeNode[] {
   const { remotes, remote, currentLocation } = state;
   const embeddedRows = remote === undefined ? embeddedTree(state, l10n) : [embeddedRow(state.status, l10n)];
-  // Between others the embedded cluster has its row also when it does not run: Start is there.
+  // If other clusters are listed, the stopped embedded cluster needs a row too, so that the user can start
+  // it.
   const visibleRows =
     embeddedRows.length === 0 && remotes.length > 0 ? [embeddedRow(state.status, l10n)] : embeddedRows;
   return [
@@ -95,13 +96,13 @@ function connectedTree(
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
   const rows = snapshotTree(state, status.kind, l10n, (reading) => clusterNode(state, status, reading, l10n));
-  // After a failed read, the last reading is outdated, but the status of the brokers is not.
+  // After a failed read, the cluster data is outdated, but the status of the brokers is still current.
   const hasLostMajority =
     state.failure !== undefined && status.kind === 'running' && !areMajority(status.nodes);
   return hasLostMajority ? [noMajorityRow(l10n), ...rows] : rows;
 }
 
-/** What was read, and above it what has failed since. */
+/** Returns the rows for the last data that was read, preceded by an error row if a later read failed. */
 function snapshotTree(
   { failure, reading, remote }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
@@ -118,7 +119,7 @@ function snapshotTree(
   return failure === undefined ? [loadingRow] : rows;
 }
 
-/** The embedded cluster while another one is worked with, or while it does not run. */
+/** The row of the embedded cluster while it is stopped or another cluster is selected. */
 function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode {
   const isRunning = status.kind === 'running' || status.kind === 'attached';
   const label = l10n.t('Embedded cluster');
@@ -140,7 +141,7 @@ function embeddedRow(status: ClusterStatus, l10n: FormattingLocalizer): TreeNode
   };
 }
 
-/** An added cluster that is not worked with. */
+/** The row of a saved cluster that is not selected. */
 function remoteRow(saved: SavedCluster, currentLocation: string, l10n: FormattingLocalizer): TreeNode {
   const description = saved.readOnly ? l10n.t('read-only') : '';
   return {
@@ -196,7 +197,7 @@ function remoteTree(
       children: clusterChildren(state, reading, [], l10n),
     };
   });
-  // Without anything read there is no row to edit or leave it from.
+  // Until the first read succeeds, add a plain row so that the user can still edit or remove the cluster.
   return state.reading === undefined ? [...rows, remoteRow(saved, state.currentLocation, l10n)] : rows;
 }
 
@@ -326,7 +327,8 @@ function unreachableRow(
   return noticeNode('unreachable', {
     label: l10n.t('The cluster is not responding'),
     description: failure.name,
-    // It is tried again and again: for a cluster that was added, the question is why.
+    // Reads are retried automatically. For a saved cluster, a connection test that finds the cause is more
+    // useful.
     tooltip:
       remote === undefined
         ? l10n.t('{0}\nThe view shows the last known state. Select to try again.', errorText)

@@ -1,6 +1,5 @@
 /**
- * The configs of a topic or a broker as rows: those that were changed first, each with what holds and what
- * the default is. Pure.
+ * Builds the config rows of a topic or broker. Changed configs come first and also show their default value.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -10,15 +9,15 @@ import type { ConfigOwner } from './configOwner.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
-/** What is known of somebody's configs: those they have, or why they could not be read. */
+/** The configs of a topic or broker, or the error from reading them. */
 export type ConfigsResult = readonly ConfigEntry[] | KafkaError;
 
-/** The row that the configs are below: they are read when it is opened. */
+/** Returns the ID of the Configs row. The configs are loaded when that row is expanded. */
 export function configsNodeId({ id }: ConfigOwner): string {
   return `configs ${id}`;
 }
 
-/** undefined = not read yet. */
+/** @param result Undefined if the configs have not been loaded yet. */
 export function configsNode(
   owner: ConfigOwner,
   result: ConfigsResult | undefined,
@@ -55,7 +54,7 @@ export function configsNode(
   };
 }
 
-/** What menus look at. */
+/** Returns the context value that the `when` clauses of menus test. */
 function contextValue({ target }: ConfigOwner): string {
   return target.topic === undefined ? 'brokerConfig' : 'config';
 }

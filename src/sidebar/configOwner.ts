@@ -1,7 +1,4 @@
-/**
- * Whose configs there are to show and to edit: a topic's, a broker's, and those of all brokers. It knows no
- * VS Code.
- */
+/** Reads and alters the configs of a topic, of one broker or of all brokers through one interface. */
 import type {
   AdminService,
   ConfigChange,
@@ -15,12 +12,18 @@ import { localError } from '../client/errors.ts';
 import type { Target } from './tree.ts';
 
 export interface ConfigOwner {
-  /** Unique among the owners of a cluster: a topic's name has no space. */
+  /**
+   * Unique within a cluster. Topic names cannot contain spaces, so they never collide with the IDs for
+   * brokers.
+   */
   readonly id: string;
   readonly target: Target;
-  /** Where a value comes from that was changed for this owner; any other is a default here. */
+  /**
+   * The config sources that count as an override for this owner. Values from other sources are shown as
+   * defaults.
+   */
   readonly overrideSources: readonly ConfigSource[];
-  /** What `alter` sets, and can take back. */
+  /** The config source whose values `alter` sets and deletes. */
   readonly writableSource: ConfigSource;
   /** @throws {KafkaError} */
   read(admin: AdminService, options?: DescribeConfigsOptions): Promise<readonly ConfigEntry[]>;
@@ -50,7 +53,10 @@ export function brokerConfigOwner(broker: number): ConfigOwner {
   };
 }
 
-/** @param broker of them, which says what holds */
+/**
+ * The cluster-wide defaults for all brokers.
+ * @param broker Any running broker. The current values are read from it.
+ */
 export function clusterConfigOwner(broker: number): ConfigOwner {
   const { read } = brokerConfigOwner(broker);
   return {
@@ -63,7 +69,7 @@ export function clusterConfigOwner(broker: number): ConfigOwner {
   };
 }
 
-/** What would hold if the broker had nothing of its own. */
+/** Returns the entry as it would be without a dynamic override for this one broker. */
 function withoutBrokerOverride(entry: ConfigEntry): ConfigEntry {
   const synonyms = entry.synonyms.filter(({ source }) => source !== 'dynamic-broker');
   if (entry.source !== 'dynamic-broker') return { ...entry, synonyms };

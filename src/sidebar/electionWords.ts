@@ -1,11 +1,11 @@
-/** What an election of preferred leaders came to, in words. Pure. */
+/** Summarizes the result of a preferred leader election for a notification. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
 import { commaList } from './labels.ts';
 
-/** So many partitions are named; the others are counted. */
+/** Partitions beyond this limit are only counted. */
 const maxListedPartitions = 3;
 
 export interface ElectionSummary {

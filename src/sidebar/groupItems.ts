@@ -1,4 +1,4 @@
-/** Rows of consumer groups: their members, who owns what, and how far behind. Pure. */
+/** Builds the consumer group rows, with their members, assigned partitions and lag. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { totalLag } from '../client/groups/lag.ts';
@@ -20,7 +20,7 @@ import { knownLagText, lagText, lagTooltipLines } from './lagWords.ts';
 import type { TreeNode } from './tree.ts';
 import { appendWaitText, transactionWaitText } from './waitWords.ts';
 
-/** @param blockedPartitions partitions whose readers wait for a transaction */
+/** @param blockedPartitions Partitions in which an open transaction blocks `read_committed` consumers. */
 export function groupNode(
   group: KnownGroup,
   blockedPartitions: readonly HeldPartition[],
@@ -69,8 +69,8 @@ function stateText({ state, lastKnown }: KnownGroup, l10n: FormattingLocalizer):
 }
 
 /**
- * Of most groups the number of members says the same; of one that cannot be asked it matters more how old it
- * is.
+ * Omits Stable and Empty, which the member count already implies. If the coordinator is not responding,
+ * returns the age of the data instead.
  */
 export function notableStateText(group: KnownGroup, l10n: FormattingLocalizer): string | undefined {
   const { state, lastKnown, at } = group;
@@ -87,7 +87,7 @@ function unknownMembersText(
     : l10n.t('members not known');
 }
 
-/** Nothing for groups of consumers, which most are. */
+/** Returns undefined for ordinary consumer groups. */
 function groupTypeText({ type }: KnownGroup, l10n: FormattingLocalizer): string | undefined {
   if (type === 'share') return l10n.t('share group');
   return type === 'streams' ? l10n.t('Kafka Streams') : undefined;
@@ -115,14 +115,14 @@ function stateIcon(state: string): string {
     case 'Empty':
     case 'Dead':
       return 'circle-slash';
-    case '': // Kafka lists states from 2.6 on.
+    case '': // ListGroups returns the state only in Kafka 2.6 and later.
       return 'question';
     default:
       return 'sync';
   }
 }
 
-/** While a group rebalances nobody owns anything: only a stable group shows who is left over. */
+/** Members have no assignment during a rebalance, so a member counts as idle only if the group is stable. */
 function isIdle(group: GroupDetail, member: GroupMember): boolean {
   const { standby = [], warmup = [] } = member.tasks ?? {};
   return group.state === 'Stable' && member.assignment.length + standby.length + warmup.length === 0;
@@ -201,7 +201,7 @@ function lagNode(group: GroupDetail, partition: GroupPartition, l10n: Formatting
       description: joinLabels([...descriptionParts, hasOtherTopics ? topic : undefined]),
       tooltip: [
         `${topic}, ${label}`,
-        // What the row says in short, the notes say in sentences.
+        // The notes below explain removed messages and offsets beyond the end, so this line omits them.
         lagText({ ...total, removed: 0, beyondEnd: 0 }, l10n),
         ...offsets.filter((text) => text !== undefined),
         ...lagTooltipLines([partition], l10n),

@@ -1,6 +1,6 @@
 /**
- * The view of consumer groups, which stands below the topics, however many there are: its rows, and what its
- * title says. Pure.
+ * Builds the rows and the title description of the Consumer Groups view. Groups have their own view, so a
+ * long topic list cannot push them out of sight.
  */
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { createNameFilter } from './arrangement.ts';
@@ -12,11 +12,11 @@ import type { TreeNode } from './tree.ts';
 
 export interface GroupsTree {
   readonly rows: readonly TreeNode[];
-  /** Beside the title: how many there are, and how old that is. */
+  /** Shown next to the view's title: the group count, and the age of the data if it is outdated. */
   readonly description: string;
 }
 
-/** Without a group it is empty, so that the view says what one is. */
+/** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
 export function groupsTree(
   { reading, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'arrangement'>,
   l10n: FormattingLocalizer,

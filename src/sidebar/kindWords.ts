@@ -1,6 +1,6 @@
 /**
- * What only some kinds of groups have, in Kafka's words, for rows of the tree and what one sees on hovering
- * over them. Pure.
+ * Row texts, tooltip lines and context values that depend on the group type: classic, consumer, share or
+ * streams.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -9,7 +9,6 @@ import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
 import { commaList, joinLabels } from './labels.ts';
 
-/** Of a group's tooltip. */
 export function groupTooltipLines(group: GroupDetail, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, topology = [], members } = group;
   const revoking = members.filter((member) => (member.revoking?.length ?? 0) > 0).length;
@@ -22,7 +21,6 @@ export function groupTooltipLines(group: GroupDetail, l10n: FormattingLocalizer)
   ];
 }
 
-/** Of a member's tooltip. */
 export function memberTooltipLines(member: GroupMember, l10n: FormattingLocalizer): readonly string[] {
   const { epoch, revoking = [], subscribedPattern, isClassic, endpoint } = member;
   return [
@@ -36,7 +34,7 @@ export function memberTooltipLines(member: GroupMember, l10n: FormattingLocalize
   ];
 }
 
-/** Of a member's row, for an application of Kafka Streams. */
+/** Describes the tasks of a Kafka Streams member. */
 export function streamsTaskTexts(
   { active, standby, warmup }: StreamsTasks,
   l10n: FormattingLocalizer,
@@ -49,7 +47,10 @@ export function streamsTaskTexts(
   return parts.length === 0 ? [l10n.t('no task')] : [joinLabels(parts)];
 }
 
-/** How far a group is in a partition. A share group commits nothing. */
+/**
+ * Describes the group's position in a partition. A share group has a start offset instead of a committed
+ * offset.
+ */
 export function positionText(
   group: GroupDetail,
   { committed, startOffset }: GroupPartition,
@@ -63,12 +64,12 @@ export function positionText(
   return committed === undefined ? l10n.t('no committed offset') : l10n.t('committed {0}', String(committed));
 }
 
-/** Several consumers of a share group read one partition. */
+/** In a share group, one partition can be assigned to several members. */
 export function isAssignedTo({ assignment }: GroupMember, { topic, partition }: GroupPartition): boolean {
   return assignment.some((assigned) => assigned.topic === topic && assigned.partitions.includes(partition));
 }
 
-/** Menus offer what Kafka does: not every member can be removed. */
+/** Adds `.fixed` if Kafka cannot remove the member, which hides Remove Member from its menu. */
 export function memberContext(group: GroupDetail, member: GroupMember): string {
   const kind = isPracticeName(member.clientId) ? 'practiceMember' : 'member';
   return isRemovable(group, member) ? kind : `${kind}.fixed`;

@@ -1,12 +1,13 @@
-/**
- * A group's lag in words: short for rows and links, in sentences for tooltips. Pure: the language comes in.
- */
+/** Formats a group's lag: short texts for rows and links, and sentences for tooltips. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { isBeyondEnd, type TotalLag, totalLag } from '../client/groups/lag.ts';
 import type { GroupPartition } from '../client/model.ts';
 
-/** `lag 50, 50 removed unread`; while a partition has no leader, `lag 50 in 2 of 3 partitions`. */
+/**
+ * Returns, for example, `lag 50, 50 removed unread`, or `lag 50 in 2 of 3 partitions` while a partition has
+ * no leader.
+ */
 export function lagText(
   { lag, counted, withoutEnd, removed, beyondEnd }: TotalLag,
   l10n: FormattingLocalizer,
@@ -24,12 +25,14 @@ export function lagText(
   return parts.filter((part) => part !== undefined).join(', ');
 }
 
-/** For rows that say more than lag: nothing where nobody can say what it is. */
+/** Like `lagText`, but returns undefined if the lag is unknown. For rows that also show other details. */
 export function knownLagText(total: TotalLag, l10n: FormattingLocalizer): string | undefined {
   return total.lag === undefined && total.beyondEnd === 0 ? undefined : lagText(total, l10n);
 }
 
-/** What lag alone does not say; nothing for most groups. */
+/**
+ * Explains messages that were removed unread and offsets beyond the end. Returns no lines for most groups.
+ */
 export function lagTooltipLines(
   partitions: readonly GroupPartition[],
   l10n: FormattingLocalizer,
@@ -53,5 +56,5 @@ export function lagTooltipLines(
   ];
 }
 
-/** The others say it in their own rows. */
+/** Partitions beyond this limit show the problem only in their own rows. */
 const maxListedPartitions = 3;

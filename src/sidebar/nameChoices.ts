@@ -1,6 +1,7 @@
 /**
- * What Create Topic offers for the name typed so far: the name itself, with what speaks against it, and the
- * better one. Pure. It blocks only what Kafka would refuse, and the convention when that is enforced.
+ * Builds the choices that Create Topic shows while the user types: the typed name with any problem, and
+ * suggested corrections. A name is blocked only if Kafka would reject it, or if it violates an enforced
+ * naming convention.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -9,19 +10,19 @@ import { gapIn } from '../naming/legality.ts';
 import { isDeparture } from '../naming/policy.ts';
 
 export interface NameChoice {
-  /** `take` goes on with the name, `edit` has the person complete it first, `refuse` does neither. */
+  /** `take` accepts the name, `edit` lets the user complete it first, and `refuse` blocks it. */
   readonly action: 'take' | 'edit' | 'refuse';
   readonly name: string;
-  /** A codicon's name. */
+  /** The name of a codicon. */
   readonly icon: string;
   readonly description: string;
   readonly detail: string | undefined;
 }
 
 export interface NameRules {
-  /** Names that exist already. */
+  /** The names of the existing topics. */
   readonly existing: readonly string[];
-  /** A name that departs from the convention is refused, not only warned about. */
+  /** If true, a name that violates the convention is rejected. Otherwise it only gets a warning. */
   readonly enforce: boolean;
   check(name: string, existing: readonly string[]): readonly Finding[];
 }
@@ -66,7 +67,7 @@ export function nameChoices(
   ];
 }
 
-/** A finding in the user's language. */
+/** Returns the localized message of a finding. */
 export function findingMessage(finding: Finding, l10n: FormattingLocalizer): string {
   return l10n.t(finding.sentence.template, ...finding.sentence.values);
 }

@@ -1,6 +1,6 @@
 /**
- * The mark on a topic whose name departs from the convention. Pure, and remembered until the names on the
- * cluster or the convention change, since the tree asks for every topic at every reading.
+ * Caches the naming convention warning of each topic, because the tree needs one for every topic on every
+ * refresh. The cache is valid until the cluster's topic names or the convention change.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -24,7 +24,10 @@ export class NamingWarningCache {
     this.#l10n = l10n;
   }
 
-  /** `all` are the names on the cluster, `topic` among them; the same array at one reading. */
+  /**
+   * @param allTopics All topic names on the cluster, including `topic`. Pass the same array throughout a
+   * refresh.
+   */
   get(topic: string, allTopics: readonly string[]): NamingWarning | undefined {
     if (allTopics !== this.#names) {
       this.#names = allTopics;
@@ -40,7 +43,7 @@ export class NamingWarningCache {
     return this.#cache.get(topic);
   }
 
-  /** The convention changed. */
+  /** Call this when the convention changes. */
   clear(): void {
     this.#cache.clear();
   }

@@ -1,4 +1,4 @@
-/** What to do with an empty cluster, as rows above its brokers. Pure. */
+/** Builds the getting-started rows that appear above the brokers of an empty cluster. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';
@@ -6,7 +6,7 @@ import { schemasTopic } from '../clusters/live/registryWatch.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
-/** None as soon as there is a topic. */
+/** Returns no rows once the cluster has a user topic. */
 export function nextStepNodes(
   topics: readonly TopicInfo[],
   bootstrapServers: readonly string[],
@@ -23,7 +23,7 @@ export function nextStepNodes(
     }),
     stepNode('connect', {
       label: l10n.t('Connect your application'),
-      // The servers alone are not enough where clients have to log in.
+      // Clients of a secured cluster need more settings than the bootstrap servers.
       ...(isSecured
         ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
         : {

@@ -1,4 +1,4 @@
-/** Rows that say something about the rows around them, and rows that are old. Pure. */
+/** Helpers for status rows, such as loading and error messages, and for rows with outdated data. */
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
@@ -12,7 +12,7 @@ export function noticeNode(id: string, view: Pick<ItemView, 'label' | 'icon'> & 
   };
 }
 
-/** What is old says so, and is grey all through. */
+/** Greys out a node and its descendants. If `age` is given, the node's description starts with it. */
 export function dimNode(node: TreeNode, age?: string): TreeNode {
   const { view } = node;
   const ageLabels =

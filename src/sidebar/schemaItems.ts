@@ -1,4 +1,4 @@
-/** Rows of a schema registry: subjects, their versions, and what those refer to. Pure. */
+/** Builds the schema registry rows: subjects, their versions, and the references of each version. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
@@ -78,7 +78,7 @@ export function portInUseNode(port: number, l10n: FormattingLocalizer): TreeNode
   });
 }
 
-/** The rows below a topic: the subjects that its name leads to. */
+/** Returns a function that builds the rows for a topic's subjects. Subjects are matched to topics by name. */
 export function topicSubjectNodes(
   registry: KnownRegistry | undefined,
   l10n: FormattingLocalizer,

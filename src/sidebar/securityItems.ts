@@ -1,11 +1,11 @@
-/** Rows of a secured embedded cluster: how clients connect, and who they may be. Pure. */
+/** Builds the Security rows of the embedded cluster: its protocol, users and CA certificate. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 
-/** None while everybody on this machine is served. */
+/** Returns no rows for PLAINTEXT. */
 export function securityNodes(settings: SecuritySettings, l10n: FormattingLocalizer): readonly TreeNode[] {
   if (settings.protocol === 'PLAINTEXT') return [];
   const label = l10n.t('Security');

@@ -1,4 +1,4 @@
-/** What the cluster knows of a topic that a source file names, and how it is said in one line. Pure. */
+/** Summarizes a topic's size and consumer groups in one line, for topics that appear in source files. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
@@ -9,18 +9,18 @@ import { messagesByTopic } from './topicItems.ts';
 
 export interface TopicSummary {
   readonly partitions: number;
-  /** The most there can be; undefined while no partition can say. */
+  /** An upper bound. Undefined if no partition's offsets are known. */
   readonly messages: number | undefined;
-  /** The groups that read it, in the order of their ids. */
+  /** The groups that consume the topic, sorted by ID. */
   readonly groups: readonly GroupOfTopic[];
-  /** There are groups that may not be described, which may read it, too. */
+  /** True if some groups could not be described. They may consume the topic too. */
   readonly mayHaveMoreGroups: boolean;
 }
 
-/** A line has room for so many groups. */
+/** The number of groups that fit on one line. */
 const maxListedGroups = 3;
 
-/** By name, every topic of the cluster; messages of those whose offsets were read. */
+/** Returns a summary of every topic, by name. Only topics whose offsets were read have a message count. */
 export function summarizeTopics({
   cluster,
   offsets,
@@ -42,7 +42,7 @@ export function summarizeTopics({
   );
 }
 
-/** `billing: lag 12 · shipping: lag 0`. */
+/** Returns, for example, `billing: lag 12 · shipping: lag 0`. */
 export function consumerGroupsText(
   { groups, mayHaveMoreGroups }: TopicSummary,
   l10n: FormattingLocalizer,
@@ -63,7 +63,7 @@ export function consumerGroupsText(
   ]);
 }
 
-/** `3 partitions · up to 120 messages`. */
+/** Returns, for example, `3 partitions · up to 120 messages`. */
 export function topicSizeText({ partitions, messages }: TopicSummary, l10n: FormattingLocalizer): string {
   return joinLabels([
     partitionsText(partitions, l10n),

@@ -1,6 +1,6 @@
 /**
- * Rows of topics and partitions: leaders, replicas in sync, offsets, the groups that read them, and the
- * name's mark. Pure.
+ * Builds the topic and partition rows, with their leaders, in-sync replicas, offsets, consumer groups and
+ * naming warnings.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -25,9 +25,9 @@ import { knownLagText, lagTooltipLines } from './lagWords.ts';
 import type { TreeNode } from './tree.ts';
 import { appendWaitText, transactionWaitText } from './waitWords.ts';
 
-/** What the linter has to say about a name, in the user's language. */
+/** A localized warning about a topic name that violates the naming convention. */
 export interface NamingWarning {
-  /** One or two words for the row, e.g. `naming`. */
+  /** One or two words, such as `naming issue`. */
   readonly label: string;
   readonly explanation: string;
   readonly suggestion?: string;
@@ -38,17 +38,17 @@ export interface TopicsInput {
   readonly offsets: readonly PartitionOffsets[];
   readonly groups: readonly GroupDetail[];
   readonly moves: readonly PartitionMove[];
-  /** Partitions whose readers wait for a transaction. */
+  /** Partitions in which an open transaction blocks `read_committed` consumers. */
   readonly blockedPartitions: readonly HeldPartition[];
-  /** Brokers that cannot be reached, and may lead all the same. */
+  /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
   readonly unreachable: ReadonlySet<number>;
   readonly showInternal: boolean;
   readonly viewOptions: TreeViewOptions;
-  /** Of those whose configs were looked at. */
+  /** Returns undefined if the configs have not been loaded. */
   configs(owner: ConfigOwner): ConfigsResult | undefined;
-  /** The rows of a topic's subjects. */
+  /** Returns the rows for a topic's subjects. */
   schemas(topic: string): readonly TreeNode[];
-  /** undefined = nothing to say about this name. */
+  /** Returns undefined if the name has no problem. */
   namingWarning(topic: string): NamingWarning | undefined;
 }
 
@@ -90,19 +90,21 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
   };
 }
 
-/** One number for all of them: a mark on each says nothing more, and drowns what has failed. */
+/** Naming issues are shown as one total. A warning on each topic would distract from real failures. */
 function namingIssuesText(count: number, l10n: FormattingLocalizer): string {
   return count === 1 ? l10n.t('1 naming issue') : l10n.t('{0} naming issues', l10n.count(count));
 }
 
-/** How many messages each topic can have (`messagesText`), as far as its offsets were read. */
+/**
+ * Returns an upper bound (see `messagesText`) for the message count of each topic whose offsets were read.
+ */
 export function messagesByTopic(offsets: readonly PartitionOffsets[]): ReadonlyMap<string, number> {
   const messages = new Map<string, number>();
   for (const { topic, low, high } of offsets) messages.set(topic, (messages.get(topic) ?? 0) + high - low);
   return messages;
 }
 
-/** VS Code draws every row of a folder that opens: the rest comes when it is asked for. */
+/** VS Code renders all children of an expanded row, so further topics are added only on request. */
 function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
   const label = l10n.t('{0} more topics', l10n.count(omittedCount));
   const description = l10n.t('select to show more, or use the filter');
@@ -181,7 +183,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   };
 }
 
-/** While a broker is gone, its partitions do not say how many they have. */
+/** The message count covers only some partitions while a broker is down. */
 function sizeText(
   messages: string,
   knownCount: number,
@@ -195,7 +197,7 @@ function sizeText(
     : l10n.t('{0} in {1} of {2} partitions', messages, knownCount, totalCount);
 }
 
-/** A group beside the topic that it reads. */
+/** The row of a consumer group under a topic that it consumes. */
 function topicGroupNode(topic: string, usage: GroupOfTopic, l10n: FormattingLocalizer): TreeNode {
   const { group } = usage;
   const description = topicGroupText(usage, l10n);
@@ -215,7 +217,7 @@ function topicGroupNode(topic: string, usage: GroupOfTopic, l10n: FormattingLoca
   };
 }
 
-/** `lag 12 · 2 members`. */
+/** Returns, for example, `lag 12 · 2 members`. */
 export function topicGroupText(usage: GroupOfTopic, l10n: FormattingLocalizer): string {
   return joinLabels([
     knownLagText(usage, l10n),
@@ -251,7 +253,7 @@ function topicIcon(
   if (health !== undefined) {
     return { icon: health.icon, color: health.color };
   }
-  // Behind a long name the row has no room for more.
+  // A long topic name can hide the description, so the icon shows the blocked state too.
   if (isBlocked) return { icon: 'watch', color: 'list.warningForeground' };
   return { icon: topic.internal ? 'gear' : isPinned ? 'pinned' : 'layers' };
 }
@@ -279,8 +281,8 @@ function partitionNode(
     id: `partition ${topic}/${partition.partition}`,
     target: { topic, partition: partition.partition },
     view: {
-      // The whole word would leave no room for the numbers in a narrow side bar. While something is wrong,
-      // the leader comes first.
+      // The full word "Partition" would leave no room for the numbers in a narrow side bar. If the partition
+      // has a problem, its leader is shown first.
       label: `P${partition.partition}`,
       description: joinLabels(health === undefined ? [short, leader] : [leader, healthLabel, short]),
       tooltip: [
@@ -309,8 +311,8 @@ interface HealthProblem {
 }
 
 /**
- * undefined = every partition has a leader and all its replicas in sync.
- * @param moveTargets brokers that each partition is being moved to
+ * Returns undefined if every partition has a reachable leader and all replicas are in sync.
+ * @param moveTargets For each partition, the brokers that it is being reassigned to.
  */
 function findHealthProblem(
   partitions: readonly PartitionInfo[],

@@ -1,6 +1,6 @@
 /**
- * The tree as plain data, and what differs between two of them. Pure: it draws nothing, and the order of
- * children is the caller's.
+ * The plain data model of the tree views, and a diff between two trees. This file does not render or sort
+ * rows.
  */
 
 import type { AclHolding } from '../client/adminService.ts';
@@ -8,64 +8,67 @@ import type { CommandId } from '../commands/table.ts';
 
 export type Collapsible = 'none' | 'collapsed' | 'expanded';
 
-/** What a row stands for. Commands get it as their argument. */
+/** The object that a row represents. Commands receive it as their argument. */
 export interface Target {
-  /** `embedded`, or the id of an added cluster; of rows that stand for a cluster as a whole. */
+  /** `embedded`, or the ID of a saved cluster. Set only on rows that represent a whole cluster. */
   readonly cluster?: string;
   readonly broker?: number;
   readonly topic?: string;
   readonly partition?: number;
   readonly group?: string;
   readonly member?: string;
-  /** Who may log in to the embedded cluster. */
+  /** A user of the embedded cluster. */
   readonly user?: string;
   readonly acl?: AclHolding;
-  /** Of the schema registry. */
+  /** A subject in the schema registry. */
   readonly subject?: string;
   readonly version?: number;
-  /** Something that goes on until it is stopped. */
+  /** The ID of a running activity. */
   readonly activity?: string;
 }
 
-/** Everything that is seen of a row. */
+/** The appearance and behavior of a row. */
 export interface ItemView {
   readonly label: string;
   readonly description?: string;
   readonly tooltip?: string;
-  /** A codicon's name; a row without one has its label there. */
+  /** The name of a codicon. Without an icon, the label starts where the icon would be. */
   readonly icon?: string;
-  /** A theme colour's id; the icon and the words say the same without it. */
+  /** The ID of a theme color. The icon and text must convey the same information without the color. */
   readonly color?: string;
-  /** What menus look at. */
+  /** The context value that the `when` clauses of menus test. */
   readonly context: string;
   readonly collapsible: Collapsible;
-  /** The row as a sentence, for screen readers. */
+  /** The text for screen readers. */
   readonly accessibilityLabel: string;
-  /** Runs when the row is chosen. */
+  /** The command that runs when the user selects the row. */
   readonly command?: CommandId | 'workbench.action.openSettings';
-  /** What the command gets. */
+  /** The argument for `command`. */
   readonly argument?: string;
-  /** The command gets the row's target instead. */
+  /** If set, `command` receives the row's target instead of `argument`. */
   readonly passesTarget?: true;
 }
 
 export interface TreeNode {
-  /** Unique in the tree and the same for the same thing at every reading. */
+  /** Unique in the tree, and stable across refreshes. */
   readonly id: string;
   readonly target: Target;
   readonly view: ItemView;
   readonly children: readonly TreeNode[];
 }
 
-/** `root` = the top-level rows themselves differ; ids name nodes whose row or list of children differs. */
+/**
+ * `root` is true if the list of top-level rows changed. Otherwise, `ids` lists the nodes whose row or list of
+ * children changed.
+ */
 export interface TreeChange {
   readonly root: boolean;
   readonly ids: readonly string[];
 }
 
 /**
- * The fewest nodes that have to be drawn again: a node is drawn with everything below it, so nothing below
- * a changed node is named.
+ * Returns the smallest set of nodes to refresh. Refreshing a node includes its descendants, so they are not
+ * listed.
  */
 export function diffTrees(before: readonly TreeNode[], after: readonly TreeNode[]): TreeChange {
   if (!sameIds(before, after)) {
@@ -76,7 +79,7 @@ export function diffTrees(before: readonly TreeNode[], after: readonly TreeNode[
   return { root: false, ids };
 }
 
-/** All nodes by id. */
+/** Returns all nodes by ID. */
 export function indexTree(roots: readonly TreeNode[]): ReadonlyMap<string, TreeNode> {
   const index = new Map<string, TreeNode>();
   const visit = (node: TreeNode): void => {
@@ -87,7 +90,7 @@ export function indexTree(roots: readonly TreeNode[]): ReadonlyMap<string, TreeN
   return index;
 }
 
-/** Both lists have the same ids in the same order. */
+/** Both lists must have the same IDs in the same order. */
 function collectChanges(before: readonly TreeNode[], after: readonly TreeNode[], ids: string[]): void {
   for (const [index, node] of after.entries()) {
     const previous = before[index];

@@ -1,4 +1,4 @@
-/** What a row says while a transaction holds up readers. Pure. */
+/** Row texts for consumers that are blocked by an open transaction. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { HeldPartition } from '../clusters/live/transactionReading.ts';
@@ -13,12 +13,15 @@ export function transactionWaitText(
   );
 }
 
-/** Where the row has no room for it. */
+/** Repeats the text in the tooltip, because the row may be too narrow to show it. */
 export function appendWaitText(tooltip: string, wait: string | undefined): string {
   return wait === undefined ? tooltip : `${tooltip}\n${wait}`;
 }
 
-/** In steps, as a row that changes every second cannot be read, and closes its menu. */
+/**
+ * Rounds down to coarse steps. A row that changes every second is hard to read, and each change closes its
+ * context menu.
+ */
 function formatAge(seconds: number): string {
   return seconds < 120 ? `${Math.floor(seconds / 10) * 10} s` : `${Math.floor(seconds / 60)} min`;
 }

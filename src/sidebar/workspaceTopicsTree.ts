@@ -1,6 +1,6 @@
 /**
- * The rows of Topics in This Workspace: below each topic who publishes to it and who reads it, by service and
- * file. Pure.
+ * Builds the rows of the Topics in This Workspace view. Each topic lists its producers and consumers by
+ * service and file.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -14,18 +14,19 @@ import {
 import { commaList, joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
-/** A place that can be opened. */
+/** An occurrence of a topic name in a workspace file. */
 export interface TopicReference extends TopicPlace {
   readonly uri: { toString(): string };
   readonly service: string;
-  /** Relative to the service's folder. */
+  /** The path relative to the service's folder. */
   readonly pathInService: string;
 }
 
 type Topic = MappedTopic<TopicReference>;
 
 /**
- * @param isOnCluster whether the connected cluster has a topic; nobody knows of any while none is connected
+ * @param isOnCluster Tests whether the connected cluster has a topic. Always false if no cluster is
+ * connected.
  */
 export function workspaceTopicsTree(
   references: readonly TopicReference[],
@@ -140,7 +141,7 @@ function folderNode(
   };
 }
 
-/** @param displayPath its path as far as the rows above do not say it */
+/** @param displayPath The part of the path that the parent rows do not already show. */
 function referenceNode({ name, act, path, line, uri }: TopicReference, displayPath: string): TreeNode {
   const lastSlash = displayPath.lastIndexOf('/');
   const label = `${displayPath.slice(lastSlash + 1)}:${line + 1}`;

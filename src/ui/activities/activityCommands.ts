@@ -1,6 +1,6 @@
 /**
- * Stops what goes on: from its row in the tree, or from the list that the status bar and the Command Palette
- * open.
+ * The status bar item for running activities, and the commands that stop them from a tree row or a quick
+ * pick.
  */
 
 import * as vscode from 'vscode';

@@ -1,4 +1,7 @@
-/** Says what a reload has stopped, and starts it again where that takes no more than a click. */
+/**
+ * Notifies the user of activities that a window reload stopped, and offers to restart them where one click is
+ * enough.
+ */
 
 import * as vscode from 'vscode';
 import type { Activity } from '../../clusters/live/activities.ts';
@@ -23,7 +26,7 @@ export async function notifyStoppedActivities(
   });
   const consumers = stopped.find((activity) => activity.kind === 'practice');
   const startAgain = t('Start Practice Consumers');
-  // The form still has the message, and its interval.
+  // The Publish form still has the message and its interval, so opening the form is enough.
   const openPublish = t('Open Publish');
   const actions = [
     ...(consumers === undefined ? [] : [startAgain]),

@@ -1,6 +1,6 @@
 /**
- * Abort Transaction: of the row that was chosen or the one that is picked, after a question that says what
- * follows.
+ * The Abort Transaction command. It takes the transaction from its argument or a quick pick, and asks for
+ * confirmation.
  */
 
 import * as vscode from 'vscode';
@@ -27,7 +27,7 @@ export async function abortTransaction({
     'Consumers that read only committed messages skip its messages and continue. Its producer is fenced: to publish again, the application must create a new one.',
   );
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  // The next transaction of the same producer is not the one that was asked about.
+  // The producer may have started a new transaction while the dialog was open. That one must not be aborted.
   const stillOpen = await service.admin.describeOpenTransactions(0);
   if (
     stillOpen.some(

@@ -1,4 +1,4 @@
-/** The questions about Amazon MSK with IAM: whose keys, and where the cluster is. */
+/** The wizard steps for Amazon MSK with IAM: the source of the credentials, and the region. */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { readProfiles } from '../../client/auth/awsProfiles.ts';
@@ -36,7 +36,7 @@ function sourceStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded,
     ask: async (draft, position) => {
-      // A file that cannot be read is told of when the profile is used.
+      // An unreadable profile file is reported later, when the profile is used.
       const profiles = [...(await readProfiles().catch(() => new Map())).keys()];
       const choices: readonly Choice<CredentialSource>[] = [
         {

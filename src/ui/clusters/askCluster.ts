@@ -1,4 +1,7 @@
-/** The questions about a cluster that is added or edited. It only asks: the caller tests and saves. */
+/**
+ * The wizards for adding, editing and importing a cluster. They only collect input. The caller tests and
+ * saves the cluster.
+ */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { parseServers, type SecurityProtocol } from '../../connection/savedCluster.ts';
@@ -8,7 +11,7 @@ import { registrySteps } from './askRegistry.ts';
 import { tlsSteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
 
-/** @returns undefined when the user changes their mind */
+/** Returns undefined if the user cancels. */
 export function promptForCluster(
   draft: ClusterDraft,
   isNew: boolean,
@@ -18,7 +21,7 @@ export function promptForCluster(
   return askSteps(title, clusterSteps(l10n), draft);
 }
 
-/** Of a cluster whose address and login are known. */
+/** For an imported cluster, whose address and credentials are already known. */
 export function promptForNameAndAccess(
   draft: ClusterDraft,
   _isNew: boolean,

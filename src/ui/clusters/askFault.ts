@@ -1,6 +1,6 @@
 /**
- * Inject Fault as native steps: which requests, what happens to them, how often. It only asks: the caller
- * injects.
+ * The Inject Fault wizard. It prompts for the request type, the effect and the number of requests. The caller
+ * injects the fault.
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
@@ -12,13 +12,13 @@ import { askChoice, askSteps, askText, mapped, type Step } from '../common/steps
 interface FaultDraft {
   readonly api?: FaultyApi;
   readonly effect?: FaultEffect;
-  /** 0 = until it is ended. */
+  /** The number of requests to affect. 0 means all requests until the fault is cleared. */
   readonly times?: number;
 }
 
 const timesChoices = [1, 3, 10, 0];
 
-/** @returns undefined when the user changes their mind */
+/** Returns undefined if the user cancels. */
 export async function promptForFault(nodeId: number): Promise<Fault | undefined> {
   const draft = await askSteps<FaultDraft>(
     vscode.l10n.t('Inject Fault into Broker {0}', nodeId),

@@ -1,4 +1,4 @@
-/** The questions about a login: SASL's mechanism, and what it needs. */
+/** The wizard steps for SASL authentication: the mechanism and its credentials. */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
@@ -12,7 +12,7 @@ export function loginSteps(l10n: Localizer): readonly ClusterStep[] {
   return [mechanismStep(l10n), ...credentialSteps(l10n), ...awsSteps(l10n)];
 }
 
-/** A password or a token, whichever the mechanism takes. */
+/** Prompts for a password or a token, depending on the mechanism. */
 export function credentialSteps(l10n: Localizer): readonly ClusterStep[] {
   return [...passwordSteps(l10n), ...tokenSteps(l10n)];
 }
@@ -103,7 +103,7 @@ function encodingStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localize
   };
 }
 
-/** Why a token endpoint will not be asked, in words; undefined when it will. */
+/** Returns the validation message for a token endpoint URL, or undefined if the URL is acceptable. */
 function endpointProblemText(address: string, l10n: Localizer): string | undefined {
   switch (endpointProblem(address)) {
     case 'noAddress':

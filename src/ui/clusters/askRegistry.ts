@@ -1,4 +1,7 @@
-/** The questions about a cluster's schema registry: its URL, and then what that URL makes necessary. */
+/**
+ * The wizard steps for a cluster's schema registry. The URL comes first and determines which other steps are
+ * needed.
+ */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
