@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
-import { activityIcon, activityLabels } from './activityWords.ts';
+import { activityIcon, activityLabels } from './activityLabels.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 

@@ -18,7 +18,6 @@ import { elsewhereText } from '../connection/savedPlace.ts';
 import type { NodeStatus } from '../server/control.ts';
 import { type AclsState, aclsNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';
-import type { TreeViewOptions } from './arrangement.ts';
 import { brokersNode } from './brokerItems.ts';
 import type { ConfigsResult } from './configItems.ts';
 import type { ConfigOwner } from './configOwner.ts';
@@ -29,6 +28,7 @@ import { portInUseNode, schemasNode, topicSubjectNodes } from './schemaItems.ts'
 import { securityNodes } from './securityItems.ts';
 import { type NamingWarning, topicsNode } from './topicItems.ts';
 import type { TreeNode } from './tree.ts';
+import type { TreeViewOptions } from './viewOptions.ts';
 
 export interface ExplorerState {
   /** The status of the embedded cluster, even if another cluster is selected. */

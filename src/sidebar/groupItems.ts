@@ -14,11 +14,11 @@ import {
   memberTooltipLines,
   positionText,
   streamsTaskTexts,
-} from './kindWords.ts';
+} from './groupTypeLabels.ts';
 import { asOfText, commaList, joinLabels, membersText } from './labels.ts';
-import { knownLagText, lagText, lagTooltipLines } from './lagWords.ts';
+import { knownLagText, lagText, lagTooltipLines } from './lagLabels.ts';
+import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
-import { appendWaitText, transactionWaitText } from './waitWords.ts';
 
 /** @param blockedPartitions Partitions in which an open transaction blocks `read_committed` consumers. */
 export function groupNode(

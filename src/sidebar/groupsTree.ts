@@ -3,12 +3,12 @@
  * long topic list cannot push them out of sight.
  */
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import { createNameFilter } from './arrangement.ts';
 import type { ExplorerState } from './clusterTree.ts';
 import { groupNode } from './groupItems.ts';
 import { asOfText, joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import type { TreeNode } from './tree.ts';
+import { createNameFilter } from './viewOptions.ts';
 
 export interface GroupsTree {
   readonly rows: readonly TreeNode[];

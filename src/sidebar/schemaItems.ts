@@ -6,10 +6,10 @@ import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicOfSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
 import { kindNames } from '../schema/schema.ts';
-import { createNameFilter, type TreeViewOptions } from './arrangement.ts';
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import type { ItemView, Target, TreeNode } from './tree.ts';
+import { createNameFilter, type TreeViewOptions } from './viewOptions.ts';
 
 export const schemasNodeId = 'schemas';
 

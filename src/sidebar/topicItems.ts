@@ -8,11 +8,10 @@ import type { PartitionMove } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
 import type { HeldPartition } from '../clusters/live/transactionReading.ts';
-import { arrangeTopics, type TreeViewOptions } from './arrangement.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
 import { type ConfigOwner, topicConfigOwner } from './configOwner.ts';
 import { notableStateText } from './groupItems.ts';
-import { groupContext } from './kindWords.ts';
+import { groupContext } from './groupTypeLabels.ts';
 import {
   commaList,
   joinLabels,
@@ -21,9 +20,10 @@ import {
   partitionsText,
   shortMessagesText,
 } from './labels.ts';
-import { knownLagText, lagTooltipLines } from './lagWords.ts';
+import { knownLagText, lagTooltipLines } from './lagLabels.ts';
+import { appendWaitText, transactionWaitText } from './transactionLabels.ts';
 import type { TreeNode } from './tree.ts';
-import { appendWaitText, transactionWaitText } from './waitWords.ts';
+import { arrangeTopics, type TreeViewOptions } from './viewOptions.ts';
 
 /** A localized warning about a topic name that violates the naming convention. */
 export interface NamingWarning {

@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { Activities } from '../../clusters/live/activities.ts';
-import { activityIcon, activityLabels } from '../../sidebar/activityWords.ts';
+import { activityIcon, activityLabels } from '../../sidebar/activityLabels.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import type { Handlers } from '../commands/register.ts';
 

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import type { Activity } from '../../clusters/live/activities.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
-import { activityLabels } from '../../sidebar/activityWords.ts';
+import { activityLabels } from '../../sidebar/activityLabels.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';

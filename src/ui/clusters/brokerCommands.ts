@@ -5,8 +5,8 @@ import { errorMessage } from '../../base/errors.ts';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import type { NodeRequest } from '../../server/control.ts';
 import type { Handlers } from '../commands/register.ts';
-import { promptForFault } from './askFault.ts';
 import type { Clusters } from './clusters.ts';
+import { promptForFault } from './faultWizard.ts';
 
 export function brokerCommands(clusters: Clusters) {
   return {

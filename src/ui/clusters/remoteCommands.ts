@@ -11,8 +11,8 @@ import { elsewhereText } from '../../connection/savedPlace.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
-import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './askCluster.ts';
 import type { Clusters } from './clusters.ts';
+import { promptForCluster, promptForNameAndAccess, promptForRegistry } from './clusterWizard.ts';
 import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 

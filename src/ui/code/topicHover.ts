@@ -6,8 +6,8 @@
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
-import { type TopicSummary, topicSizeText } from '../../sidebar/topicFacts.ts';
 import { topicGroupText } from '../../sidebar/topicItems.ts';
+import { type TopicSummary, topicSizeText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { zoneOptions } from '../common/timeZone.ts';
 import { type NamedPlace, type NameSources, placesIn } from '../naming/places.ts';

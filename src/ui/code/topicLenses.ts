@@ -8,7 +8,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PlacedName } from '../../lint/control.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
-import { consumerGroupsText } from '../../sidebar/topicFacts.ts';
+import { consumerGroupsText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { zoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';

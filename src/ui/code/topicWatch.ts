@@ -8,7 +8,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { asOfText, noMajorityText } from '../../sidebar/labels.ts';
-import { summarizeTopics, type TopicSummary } from '../../sidebar/topicFacts.ts';
+import { summarizeTopics, type TopicSummary } from '../../sidebar/topicSummary.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
 export class TopicWatch implements vscode.Disposable {

@@ -14,17 +14,17 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { RegistryWatch, schemasTopic } from '../../clusters/live/registryWatch.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
-import {
-  arrangeTopics,
-  defaultViewOptions,
-  type TreeViewOptions,
-  topicPageSize,
-} from '../../sidebar/arrangement.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
 import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';
 import { brokerConfigOwner, topicConfigOwner } from '../../sidebar/configOwner.ts';
 import { groupsTree } from '../../sidebar/groupsTree.ts';
 import { schemasNodeId } from '../../sidebar/schemaItems.ts';
+import {
+  arrangeTopics,
+  defaultViewOptions,
+  type TreeViewOptions,
+  topicPageSize,
+} from '../../sidebar/viewOptions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';

@@ -14,7 +14,7 @@ import {
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { topicConfigOwner } from '../../sidebar/configOwner.ts';
-import { electionSummary } from '../../sidebar/electionWords.ts';
+import { electionSummary } from '../../sidebar/electionSummary.ts';
 import { messagesText } from '../../sidebar/labels.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';

@@ -10,7 +10,7 @@ import { ruler } from '../../naming/check.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { isDeparture } from '../../naming/policy.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
-import { NamingWarningCache } from '../../sidebar/namingMarks.ts';
+import { NamingWarningCache } from '../../sidebar/namingWarningCache.ts';
 import type { NamingWarning } from '../../sidebar/topicItems.ts';
 import type { Conventions } from './conventions.ts';
 import { findingText } from './settings.ts';

@@ -6,9 +6,9 @@ import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus
 import { noSecurity, safeSettings } from '../../../src/clusters/embedded/securityOf.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
-import { defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
+import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
 import { heldPartition, orders, partition, reading, topic, words } from './support.ts';
 
 const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {

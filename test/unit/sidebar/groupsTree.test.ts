@@ -1,10 +1,10 @@
 /** What the view of consumer groups says. */
 import assert from 'node:assert/strict';
 import type { ClusterReading, KnownGroup } from '../../../src/clusters/live/clusterReading.ts';
-import { defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
+import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
 import { heldPartition, orders, reading, words } from './support.ts';
 
 const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };

@@ -4,9 +4,9 @@ import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
 import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
-import { defaultViewOptions } from '../../../src/sidebar/arrangement.ts';
 import { schemasNode, topicSubjectNodes } from '../../../src/sidebar/schemaItems.ts';
 import { indexTree } from '../../../src/sidebar/tree.ts';
+import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
 
 const l10n = createFormattingLocalizer(englishLocalizer, 'en');
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { check } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { NamingWarningCache } from '../../../src/sidebar/namingMarks.ts';
+import { NamingWarningCache } from '../../../src/sidebar/namingWarningCache.ts';
 import { orders, words } from './support.ts';
 
 describe('naming marks', () => {

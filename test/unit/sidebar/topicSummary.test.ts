@@ -5,7 +5,7 @@ import {
   summarizeTopics,
   type TopicSummary,
   topicSizeText,
-} from '../../../src/sidebar/topicFacts.ts';
+} from '../../../src/sidebar/topicSummary.ts';
 import { orders, reading, words } from './support.ts';
 
 function facts(): TopicSummary {

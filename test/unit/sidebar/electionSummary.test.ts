@@ -1,7 +1,7 @@
 /** What an election came to, in words. */
 import assert from 'node:assert/strict';
 import { localError } from '../../../src/client/errors.ts';
-import { electionSummary } from '../../../src/sidebar/electionWords.ts';
+import { electionSummary } from '../../../src/sidebar/electionSummary.ts';
 import { words } from './support.ts';
 
 describe('an election of preferred leaders in words', () => {

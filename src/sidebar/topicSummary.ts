@@ -4,7 +4,7 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import { joinLabels, messagesText, partitionsText } from './labels.ts';
-import { lagText } from './lagWords.ts';
+import { lagText } from './lagLabels.ts';
 import { messagesByTopic } from './topicItems.ts';
 
 export interface TopicSummary {

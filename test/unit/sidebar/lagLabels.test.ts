@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { lagOf, removedOf, totalLag } from '../../../src/client/groups/lag.ts';
 import type { GroupPartition } from '../../../src/client/model.ts';
 import { messagesText } from '../../../src/sidebar/labels.ts';
-import { lagText, lagTooltipLines } from '../../../src/sidebar/lagWords.ts';
+import { lagText, lagTooltipLines } from '../../../src/sidebar/lagLabels.ts';
 import { words } from './support.ts';
 
 function partition(start: number, end: number, committed: number | undefined): GroupPartition {

@@ -6,10 +6,10 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { parseServers, type SecurityProtocol } from '../../connection/savedCluster.ts';
 import { askChoice, askSteps, askText } from '../common/steps.ts';
-import { loginSteps } from './askLogin.ts';
-import { registrySteps } from './askRegistry.ts';
 import { tlsSteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
+import { loginSteps } from './loginSteps.ts';
+import { registrySteps } from './registrySteps.ts';
 
 /** Returns undefined if the user cancels. */
 export function promptForCluster(

@@ -13,9 +13,9 @@ import {
 } from '../../connection/registryDraft.ts';
 import { parseRegistryUrl, type SavedRegistry } from '../../connection/savedRegistry.ts';
 import { type Answer, askChoice, askText, mapped, type StepPlace } from '../common/steps.ts';
-import { credentialSteps } from './askLogin.ts';
 import { authorityStep, identitySteps } from './askTls.ts';
 import { type ClusterStep, changed } from './clusterStep.ts';
+import { credentialSteps } from './loginSteps.ts';
 
 export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
   const sharedSteps = [

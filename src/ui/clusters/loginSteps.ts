@@ -5,7 +5,7 @@ import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type ClusterDraft, dependsOnEncoding } from '../../connection/clusterDraft.ts';
 import { type SaslMechanism, saslMechanisms, usesSasl } from '../../connection/savedCluster.ts';
 import { askChoice, askText } from '../common/steps.ts';
-import { awsSteps } from './askAws.ts';
+import { awsSteps } from './awsSteps.ts';
 import { type ClusterStep, changed, optionalStep, secretStep } from './clusterStep.ts';
 
 export function loginSteps(l10n: Localizer): readonly ClusterStep[] {
