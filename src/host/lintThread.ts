@@ -71,7 +71,7 @@ export class LintThread {
       const response = await this.#request({ kind: 'text', id: this.#nextId(), folder, path, text });
       if (response.kind === 'found') return response.result;
     }
-    return { names: [], uses: [], passedBy: 'incomplete' };
+    return { names: [], uses: [], skipReason: 'incomplete' };
   }
 
   /**

@@ -49,7 +49,7 @@ export class AnalysisCache {
 
   /** Removes the entries that this scan did not use. */
   prune(files: readonly SourceFile[]): void {
-    keepEntries(files, (entry) => this.#used.has(entry));
+    retainEntries(files, (entry) => this.#used.has(entry));
   }
 
   /**
@@ -57,10 +57,10 @@ export class AnalysisCache {
    * describe.
    */
   discardUnreliable(files: readonly SourceFile[]): void {
-    if (files.some(({ hasChanged }) => hasChanged)) keepEntries(files, (entry) => !this.#added.has(entry));
+    if (files.some(({ hasChanged }) => hasChanged)) retainEntries(files, (entry) => !this.#added.has(entry));
   }
 }
 
-function keepEntries(files: readonly SourceFile[], isKept: (entry: CachedAnalysis) => boolean): void {
-  for (const { record } of files) record.analyses = record.analyses.filter(isKept);
+function retainEntries(files: readonly SourceFile[], shouldRetain: (entry: CachedAnalysis) => boolean): void {
+  for (const { record } of files) record.analyses = record.analyses.filter(shouldRetain);
 }

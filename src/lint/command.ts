@@ -18,94 +18,101 @@ import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '
 import { serviceTopics } from '../naming/topicMap.ts';
 import { TopicOrigins } from '../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
-import type { FolderNames } from './folderScan.ts';
-import { workTreeOf } from './ignoreRules.ts';
-import { jsonReport } from './report/jsonReport.ts';
-import type { JudgedName, Report } from './report/judgedName.ts';
+import type { FolderScanResult } from './folderScan.ts';
+import { findWorkTree } from './ignoreRules.ts';
+import { formatJsonReport } from './report/jsonReport.ts';
+import type { CheckedName, LintReport } from './report/judgedName.ts';
 import { ProgressLine } from './report/progressLine.ts';
-import { leftOutOfSarif, sarifReport } from './report/sarifReport.ts';
-import { type Terminal, terminalReport } from './report/terminalReport.ts';
-import { incompleteLines, skippedLines, textReport } from './report/textReport.ts';
-import { topicsOfTargets } from './topicsOfTargets.ts';
-import { messageOf, type Skipped } from './walk.ts';
+import { formatSarifReport, getSarifTruncationWarning } from './report/sarifReport.ts';
+import { formatTerminalReport, type TerminalInfo } from './report/terminalReport.ts';
+import { formatIncompleteLines, formatSkippedLines, formatTextReport } from './report/textReport.ts';
+import { collectTopicUses } from './topicsOfTargets.ts';
+import { describeError, type SkippedFile } from './walk.ts';
 
 /** Bad use: the message says what to do. */
-class BadUse extends Error {}
+class UsageError extends Error {}
 
 const formats = ['text', 'json', 'sarif', 'asyncapi', 'mermaid'] as const;
 /** What `--fail-on` may say, and how grave it is. */
-const gravity: Readonly<Record<string, number>> = { hint: 0, info: 1, information: 1, warning: 2, error: 3 };
+const severityRanks: Readonly<Record<string, number>> = {
+  hint: 0,
+  info: 1,
+  information: 1,
+  warning: 2,
+  error: 3,
+};
 
 export type Scanner = Pick<LintThread, 'scan' | 'close'>;
 
 export interface CommandOutput {
   /** Where somebody reads what is put out; undefined for a file or another program. */
-  readonly terminal?: Terminal | undefined;
+  readonly terminal?: TerminalInfo | undefined;
   /** Standard error is a terminal. */
   readonly showsProgress?: boolean;
-  readonly out: (text: string) => void;
-  readonly complain: (text: string) => void;
+  readonly writeOutput: (text: string) => void;
+  readonly writeError: (text: string) => void;
 }
 
 /**
  * The exit code: 0 = nothing at or above `--fail-on`, 1 = something, 2 = bad use, 3 = the linter failed, or
  * could not read what it was asked for.
  */
-export async function lintCommand(
+export async function runLintCommand(
   args: readonly string[],
   openScanner: (usesCache: boolean) => Scanner,
   version: string,
-  { terminal, showsProgress = false, out, complain }: CommandOutput,
+  { terminal, showsProgress = false, writeOutput, writeError }: CommandOutput,
 ): Promise<number> {
   try {
     const { paths, format, all, failOn, config, usesCache } = readArguments(args);
-    const start = performance.now();
+    const startMs = performance.now();
     const scanner = openScanner(usesCache);
-    const line = showsProgress ? new ProgressLine(complain) : undefined;
+    const progressLine = showsProgress ? new ProgressLine(writeError) : undefined;
     const scan: Scanner['scan'] = (folder, options) =>
-      scanner.scan(folder, { ...options, progress: (progress) => line?.update(progress) });
-    const report = await lint(paths, scan, config).finally(() => {
-      line?.clear();
+      scanner.scan(folder, { ...options, progress: (progress) => progressLine?.update(progress) });
+    const report = await lintPaths(paths, scan, config).finally(() => {
+      progressLine?.clear();
       return scanner.close();
     });
-    if (format === 'json') out(jsonReport(report, all));
-    else if (format === 'mermaid') out(mermaidDiagram(serviceTopics(report.topics)));
-    else if (format === 'asyncapi') out(asyncApiDocument(titleOf(paths), serviceTopics(report.topics)));
+    if (format === 'json') writeOutput(formatJsonReport(report, all));
+    else if (format === 'mermaid') writeOutput(mermaidDiagram(serviceTopics(report.topics)));
+    else if (format === 'asyncapi')
+      writeOutput(asyncApiDocument(documentTitle(paths), serviceTopics(report.topics)));
     else if (format === 'sarif') {
       const directory = process.cwd();
-      const root = (await workTreeOf(paths[0] ?? directory)) ?? directory;
-      out(sarifReport(report, { version, directory, root }));
-      const leftOut = leftOutOfSarif(report);
-      if (leftOut !== undefined) complain(`eddy: ${leftOut}\n`);
-    } else if (terminal === undefined) out(textReport(report, all));
+      const root = (await findWorkTree(paths[0] ?? directory)) ?? directory;
+      writeOutput(formatSarifReport(report, { version, directory, root }));
+      const truncationWarning = getSarifTruncationWarning(report);
+      if (truncationWarning !== undefined) writeError(`eddy: ${truncationWarning}\n`);
+    } else if (terminal === undefined) writeOutput(formatTextReport(report, all));
     else {
-      const areRemarksGrave = failOn <= gravityOf('information');
-      const seconds = (performance.now() - start) / 1000;
-      out(terminalReport(report, { terminal, all, areRemarksGrave, seconds }));
+      const failsOnInformation = failOn <= severityRank('information');
+      const elapsedSeconds = (performance.now() - startMs) / 1000;
+      writeOutput(formatTerminalReport(report, { terminal, all, failsOnInformation, elapsedSeconds }));
     }
-    if (format !== 'text') for (const text of skippedLines(report)) complain(`eddy: ${text}\n`);
-    for (const text of incompleteLines(report)) complain(`eddy: ${text}\n`);
-    for (const { path, detail } of report.unread)
-      complain(`eddy: cannot read ${path}, so nothing is known of it: ${detail ?? ''}\n`);
-    if (report.unread.length > 0) return 3;
-    const findings = report.names.flatMap((judged) => judged.findings);
-    return findings.some(({ severity }) => gravityOf(severity) >= failOn) ? 1 : 0;
+    if (format !== 'text') for (const text of formatSkippedLines(report)) writeError(`eddy: ${text}\n`);
+    for (const text of formatIncompleteLines(report)) writeError(`eddy: ${text}\n`);
+    for (const { path, detail } of report.unreadableTargets)
+      writeError(`eddy: cannot read ${path}, so nothing is known of it: ${detail ?? ''}\n`);
+    if (report.unreadableTargets.length > 0) return 3;
+    const findings = report.names.flatMap((checkNames) => checkNames.findings);
+    return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
   } catch (error) {
-    if (error instanceof BadUse) {
-      complain(`eddy: ${error.message}\n`);
+    if (error instanceof UsageError) {
+      writeError(`eddy: ${error.message}\n`);
       return 2;
     }
-    complain(`eddy: internal error: ${messageOf(error)}\n`);
+    writeError(`eddy: internal error: ${describeError(error)}\n`);
     return 3;
   }
 }
 
 /** Of a document: what is looked through. */
-function titleOf(paths: readonly string[]): string {
+function documentTitle(paths: readonly string[]): string {
   return paths.map((path) => basename(resolve(path))).join(', ');
 }
 
-interface Arguments {
+interface LintArguments {
   readonly paths: readonly string[];
   readonly format: (typeof formats)[number];
   readonly all: boolean;
@@ -114,15 +121,16 @@ interface Arguments {
   readonly usesCache: boolean;
 }
 
-function readArguments(args: readonly string[]): Arguments {
-  const { values, positionals } = parsed(args);
-  const format = formats.find((one) => one === values.format);
+function readArguments(args: readonly string[]): LintArguments {
+  const { values, positionals } = parseOptions(args);
+  const format = formats.find((candidate) => candidate === values.format);
   if (format === undefined)
-    throw new BadUse(`--format: expected ${formats.join(', ')}, got "${values.format}"`);
-  const failOn = gravity[values['fail-on']];
+    throw new UsageError(`--format: expected ${formats.join(', ')}, got "${values.format}"`);
+  const failOn = severityRanks[values['fail-on']];
   if (failOn === undefined)
-    throw new BadUse(`--fail-on: expected error, warning, info or hint, got "${values['fail-on']}"`);
-  if (positionals.length === 0) throw new BadUse('missing files or folders to check, for example: lint .');
+    throw new UsageError(`--fail-on: expected error, warning, info or hint, got "${values['fail-on']}"`);
+  if (positionals.length === 0)
+    throw new UsageError('missing files or folders to check, for example: lint .');
   return {
     paths: positionals,
     format,
@@ -133,7 +141,7 @@ function readArguments(args: readonly string[]): Arguments {
   };
 }
 
-function parsed(args: readonly string[]) {
+function parseOptions(args: readonly string[]) {
   try {
     return parseArgs({
       args: [...args],
@@ -147,18 +155,18 @@ function parsed(args: readonly string[]) {
       },
     });
   } catch (error) {
-    throw new BadUse(`${errorMessage(error)}. Try --help.`);
+    throw new UsageError(`${errorMessage(error)}. Try --help.`);
   }
 }
 
 /** What one path led to. */
-interface Target {
+interface LintTarget {
   /** As it was given. */
-  readonly given: string;
+  readonly argument: string;
   /** The folder that found paths are relative to. */
   readonly folder: string;
   readonly isFile: boolean;
-  readonly found: FolderNames;
+  readonly result: FolderScanResult;
   readonly config: LoadedConfig | undefined;
 }
 
@@ -168,79 +176,79 @@ interface LoadedConfig {
   readonly config: TeamConfig;
 }
 
-async function lint(
+async function lintPaths(
   paths: readonly string[],
   scan: Scanner['scan'],
   configFile: string | undefined,
-): Promise<Report> {
-  const explicit = configFile === undefined ? undefined : await load(configFile);
+): Promise<LintReport> {
+  const explicit = configFile === undefined ? undefined : await loadConfig(configFile);
   const loaded = new Map<string, LoadedConfig>();
-  const targets: Target[] = [];
-  for (const given of paths) {
-    const isFile = await fileOrFolder(given);
-    const folder = isFile ? dirname(resolve(given)) : resolve(given);
-    const config = explicit ?? (await nearestConfig(folder, loaded));
-    const only = isFile ? { paths: [basename(given)] } : {};
-    targets.push({ given, folder, isFile, found: await scan(folder, only), config });
+  const targets: LintTarget[] = [];
+  for (const argument of paths) {
+    const isFile = await isFilePath(argument);
+    const folder = isFile ? dirname(resolve(argument)) : resolve(argument);
+    const config = explicit ?? (await findNearestConfig(folder, loaded));
+    const scanOptions = isFile ? { paths: [basename(argument)] } : {};
+    targets.push({ argument, folder, isFile, result: await scan(folder, scanOptions), config });
   }
   const configs = [...new Set(targets.map(({ config }) => config))];
   // One file does not tell what others do.
-  const isWhole = targets.every(({ isFile }) => !isFile);
-  const oneSided = oneSidedTopics(isWhole ? targets.flatMap(({ found }) => found.uses) : []);
-  const origins = new TopicOrigins(targets.map(({ found }) => found));
+  const hasOnlyFolders = targets.every(({ isFile }) => !isFile);
+  const oneSided = oneSidedTopics(hasOnlyFolders ? targets.flatMap(({ result }) => result.uses) : []);
+  const origins = new TopicOrigins(targets.map(({ result }) => result));
   const names = configs.flatMap((config) =>
-    judged(
+    checkNames(
       targets.filter((target) => target.config === config),
       config,
       oneSided,
       origins,
     ),
   );
-  const isUnread = ({ isAsked, reason }: AskedFor) =>
-    isAsked && (reason === 'unreadable' || reason === 'failed');
-  const skipped = targets.flatMap(skippedOf);
-  const order = new Map(targets.map((target, index) => [target.given, index]));
+  const isUnreadTarget = ({ isTarget, reason }: SkippedPath) =>
+    isTarget && (reason === 'unreadable' || reason === 'failed');
+  const skipped = targets.flatMap(listSkippedPaths);
+  const order = new Map(targets.map((target, index) => [target.argument, index]));
   return {
     names: names.sort((a, b) => (order.get(a.given) ?? 0) - (order.get(b.given) ?? 0)),
-    topics: await topicsOfTargets(
-      targets.map((target) => ({ ...target, shown: (path) => shownBeside(target, path) })),
+    topics: await collectTopicUses(
+      targets.map((target) => ({ ...target, shown: (path) => displayPathInFolder(target, path) })),
     ),
-    looked: targets.reduce((sum, { found }) => sum + found.looked, 0),
-    skipped: skipped.filter((one) => !isUnread(one)),
-    unread: skipped.filter(isUnread),
+    fileCount: targets.reduce((sum, { result }) => sum + result.fileCount, 0),
+    skipped: skipped.filter((entry) => !isUnreadTarget(entry)),
+    unreadableTargets: skipped.filter(isUnreadTarget),
   };
 }
 
-interface AskedFor extends Skipped {
+interface SkippedPath extends SkippedFile {
   /** It is the very path that was given, not something below it. */
-  readonly isAsked: boolean;
+  readonly isTarget: boolean;
 }
 
-function skippedOf(target: Target): readonly AskedFor[] {
-  return target.found.skipped.map((one) => ({
-    ...one,
-    path: shown(target, one),
-    isAsked: target.isFile || one.path === '',
+function listSkippedPaths(target: LintTarget): readonly SkippedPath[] {
+  return target.result.skipped.map((skipped) => ({
+    ...skipped,
+    path: displayPath(target, skipped),
+    isAsked: target.isFile || skipped.path === '',
   }));
 }
 
-function judged(
-  targets: readonly Target[],
+function checkNames(
+  targets: readonly LintTarget[],
   config: LoadedConfig | undefined,
   oneSided: ReturnType<typeof oneSidedTopics>,
   origins: TopicOrigins,
-): (JudgedName & { readonly given: string })[] {
-  const used = targets.flatMap((target) =>
-    target.found.files.flatMap((found) => {
-      const file = shown(target, found);
-      const path = inConfig(config, join(target.folder, found.path)) ?? found.path;
+): (CheckedName & { readonly given: string })[] {
+  const usages = targets.flatMap((target) =>
+    target.result.files.flatMap((found) => {
+      const file = displayPath(target, found);
+      const path = relativeToConfig(config, join(target.folder, found.path)) ?? found.path;
       return found.names.map((place) => ({
-        given: target.given,
+        given: target.argument,
         file,
         place,
         through: place.through && {
           name: place.through.name,
-          file: shownBeside(target, place.through.path),
+          file: displayPathInFolder(target, place.through.path),
         },
         name: place.name,
         mention: place.mention,
@@ -250,9 +258,9 @@ function judged(
       }));
     }),
   );
-  const judge = new Judge({ ...agreement(config), originOf: (name) => origins.of(name) });
-  for (const name of used) judge.learn(name);
-  return used.map(({ given, file, place, through, ...one }) => ({
+  const judge = new Judge({ ...toLintConfig(config), originOf: (name) => origins.of(name) });
+  for (const name of usages) judge.learn(name);
+  return usages.map(({ given, file, place, through, ...one }) => ({
     given,
     file,
     place,
@@ -262,7 +270,7 @@ function judged(
   }));
 }
 
-function agreement(loaded: LoadedConfig | undefined): Agreement {
+function toLintConfig(loaded: LoadedConfig | undefined): Agreement {
   const config = loaded?.config;
   return {
     conventionFor: (path) => (config === undefined ? defaultConvention : conventionFor(config, path)),
@@ -273,21 +281,23 @@ function agreement(loaded: LoadedConfig | undefined): Agreement {
 }
 
 /** The path as the caller would write it. */
-function shown({ given, isFile }: Target, { path }: Pick<Skipped, 'path'>): string {
-  const start = given.split(sep).join('/');
+function displayPath({ argument, isFile }: LintTarget, { path }: Pick<SkippedFile, 'path'>): string {
+  const start = argument.split(sep).join('/');
   return isFile ? start : posix.join(start, path);
 }
 
 /** The same for any file of the folder, also where only one file of it was given. */
-function shownBeside(target: Target, path: string): string {
-  return target.isFile ? posix.join(posix.dirname(shown(target, { path })), path) : shown(target, { path });
+function displayPathInFolder(target: LintTarget, path: string): string {
+  return target.isFile
+    ? posix.join(posix.dirname(displayPath(target, { path })), path)
+    : displayPath(target, { path });
 }
 
-function inConfig(loaded: LoadedConfig | undefined, file: string): string | undefined {
+function relativeToConfig(loaded: LoadedConfig | undefined, file: string): string | undefined {
   return loaded === undefined ? undefined : relative(loaded.root, file).split(sep).join('/');
 }
 
-async function fileOrFolder(path: string): Promise<boolean> {
+async function isFilePath(path: string): Promise<boolean> {
   try {
     return !(await stat(path)).isDirectory();
   } catch (error) {
@@ -297,47 +307,47 @@ async function fileOrFolder(path: string): Promise<boolean> {
       () => true,
       () => false,
     );
-    throw new BadUse(isLink ? `the link ${path} leads nowhere` : `file or folder not found: ${path}`);
+    throw new UsageError(isLink ? `the link ${path} leads nowhere` : `file or folder not found: ${path}`);
   }
 }
 
-async function nearestConfig(
+async function findNearestConfig(
   folder: string,
   loaded: Map<string, LoadedConfig>,
 ): Promise<LoadedConfig | undefined> {
-  for (let above = folder; ; above = dirname(above)) {
-    const file = join(above, teamConfigPath);
-    const known = loaded.get(file);
-    if (known !== undefined) return known;
+  for (let current = folder; ; current = dirname(current)) {
+    const file = join(current, teamConfigPath);
+    const cached = loaded.get(file);
+    if (cached !== undefined) return cached;
     const exists = await stat(file).then(
       (found) => found.isFile(),
       () => false,
     );
     if (exists) {
-      const config = await load(file);
+      const config = await loadConfig(file);
       loaded.set(file, config);
       return config;
     }
-    if (dirname(above) === above) return undefined;
+    if (dirname(current) === current) return undefined;
   }
 }
 
-async function load(file: string): Promise<LoadedConfig> {
+async function loadConfig(file: string): Promise<LoadedConfig> {
   const bytes = await readFile(file).catch(() => undefined);
   const text = bytes && decodeText(bytes)?.text;
-  if (text === undefined) throw new BadUse(`cannot read the configuration ${file}`);
-  const reading = readTeamConfig(text, defaultConvention);
-  if ('problems' in reading) {
-    const said = reading.problems.map(({ start, path, sentence }) => {
+  if (text === undefined) throw new UsageError(`cannot read the configuration ${file}`);
+  const parseResult = readTeamConfig(text, defaultConvention);
+  if ('problems' in parseResult) {
+    const messages = parseResult.problems.map(({ start, path, sentence }) => {
       const line = lineNumberAt(text, start);
       return `${file}:${line}: ${path === '' ? '' : `${path}: `}${english(sentence)}`;
     });
-    throw new BadUse(`invalid configuration:\n${said.join('\n')}`);
+    throw new UsageError(`invalid configuration:\n${messages.join('\n')}`);
   }
   const root = basename(dirname(file)) === '.eddy' ? dirname(dirname(resolve(file))) : dirname(resolve(file));
-  return { root, config: reading.config };
+  return { root, config: parseResult.config };
 }
 
-function gravityOf(severity: Severity): number {
-  return gravity[severity] ?? 0;
+function severityRank(severity: Severity): number {
+  return severityRanks[severity] ?? 0;
 }

@@ -2,10 +2,17 @@
  * The messages between the linter's thread and its host. Types only: no other file of `lint/` may be imported
  * by `host/` or `ui/`.
  */
-import type { FileNames, FolderNames, ScanProgress, TextNames } from './folderScan.ts';
-import type { PlacedName, PlacedUse } from './placedName.ts';
+import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
+import type { LocatedName, LocatedUse } from './placedName.ts';
 
-export type { FileNames, FolderNames, PlacedName, PlacedUse, ScanProgress, TextNames };
+export type {
+  FileNames,
+  FolderScanResult as FolderNames,
+  LocatedName as PlacedName,
+  LocatedUse as PlacedUse,
+  ScanProgress,
+  TextScanResult as TextNames,
+};
 
 /** The thread's `workerData`. */
 export interface LintSetup {
@@ -39,12 +46,12 @@ export type LintRequest =
   | { readonly kind: 'cancel'; readonly id: number };
 
 export type LintResponse =
-  | { readonly kind: 'found'; readonly id: number; readonly result: TextNames }
+  | { readonly kind: 'found'; readonly id: number; readonly result: TextScanResult }
   | {
       readonly kind: 'progress';
       readonly id: number;
       readonly folder: string;
       readonly progress: ScanProgress;
     }
-  | { readonly kind: 'scanned'; readonly id: number; readonly result: FolderNames }
+  | { readonly kind: 'scanned'; readonly id: number; readonly result: FolderScanResult }
   | { readonly kind: 'failed'; readonly id: number; readonly reason: string };

@@ -10,7 +10,7 @@ import { type Family, familyOf } from '../scan/code/outline.ts';
 import { said } from '../scan/code/program.ts';
 import { type Sink, sinkId, wordsOfSink } from '../scan/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../scan/code/wordSet.ts';
-import { type FileRecord, hashOf, type SourceFile } from './sourceFile.ts';
+import { type FileRecord, hashContent, type SourceFile } from './sourceFile.ts';
 
 /** A file whose context is requested. Its text may be unsaved. */
 export interface ContextRequest {
@@ -50,7 +50,7 @@ export class CrossFileIndex {
 
   add(path: string, { sinks, shared }: FileExports): void {
     for (const sink of sinks) this.#addSink(sink);
-    const folder = applicationFolderOf(path);
+    const folder = findApplicationFolder(path);
     // With a second broker in the application, the broker of a handler is unknown.
     if (shared.length === 0 || this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))) return;
     this.#modules.set(folder, new Set([...(this.#modules.get(folder) ?? []), ...shared]));
@@ -58,17 +58,17 @@ export class CrossFileIndex {
 
   /** Separate from `add`, so that a file of constants is analysed once for all of its users. */
   addExternalUses(path: string, { elsewhere }: FileExports): void {
-    for (const { path: declaring, by, tentative } of elsewhere) {
-      const uses = this.#externalUses.get(declaring) ?? new Map<string, ExternalUse>();
-      this.#externalUses.set(declaring, uses);
+    for (const { path: declaringPath, by, tentative } of elsewhere) {
+      const uses = this.#externalUses.get(declaringPath) ?? new Map<string, ExternalUse>();
+      this.#externalUses.set(declaringPath, uses);
       const key = `${expressionKey(by)} ${tentative}`;
       uses.set(key, { by, tentative, through: { name: said(by), path } });
     }
   }
 
-  contextOf(request: ContextRequest): KeyedContext {
+  getContext(request: ContextRequest): KeyedContext {
     const { path, projectWide } = request;
-    const sinks = this.#sinksFor(request);
+    const sinks = this.#findSinks(request);
     const externalUses = [...(this.#externalUses.get(path) ?? [])];
     const folders = projectWide?.needsBroker === true ? [...this.#modules] : [];
     const modules = folders.flatMap(([folder, names]) => (path.startsWith(folder) ? [...names] : []));
@@ -78,7 +78,7 @@ export class CrossFileIndex {
       ...modules,
     ];
     return {
-      key: keys.length === 0 ? '' : hashOf(keys.join('\n')),
+      key: keys.length === 0 ? '' : hashContent(keys.join('\n')),
       sinks: sinks.map(({ sink }) => sink),
       externalUses: externalUses.map(([, use]) => use),
       modules,
@@ -96,35 +96,36 @@ export class CrossFileIndex {
     this.#mayHaveSink[hashWord(word) & 0xffff] = 1;
     addTo(byWord, hashWord(word), {
       sink,
-      key: hashOf(JSON.stringify(sink)),
-      alternatives: alternatives.map((all) => all.map(hashWord)),
+      key: hashContent(JSON.stringify(sink)),
+      alternatives: alternatives.map((requiredWords) => requiredWords.map(hashWord)),
     });
   }
 
-  #sinksFor({ path, words: readWords }: ContextRequest): readonly IndexedSink[] {
+  #findSinks({ path, words: readWords }: ContextRequest): readonly IndexedSink[] {
     const byWord = this.#sinks.get(familyOf(path));
     if (byWord === undefined) return [];
     const words = readWords();
-    const found: IndexedSink[] = [];
+    const matches: IndexedSink[] = [];
     for (const word of words) {
       // Testing one bit is much faster than a lookup, and most words belong to no sink.
       if (this.#mayHaveSink[word & 0xffff] === 0) continue;
-      for (const indexed of byWord.get(word) ?? none) {
+      for (const indexed of byWord.get(word) ?? noSinks) {
         const { sink, alternatives } = indexed;
         // Calls within the declaring file are followed without the index.
         if (sink.path === path && sink.kind !== 'property') continue;
-        if (alternatives.some((all) => all.every((hash) => hasWord(words, hash)))) found.push(indexed);
+        if (alternatives.some((requiredWords) => requiredWords.every((hash) => hasWord(words, hash))))
+          matches.push(indexed);
       }
     }
-    return found;
+    return matches;
   }
 }
 
-const none: readonly IndexedSink[] = [];
+const noSinks: readonly IndexedSink[] = [];
 
 /**
  * The sources around a file that form one application, such as `apps/shop/src/`. Otherwise the file's folder.
  */
-function applicationFolderOf(path: string): string {
+function findApplicationFolder(path: string): string {
   return /^.*\bsrc\//.exec(path)?.[0] ?? path.slice(0, path.lastIndexOf('/') + 1);
 }

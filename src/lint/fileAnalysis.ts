@@ -6,9 +6,9 @@ import { type FileContext, type FileExports, findNames } from '../scan/code/find
 import type { Dialect } from '../scan/code/rules.ts';
 import { WorkBudget } from '../scan/code/workBudget.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
-import type { FoundInFile, PassedBy } from './namesInFile.ts';
-import { type PlacedName, placedNames } from './placedName.ts';
-import { type TopicSetting, topicSettingsIn, withSettingKeys } from './topicSettings.ts';
+import type { FileFindings, TextSkipReason } from './namesInFile.ts';
+import { type LocatedName, locateNames } from './placedName.ts';
+import { findTopicSettings, type TopicSetting, withSettingKeys } from './topicSettings.ts';
 
 /** A use whose topic may still have to be looked up in the configuration. */
 export interface UnresolvedUse extends Omit<TopicUse, 'at'> {
@@ -21,17 +21,17 @@ export interface UnresolvedUse extends Omit<TopicUse, 'at'> {
 
 /** Plain data, which the scan cache stores on disk. */
 export interface FileAnalysis extends FileExports {
-  readonly names: readonly PlacedName[];
+  readonly names: readonly LocatedName[];
   readonly uses: readonly UnresolvedUse[];
   readonly settings: readonly TopicSetting[];
   readonly topicProperties: readonly string[];
   readonly dependencies: readonly string[];
-  readonly passedBy: PassedBy | undefined;
+  readonly passedBy: TextSkipReason | undefined;
   readonly isIncomplete: boolean;
 }
 
 /** Also returns the steps that the analysis took. */
-export async function findInProgram(
+export async function analyseProgram(
   { view, program }: ParsedFile,
   dialect: Dialect,
   context: FileContext,
@@ -40,7 +40,7 @@ export async function findInProgram(
     grammars,
     maxSteps,
   }: { readonly project: Project; readonly grammars: Grammars; readonly maxSteps: number },
-): Promise<FoundInFile & { readonly steps: number }> {
+): Promise<FileFindings & { readonly steps: number }> {
   for (;;) {
     const budget = new WorkBudget(maxSteps);
     try {
@@ -53,7 +53,7 @@ export async function findInProgram(
   }
 }
 
-export function toFileAnalysis(path: string, text: string, found: FoundInFile): FileAnalysis {
+export function toFileAnalysis(path: string, text: string, result: FileFindings): FileAnalysis {
   const {
     names,
     uses,
@@ -62,16 +62,16 @@ export function toFileAnalysis(path: string, text: string, found: FoundInFile): 
     elsewhere = [],
     sinks = [],
     shared = [],
-  } = found;
+  } = result;
   const lines = new LineIndex(text);
-  const placed = placedNames(text, names);
-  const written = names.filter(({ mention }) => mention !== true);
+  const locatedNames = locateNames(text, names);
+  const nonMentions = names.filter(({ mention }) => mention !== true);
   // The clone releases the text, which its substrings would otherwise keep in memory.
   return structuredClone({
-    names: topicProperties.length === 0 ? placed : withSettingKeys(text, placed),
+    names: topicProperties.length === 0 ? locatedNames : withSettingKeys(text, locatedNames),
     uses:
       uses?.map(({ at, ...use }): UnresolvedUse => ({ ...use, path, line: lines.lineAt(at) })) ??
-      written.map(
+      nonMentions.map(
         ({ name, start, role }): UnresolvedUse => ({
           name,
           role,
@@ -80,13 +80,13 @@ export function toFileAnalysis(path: string, text: string, found: FoundInFile): 
           isConfiguration: true,
         }),
       ),
-    settings: uses === undefined ? topicSettingsIn(path, text, written) : [],
+    settings: uses === undefined ? findTopicSettings(path, text, nonMentions) : [],
     topicProperties,
     dependencies,
     elsewhere,
     sinks,
     shared,
-    passedBy: found.passedBy,
-    isIncomplete: found.isIncomplete === true,
+    passedBy: result.skipReason,
+    isIncomplete: result.isIncomplete === true,
   });
 }

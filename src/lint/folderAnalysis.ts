@@ -8,13 +8,13 @@ import { isTest } from '../naming/topicMap.ts';
 import { maxStepsPerFile } from '../scan/code/workBudget.ts';
 import { AnalysisCache } from './analysisCache.ts';
 import { CrossFileIndex, type KeyedContext } from './crossFileIndex.ts';
-import { type FileAnalysis, findInProgram, toFileAnalysis } from './fileAnalysis.ts';
-import { FolderPrograms, isWhole, parsedFileOf } from './folderPrograms.ts';
+import { analyseProgram, type FileAnalysis, toFileAnalysis } from './fileAnalysis.ts';
+import { FolderPrograms, isFullyParsed, toParsedFile } from './folderPrograms.ts';
 import type { Grammars, Parser } from './grammars.ts';
-import { namesInFile, whyPassedBy } from './namesInFile.ts';
-import { ParseAhead } from './parseAhead.ts';
-import { hashOf, type ProgramFile, type SourceFile } from './sourceFile.ts';
-import { messageOf, type Skipped } from './walk.ts';
+import { findNamesInFile, getSkipReason } from './namesInFile.ts';
+import { ParseAheadQueue } from './parseAhead.ts';
+import { hashContent, type ProgramFile, type SourceFile } from './sourceFile.ts';
+import { describeError, type SkippedFile } from './walk.ts';
 
 export interface ScanLimits {
   readonly maxStepsPerFile: number;
@@ -48,7 +48,7 @@ export class FolderAnalysis {
   /** The keys of the settings that programs use as topics. */
   readonly topicProperties = new Set<string>();
   /** The files that failed, or that a limit of the scan left out. */
-  readonly #problems = new Map<SourceFile, Skipped>();
+  readonly #problems = new Map<SourceFile, SkippedFile>();
   readonly #files: readonly SourceFile[];
   readonly #options: AnalysisOptions;
   readonly #cache: AnalysisCache;
@@ -73,7 +73,7 @@ export class FolderAnalysis {
   }
 
   /** The reason why a file was not analysed, or not completely. */
-  problemOf(file: SourceFile): Skipped | undefined {
+  getProblem(file: SourceFile): SkippedFile | undefined {
     const { passedBy, isIncomplete = false } = this.results.get(file) ?? {};
     const reason = passedBy ?? (isIncomplete ? 'incomplete' : undefined);
     return this.#problems.get(file) ?? (reason && { path: file.path, reason });
@@ -91,19 +91,19 @@ export class FolderAnalysis {
   async #analyseAll(): Promise<void> {
     const programs = this.#files.filter((file) => file.isProgram());
     // Callers mostly come after the files that they call, so that few files are parsed twice.
-    const ordered = programs.toSorted((a, b) => layerOf(a) - layerOf(b));
-    for (const layer of new Set(ordered.map(layerOf)))
-      await this.#settle(ordered.filter((file) => layerOf(file) <= layer));
-    await this.#settle(ordered, () => {
+    const ordered = programs.toSorted((a, b) => getLayer(a) - getLayer(b));
+    for (const layer of new Set(ordered.map(getLayer)))
+      await this.#analyseToFixedPoint(ordered.filter((file) => getLayer(file) <= layer));
+    await this.#analyseToFixedPoint(ordered, () => {
       for (const [{ path }, analysis] of this.results) this.index.addExternalUses(path, analysis);
     });
-    const others = this.#files.filter(({ family }) => family === undefined);
-    await this.#analyseTexts(others.filter(({ recogniser }) => recogniser.readsProperties !== true));
-    await this.#analyseTexts(others.filter(({ recogniser }) => recogniser.readsProperties === true));
+    const nonPrograms = this.#files.filter(({ family }) => family === undefined);
+    await this.#analyseTexts(nonPrograms.filter(({ recogniser }) => recogniser.readsProperties !== true));
+    await this.#analyseTexts(nonPrograms.filter(({ recogniser }) => recogniser.readsProperties === true));
   }
 
   /** Analyses the programs whose context has changed, until there are none. */
-  async #settle(files: readonly ProgramFile[], beforeRound?: () => void): Promise<void> {
+  async #analyseToFixedPoint(files: readonly ProgramFile[], beforeRound?: () => void): Promise<void> {
     for (let round = 0; ; round += 1) {
       beforeRound?.();
       const outdated = files.filter((file) => this.#isOutdated(file));
@@ -114,11 +114,16 @@ export class FolderAnalysis {
       }
       const { grammars, backgroundParser } = this.#options;
       const toParse = outdated.filter(
-        (file) => this.#uncached.has(file) && !this.programs.retained(file.path),
+        (file) => this.#uncached.has(file) && !this.programs.getRetained(file.path),
       );
-      const trees = new ParseAhead(toParse, (file) => this.#contextOf(file), grammars, backgroundParser);
+      const trees = new ParseAheadQueue(
+        toParse,
+        (file) => this.#getContext(file),
+        grammars,
+        backgroundParser,
+      );
       for (const file of outdated) {
-        const context = this.#contextOf(file);
+        const context = this.#getContext(file);
         this.#contextKeys.set(file, context.key);
         await this.#analyse(file, context.key, () => this.#analyseProgram(file, context, trees));
       }
@@ -128,17 +133,18 @@ export class FolderAnalysis {
   #isOutdated(file: SourceFile): boolean {
     if (this.#problems.has(file)) return false;
     const unanalysedKey = file.record.mayNameTopics ? undefined : '';
-    return this.#contextOf(file).key !== (this.#contextKeys.get(file) ?? unanalysedKey);
+    return this.#getContext(file).key !== (this.#contextKeys.get(file) ?? unanalysedKey);
   }
 
-  #contextOf(file: SourceFile): KeyedContext {
+  #getContext(file: SourceFile): KeyedContext {
     const { path, record } = file;
-    return this.index.contextOf({ path, words: () => file.index.words, projectWide: record.projectWide });
+    return this.index.getContext({ path, words: () => file.index.words, projectWide: record.projectWide });
   }
 
   async #analyseTexts(files: readonly SourceFile[]): Promise<void> {
     const topicProperties = new Set(this.topicProperties);
-    const propertiesKey = topicProperties.size === 0 ? '' : hashOf([...topicProperties].sort().join('\n'));
+    const propertiesKey =
+      topicProperties.size === 0 ? '' : hashContent([...topicProperties].sort().join('\n'));
     for (const file of files) {
       const contextKey = file.recogniser.readsProperties === true ? propertiesKey : '';
       if (contextKey === '' && !file.record.mayNameTopics) continue;
@@ -149,7 +155,7 @@ export class FolderAnalysis {
         return toFileAnalysis(
           path,
           text,
-          await namesInFile(this.#options.grammars, { path, text, topicProperties }),
+          await findNamesInFile(this.#options.grammars, { path, text, topicProperties }),
         );
       });
     }
@@ -167,7 +173,7 @@ export class FolderAnalysis {
       try {
         analysis = await compute();
       } catch (error) {
-        this.#problems.set(file, { path, reason: 'failed', detail: messageOf(error) });
+        this.#problems.set(file, { path, reason: 'failed', detail: describeError(error) });
         return;
       }
       this.#cache.set(file, contextKey, analysis);
@@ -177,23 +183,27 @@ export class FolderAnalysis {
     for (const key of analysis.topicProperties) this.topicProperties.add(key);
   }
 
-  async #analyseProgram(file: ProgramFile, context: KeyedContext, trees: ParseAhead): Promise<FileAnalysis> {
+  async #analyseProgram(
+    file: ProgramFile,
+    context: KeyedContext,
+    trees: ParseAheadQueue,
+  ): Promise<FileAnalysis> {
     const { path, recogniser, language } = file;
-    let parsed = this.programs.retained(path);
+    let parsed = this.programs.getRetained(path);
     if (parsed === undefined) {
       const { text, excerpt, parse } = trees.take(file, context);
-      const passedBy = whyPassedBy(recogniser, text);
-      if (passedBy !== undefined) return toFileAnalysis(path, text, { names: [], passedBy });
-      parsed = parsedFileOf(path, await parse(), language, excerpt);
+      const skipReason = getSkipReason(recogniser, text);
+      if (skipReason !== undefined) return toFileAnalysis(path, text, { names: [], skipReason });
+      parsed = toParsedFile(path, await parse(), language, excerpt);
       this.#parsedLength += parsed.parsedLength;
       // Other files rarely refer to a test, so tests must not displace the programs that they all refer to.
-      if (isWhole(parsed) && layerOf(file) < testLayer) this.programs.retain(parsed);
+      if (isFullyParsed(parsed) && getLayer(file) < testLayer) this.programs.retain(parsed);
     }
     const { grammars, limits } = this.#options;
-    const around = { project: this.programs, grammars, maxSteps: limits.maxStepsPerFile };
-    const found = await findInProgram(parsed, language, context, around);
-    this.#steps += found.steps;
-    return toFileAnalysis(path, parsed.program.text, found);
+    const options = { project: this.programs, grammars, maxSteps: limits.maxStepsPerFile };
+    const result = await analyseProgram(parsed, language, context, options);
+    this.#steps += result.steps;
+    return toFileAnalysis(path, parsed.program.text, result);
   }
 
   #isOverBudget(): boolean {
@@ -205,7 +215,7 @@ export class FolderAnalysis {
 const testLayer = 2;
 
 /** 0 for the application, 1 for the helpers of tests, and 2 for tests. */
-function layerOf({ path }: SourceFile): number {
+function getLayer({ path }: SourceFile): number {
   if (!isTest(path)) return 0;
   return isTest(path.slice(path.lastIndexOf('/') + 1)) ? testLayer : 1;
 }

@@ -9,10 +9,10 @@ import { isTest } from '../naming/topicMap.ts';
 import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
 import type { Role } from '../scan/recogniser.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
-import type { PlacedName, PlacedUse } from './placedName.ts';
+import type { LocatedName, LocatedUse } from './placedName.ts';
 import { type TopicSetting, TopicSettings } from './topicSettings.ts';
 
-export class FolderLinks {
+export class FolderLinker {
   readonly #settings: TopicSettings;
   /** The names that are certainly Kafka topics. */
   readonly #topics = new Set<string>();
@@ -56,14 +56,15 @@ export class FolderLinks {
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
       if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);
-      for (const setting of this.#settingsOf(use)) this.#usedSettings.add(placeKey(setting));
+      for (const setting of this.#findSettings(use)) this.#usedSettings.add(locationKey(setting));
       if (use.certainty === undefined)
-        for (const name of this.#topicsOf(use)) this.#certainUses.add(`${use.role} ${name}`);
+        for (const name of this.#resolveTopics(use)) this.#certainUses.add(`${use.role} ${name}`);
     }
     for (const { setting: key, role, path, tentative } of uses) {
       if (key === undefined || role === undefined || tentative !== undefined) continue;
-      for (const setting of this.#settings.ofOtherServices(key, path))
-        if (!this.#usedSettings.has(placeKey(setting))) addTo(this.#sharedRoles, placeKey(setting), role);
+      for (const setting of this.#settings.lookUpInOtherServices(key, path))
+        if (!this.#usedSettings.has(locationKey(setting)))
+          addTo(this.#sharedRoles, locationKey(setting), role);
     }
   }
 
@@ -71,11 +72,11 @@ export class FolderLinks {
    * Combines the names of a file's analysis with its labelled literals, and drops the tentative names that
    * lack evidence.
    */
-  namesOf(
+  linkNames(
     path: string,
-    analysed: readonly PlacedName[],
-    labelled: readonly PlacedName[],
-  ): readonly PlacedName[] {
+    analysed: readonly LocatedName[],
+    labelled: readonly LocatedName[],
+  ): readonly LocatedName[] {
     if (analysed.length + labelled.length === 0) return [];
     const confirmed = [...labelled, ...analysed].filter((name) => this.#isTopic(name, path));
     const byPosition = new Map(
@@ -86,25 +87,25 @@ export class FolderLinks {
   }
 
   /** The name of a use is empty if only the running program knows it. */
-  usesOf(uses: readonly UnresolvedUse[]): readonly PlacedUse[] {
+  linkUses(uses: readonly UnresolvedUse[]): readonly LocatedUse[] {
     const resolved = uses
-      .flatMap((use) => this.#sharedRoles.get(placeKey(use))?.map((role) => ({ ...use, role })) ?? [use])
-      .map((use) => ({ use, topics: this.#topicsOf(use) }));
+      .flatMap((use) => this.#sharedRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use])
+      .map((use) => ({ use, topics: this.#resolveTopics(use) }));
     const linesWithTopic = new Set(
       resolved.flatMap(({ use, topics }) => (topics.length > 0 ? [use.line] : [])),
     );
-    const placed = resolved.flatMap(({ use, topics }) => {
+    const locatedUses = resolved.flatMap(({ use, topics }) => {
       const { role, path, line, isAdministrative } = use;
       const isUnknown = !linesWithTopic.has(line) && this.#isUnknown(use);
       const names = isUnknown ? [''] : topics.filter((name) => !this.#isRedundant(use, name));
       return names.map((name) => ({ name, role, path, line, ...(isAdministrative && { isAdministrative }) }));
     });
-    return [...new Map(placed.map((use) => [`${use.role} ${placeKey(use)}`, use])).values()];
+    return [...new Map(locatedUses.map((use) => [`${use.role} ${locationKey(use)}`, use])).values()];
   }
 
-  #topicsOf(use: UnresolvedUse): readonly string[] {
-    if (isDeclaredTopic(use)) return this.#declaredTopic(use.path);
-    const configured = this.#settingsOf(use).map(({ name }) => name);
+  #resolveTopics(use: UnresolvedUse): readonly string[] {
+    if (isDeclaredTopic(use)) return this.#resolveDeclaredTopic(use.path);
+    const configured = this.#findSettings(use).map(({ name }) => name);
     if (configured.length > 0 || use.name === '') return [...new Set(configured)];
     if (use.tentative === undefined) return [use.name];
     const routed =
@@ -115,20 +116,20 @@ export class FolderLinks {
   }
 
   /** An injected `NewTopic` is known if its service declares only one. */
-  #declaredTopic(path: string): readonly string[] {
-    const own = this.#declarations.filter(
+  #resolveDeclaredTopic(path: string): readonly string[] {
+    const serviceDeclarations = this.#declarations.filter(
       (use) => !isDeclaredTopic(use) && this.#settings.isSameService(use.path, path),
     );
-    const names = new Set(own.flatMap((use) => this.#topicsOf(use)));
+    const names = new Set(serviceDeclarations.flatMap((use) => this.#resolveTopics(use)));
     return names.size === 1 ? [...names] : [];
   }
 
-  #settingsOf({ setting, tentative, name, path }: UnresolvedUse): readonly TopicSetting[] {
+  #findSettings({ setting, tentative, name, path }: UnresolvedUse): readonly TopicSetting[] {
     const key = setting ?? (tentative === 'binding' && name !== '' ? destinationKey(name) : undefined);
     return key === undefined ? [] : this.#settings.lookUp(key, path);
   }
 
-  #isTopic({ name, tentative }: PlacedName, path: string): boolean {
+  #isTopic({ name, tentative }: LocatedName, path: string): boolean {
     if (tentative === undefined) return true;
     const isBinding = tentative === 'binding' && this.#settings.lookUp(destinationKey(name), path).length > 0;
     return this.#topics.has(name) && !isBinding;
@@ -144,7 +145,7 @@ export class FolderLinks {
 
   #isRedundant(use: UnresolvedUse, name: string): boolean {
     if (use.certainty === 'fallback') return this.#certainUses.has(`${use.role} ${name}`);
-    return use.isConfiguration === true && use.role === undefined && this.#usedSettings.has(placeKey(use));
+    return use.isConfiguration === true && use.role === undefined && this.#usedSettings.has(locationKey(use));
   }
 }
 
@@ -156,6 +157,6 @@ function destinationKey(binding: string): string {
   return `spring.cloud.stream.bindings.${binding}.destination`;
 }
 
-function placeKey({ path, line, name }: Pick<PlacedUse, 'path' | 'line' | 'name'>): string {
+function locationKey({ path, line, name }: Pick<LocatedUse, 'path' | 'line' | 'name'>): string {
   return `${path}:${line} ${name}`;
 }

@@ -15,7 +15,7 @@ import { Scopes } from '../scan/code/scopes.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
-import { hashOf, type SourceFile } from './sourceFile.ts';
+import { hashContent, type SourceFile } from './sourceFile.ts';
 
 /**
  * The total length of the sources whose programs are retained. A program takes about ten times the memory of
@@ -26,16 +26,16 @@ const maxRetainedLength = 1_500_000;
 export class FolderPrograms implements Project {
   readonly resolutions = new Map<string, Resolution>();
   readonly outlines: Outlines = {
-    declaring: (name, family) => this.#declaring(family, name),
-    passing: (family) => this.#declaring(family, ''),
+    declaring: (name, family) => this.#findDeclaringFiles(family, name),
+    passing: (family) => this.#findDeclaringFiles(family, ''),
   };
   /** The total length of the sources that `read` has parsed. */
   parsedLength = 0;
   readonly #files: ReadonlyMap<string, SourceFile>;
   readonly #grammars: Grammars;
-  /** By `outlineKey`, for the families in `#outlined`. */
-  readonly #byName = new Map<string, Outline[]>();
-  readonly #outlined = new Set<Family>();
+  /** By `outlineKey`, for the families in `#indexedFamilies`. */
+  readonly #outlinesByName = new Map<string, Outline[]>();
+  readonly #indexedFamilies = new Set<Family>();
   /** Ordered from the least to the most recently used. */
   readonly #retained = new Map<string, ParsedFile>();
   #retainedLength = 0;
@@ -55,9 +55,9 @@ export class FolderPrograms implements Project {
   }
 
   /** The whole program of a file, if it does not have to be parsed again. */
-  retained(path: string): ParsedFile | undefined {
+  getRetained(path: string): ParsedFile | undefined {
     const parsed = this.#retained.get(path);
-    return parsed !== undefined && isWhole(parsed) ? parsed : undefined;
+    return parsed !== undefined && isFullyParsed(parsed) ? parsed : undefined;
   }
 
   retain(parsed: ParsedFile): void {
@@ -74,22 +74,26 @@ export class FolderPrograms implements Project {
   /** Changes if any of the dependencies changes. See `Dependencies` for the keys. */
   fingerprint(dependencies: readonly string[]): string {
     const parts = dependencies.map((key) => {
-      const known = this.#fingerprints.get(key) ?? this.#fingerprintOf(key);
-      this.#fingerprints.set(key, known);
-      return known;
+      const fingerprint = this.#fingerprints.get(key) ?? this.#computeFingerprint(key);
+      this.#fingerprints.set(key, fingerprint);
+      return fingerprint;
     });
-    return parts.length === 0 ? '' : hashOf(parts.join('\n'));
+    return parts.length === 0 ? '' : hashContent(parts.join('\n'));
   }
 
-  #fingerprintOf(key: string): string {
+  #computeFingerprint(key: string): string {
     if (key === wholeProjectKey)
-      return hashOf(Array.from(this.#files, ([path, { record }]) => `${path} ${record.hash}`).join('\n'));
+      return hashContent(
+        Array.from(this.#files, ([path, { record }]) => `${path} ${record.hash}`).join('\n'),
+      );
     if (key.startsWith(fileKeyPrefix))
       return this.#files.get(key.slice(fileKeyPrefix.length))?.record.hash ?? '';
     const [family, name = ''] = key.split(' ') as [Family, string?];
-    const outlines = this.#declaring(family, name);
+    const outlines = this.#findDeclaringFiles(family, name);
     if (outlines.length === 0) return '';
-    return hashOf(outlines.map((one) => `${one.path} ${one.package} ${one.passesOn.join()}`).join('\n'));
+    return hashContent(
+      outlines.map((outline) => `${outline.path} ${outline.package} ${outline.passesOn.join()}`).join('\n'),
+    );
   }
 
   #parse(path: string): ParsedFile | undefined {
@@ -102,7 +106,7 @@ export class FolderPrograms implements Project {
         const excerpt = language.excerpt(text, undefined);
         const tree = this.#grammars.parseLoaded(language.grammar, excerpt?.text ?? text);
         this.parsedLength += tree.text.length;
-        return parsedFileOf(path, tree, language, excerpt);
+        return toParsedFile(path, tree, language, excerpt);
       }
     } catch (error) {
       if (error instanceof GrammarNotLoaded) throw error;
@@ -111,35 +115,35 @@ export class FolderPrograms implements Project {
     return undefined;
   }
 
-  #declaring(family: Family, name: string): readonly Outline[] {
-    if (!this.#outlined.has(family)) this.#outline(family);
-    return this.#byName.get(outlineKey(family, name)) ?? [];
+  #findDeclaringFiles(family: Family, name: string): readonly Outline[] {
+    if (!this.#indexedFamilies.has(family)) this.#indexOutlines(family);
+    return this.#outlinesByName.get(outlineKey(family, name)) ?? [];
   }
 
-  #outline(family: Family): void {
-    this.#outlined.add(family);
+  #indexOutlines(family: Family): void {
+    this.#indexedFamilies.add(family);
     for (const file of this.#files.values()) {
       const outline = file.family === family ? file.index.outline : undefined;
       if (outline === undefined) continue;
       for (const name of outline.passesOn.length === 0 ? outline.names : [...outline.names, '']) {
-        addTo(this.#byName, outlineKey(family, name), outline);
+        addTo(this.#outlinesByName, outlineKey(family, name), outline);
       }
     }
   }
 }
 
-export function isWhole({ parsedLength, program }: ParsedFile): boolean {
+export function isFullyParsed({ parsedLength, program }: ParsedFile): boolean {
   return parsedLength === program.text.length;
 }
 
-export function parsedFileOf(
+export function toParsedFile(
   path: string,
   tree: SyntaxTree,
   { syntax }: Language,
   excerpt?: Excerpt,
 ): ParsedFile {
-  const read = readProgram(excerpt?.restore(tree) ?? tree, syntax);
-  const program = { ...read, imports: [...(excerpt?.imports ?? []), ...read.imports] };
+  const treeProgram = readProgram(excerpt?.restore(tree) ?? tree, syntax);
+  const program = { ...treeProgram, imports: [...(excerpt?.imports ?? []), ...treeProgram.imports] };
   const view = {
     path,
     family: familyOf(path) ?? 'javascript',

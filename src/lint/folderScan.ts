@@ -9,17 +9,23 @@ import { isManifest } from '../naming/services.ts';
 import type { Family } from '../scan/code/outline.ts';
 import { wordSetOf } from '../scan/code/wordSet.ts';
 import { recogniserOf } from '../scan/recognisers.ts';
-import { findInProgram, toFileAnalysis } from './fileAnalysis.ts';
+import { analyseProgram, toFileAnalysis } from './fileAnalysis.ts';
 import { defaultLimits, FolderAnalysis, type ScanLimits } from './folderAnalysis.ts';
-import { FolderLinks } from './folderLinks.ts';
-import { parsedFileOf } from './folderPrograms.ts';
+import { FolderLinker } from './folderLinks.ts';
+import { toParsedFile } from './folderPrograms.ts';
 import type { Grammars, Parser } from './grammars.ts';
 import { type NameOrigins, readNameOrigins } from './nameOrigins.ts';
-import { type FoundInFile, mayNameTopics, namesInFile, type PassedBy, whyPassedBy } from './namesInFile.ts';
-import type { PlacedName, PlacedUse } from './placedName.ts';
+import {
+  type FileFindings,
+  findNamesInFile,
+  getSkipReason,
+  mayNameTopics,
+  type TextSkipReason,
+} from './namesInFile.ts';
+import type { LocatedName, LocatedUse } from './placedName.ts';
 import type { ScanCache } from './scanCache.ts';
-import { type FileRecord, labelledIn, projectWideFacts, SourceFile } from './sourceFile.ts';
-import { filesBelow, type Skipped } from './walk.ts';
+import { type FileRecord, findLabelledNames, getProjectWideFlags, SourceFile } from './sourceFile.ts';
+import { type SkippedFile, walkFiles } from './walk.ts';
 
 /**
  * Files are read with blocking calls, which are much faster for small files. Other requests run after this
@@ -34,30 +40,30 @@ const minStepsToSave = 200_000;
 export interface FileNames {
   /** Relative to the folder, with `/`. */
   readonly path: string;
-  readonly names: readonly PlacedName[];
+  readonly names: readonly LocatedName[];
   /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
   readonly encoding?: TextEncoding;
 }
 
-export interface TextNames {
-  readonly names: readonly PlacedName[];
-  readonly uses: readonly PlacedUse[];
+export interface TextScanResult {
+  readonly names: readonly LocatedName[];
+  readonly uses: readonly LocatedUse[];
   /** The reason why the text was not analysed, or not completely. */
-  readonly passedBy: PassedBy | 'incomplete' | undefined;
+  readonly skipReason: TextSkipReason | 'incomplete' | undefined;
 }
 
-export interface FolderNames {
+export interface FolderScanResult {
   /** The files that contain names, folder by folder. */
   readonly files: readonly FileNames[];
   /** Includes the files that were analysed only in part. Their names so far are in `files`. */
-  readonly skipped: readonly Skipped[];
+  readonly skipped: readonly SkippedFile[];
   /** What files do with topics, whose names may be written elsewhere. */
-  readonly uses: readonly PlacedUse[];
+  readonly uses: readonly LocatedUse[];
   /** The folders with a build file, relative with `/`. Each is a service. */
   readonly projects: readonly string[];
   readonly origins: NameOrigins;
   /** The number of files of a kind that can contain a name. */
-  readonly looked: number;
+  readonly fileCount: number;
   /** The work of the scan. See `ScanLimits`. */
   readonly steps: number;
 }
@@ -87,11 +93,11 @@ export interface FolderScanOptions {
   readonly limits?: ScanLimits;
 }
 
-interface Listing {
+interface FileListing {
   readonly files: readonly SourceFile[];
   readonly paths: readonly string[];
   readonly projects: readonly string[];
-  readonly skipped: readonly Skipped[];
+  readonly skipped: readonly SkippedFile[];
   /** The number of files that had to be read. */
   readonly readCount: number;
 }
@@ -102,28 +108,28 @@ export class FolderScan {
   readonly #options: FolderScanOptions;
   #records: Map<string, FileRecord> | undefined;
   /** The last completed scan. Unsaved texts are analysed in its context. */
-  #last: { readonly analysis: FolderAnalysis; readonly links: FolderLinks };
+  #lastScan: { readonly analysis: FolderAnalysis; readonly links: FolderLinker };
   #running: Promise<unknown> | undefined;
 
   constructor(folder: string, grammars: Grammars, options: FolderScanOptions = {}) {
     this.#folder = folder;
     this.#grammars = grammars;
     this.#options = options;
-    this.#last = {
-      analysis: this.#newAnalysis([], async () => undefined),
-      links: new FolderLinks([], [], []),
+    this.#lastScan = {
+      analysis: this.#createAnalysis([], async () => undefined),
+      links: new FolderLinker([], [], []),
     };
   }
 
   /** Finds the names in a text that may not be saved yet. */
-  async namesIn(path: string, text: string): Promise<TextNames> {
-    const { links } = this.#last;
+  async scanText(path: string, text: string): Promise<TextScanResult> {
+    const { links } = this.#lastScan;
     const recogniser = recogniserOf(path);
-    const analysis = toFileAnalysis(path, text, await this.#findInText(path, text));
+    const analysis = toFileAnalysis(path, text, await this.#analyseText(path, text));
     return {
-      names: links.namesOf(path, analysis.names, recogniser ? labelledIn(recogniser, text) : []),
-      uses: links.usesOf(analysis.uses),
-      passedBy: analysis.passedBy ?? (analysis.isIncomplete ? 'incomplete' : undefined),
+      names: links.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
+      uses: links.linkUses(analysis.uses),
+      skipReason: analysis.passedBy ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
   }
 
@@ -131,18 +137,18 @@ export class FolderScan {
    * Rejects with the signal's reason if the scan is aborted. The next scan reuses the analyses that were
    * finished.
    */
-  scan(options: ScanOptions = {}): Promise<FolderNames> {
+  scan(options: ScanOptions = {}): Promise<FolderScanResult> {
     // Scans share the file records, so they run one after the other.
     const names = Promise.allSettled([this.#running]).then(() => this.#scan(options));
     this.#running = names;
     return names;
   }
 
-  async #scan(options: ScanOptions): Promise<FolderNames> {
+  async #scan(options: ScanOptions): Promise<FolderScanResult> {
     const { signal, progress } = options;
-    const { files, paths, projects, skipped, readCount } = await this.#list(options);
+    const { files, paths, projects, skipped, readCount } = await this.#listFiles(options);
     const unfinished = new Set(files.flatMap(({ path, record }) => (record.mayNameTopics ? [path] : [])));
-    const analysis = this.#newAnalysis(files, async (path) => {
+    const analysis = this.#createAnalysis(files, async (path) => {
       await setImmediate();
       signal?.throwIfAborted();
       progress?.({ finished: paths.length - unfinished.size, total: paths.length, path });
@@ -153,42 +159,42 @@ export class FolderScan {
     if (paths.length >= minCachedFiles && (readCount >= minCachedFiles || analysis.steps >= minStepsToSave))
       this.#options.cache?.save(new Map(files.map(({ path, record }) => [path, record])));
     const origins = readNameOrigins(this.#folder, { projects, paths });
-    const links = new FolderLinks([...analysis.results.values()], projects, origins.connectorRules);
-    this.#last = { analysis, links };
+    const links = new FolderLinker([...analysis.results.values()], projects, origins.connectorRules);
+    this.#lastScan = { analysis, links };
     return {
       files: files.flatMap((file) => {
         const { path, record } = file;
-        const names = links.namesOf(path, analysis.results.get(file)?.names ?? [], record.labelled);
+        const names = links.linkNames(path, analysis.results.get(file)?.names ?? [], record.labelledNames);
         return names.length === 0
           ? []
           : [{ path, names, ...(record.encoding && { encoding: record.encoding }) }];
       }),
-      uses: files.flatMap((file) => links.usesOf(analysis.results.get(file)?.uses ?? [])),
+      uses: files.flatMap((file) => links.linkUses(analysis.results.get(file)?.uses ?? [])),
       projects,
       origins,
-      skipped: [...skipped, ...files.flatMap((file) => analysis.problemOf(file) ?? [])],
-      looked: paths.length,
+      skipped: [...skipped, ...files.flatMap((file) => analysis.getProblem(file) ?? [])],
+      fileCount: paths.length,
       steps: analysis.steps,
     };
   }
 
-  async #list({ paths: only, excluded = [], signal, progress }: ScanOptions): Promise<Listing> {
+  async #listFiles({ paths: only, excluded = [], signal, progress }: ScanOptions): Promise<FileListing> {
     signal?.throwIfAborted();
     this.#records ??= new Map(this.#options.cache?.load());
     const records = this.#records;
     const listing = {
       files: [] as SourceFile[],
       paths: [] as string[],
-      skipped: [] as Skipped[],
+      skipped: [] as SkippedFile[],
       readCount: 0,
     };
     const projects = new Set<string>();
     const indexedFamilies = new Set<Family | undefined>();
-    let seen = 0;
+    let seenCount = 0;
     let finished = 0;
-    for await (const path of only ?? filesBelow(this.#folder, (skipped) => listing.skipped.push(skipped))) {
-      seen += 1;
-      if (seen % filesPerSlice === 0) {
+    for await (const path of only ?? walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
+      seenCount += 1;
+      if (seenCount % filesPerSlice === 0) {
         progress?.({ finished });
         await setImmediate();
         signal?.throwIfAborted();
@@ -198,7 +204,7 @@ export class FolderScan {
       if (recogniser === undefined) continue;
       listing.paths.push(path);
       const previous = records.get(path);
-      const file: SourceFile | Skipped = excluded.includes(path)
+      const file: SourceFile | SkippedFile = excluded.includes(path)
         ? { path, reason: 'incomplete' }
         : SourceFile.open(join(this.#folder, path), path, recogniser, previous, indexedFamilies);
       if (!(file instanceof SourceFile)) {
@@ -215,28 +221,28 @@ export class FolderScan {
     return { ...listing, projects: [...projects] };
   }
 
-  #newAnalysis(files: readonly SourceFile[], beforeFile: (path: string) => Promise<void>): FolderAnalysis {
+  #createAnalysis(files: readonly SourceFile[], beforeFile: (path: string) => Promise<void>): FolderAnalysis {
     const { backgroundParser, limits = defaultLimits } = this.#options;
     return new FolderAnalysis(files, { grammars: this.#grammars, backgroundParser, limits, beforeFile });
   }
 
-  async #findInText(path: string, text: string): Promise<FoundInFile> {
-    const { index, programs, topicProperties } = this.#last.analysis;
+  async #analyseText(path: string, text: string): Promise<FileFindings> {
+    const { index, programs, topicProperties } = this.#lastScan.analysis;
     const grammars = this.#grammars;
     const recogniser = recogniserOf(path);
     const language = recogniser?.language;
     if (recogniser === undefined || language === undefined)
-      return namesInFile(grammars, { path, text, topicProperties });
-    const context = index.contextOf({
+      return findNamesInFile(grammars, { path, text, topicProperties });
+    const context = index.getContext({
       path,
       words: () => wordSetOf(text),
-      projectWide: projectWideFacts(recogniser, text),
+      projectWide: getProjectWideFlags(recogniser, text),
     });
     if (context.key === '' && !mayNameTopics(recogniser, text)) return { names: [] };
-    const passedBy = whyPassedBy(recogniser, text);
-    if (passedBy !== undefined) return { names: [], passedBy };
+    const skipReason = getSkipReason(recogniser, text);
+    if (skipReason !== undefined) return { names: [], skipReason };
     const excerpt = language.excerpt(text, context);
-    const parsed = parsedFileOf(
+    const parsed = toParsedFile(
       path,
       await grammars.parse(language.grammar, excerpt?.text ?? text),
       language,
@@ -249,6 +255,6 @@ export class FolderScan {
       resolutions: new Map(),
     };
     const { maxStepsPerFile } = this.#options.limits ?? defaultLimits;
-    return findInProgram(parsed, language, context, { project, grammars, maxSteps: maxStepsPerFile });
+    return analyseProgram(parsed, language, context, { project, grammars, maxSteps: maxStepsPerFile });
   }
 }

@@ -28,15 +28,15 @@ export class GrammarNotLoaded extends Error {
 }
 
 export class Grammars implements Parser {
-  readonly #fileOf: (name: string) => string;
+  readonly #locateFile: (name: string) => string;
   readonly #loading = new Map<GrammarName, Promise<void>>();
   /** The error is that of a grammar which could not be loaded. */
   readonly #parsers = new Map<GrammarName, TreeSitter.Parser | Error>();
   #library: Promise<typeof TreeSitter> | undefined;
 
   /** `fileOf` returns the path of `tree-sitter.wasm`, `tree-sitter-java.wasm` and so on. */
-  constructor(fileOf: (name: string) => string) {
-    this.#fileOf = fileOf;
+  constructor(locateFile: (name: string) => string) {
+    this.#locateFile = locateFile;
   }
 
   async parse(grammar: GrammarName, source: string): Promise<SyntaxTree> {
@@ -48,7 +48,7 @@ export class Grammars implements Parser {
   load(grammar: GrammarName): Promise<void> {
     const loading =
       this.#loading.get(grammar) ??
-      this.#newParser(grammar)
+      this.#createParser(grammar)
         .catch((error: unknown) => (error instanceof Error ? error : new Error(String(error))))
         .then((parser) => void this.#parsers.set(grammar, parser));
     this.#loading.set(grammar, loading);
@@ -61,7 +61,7 @@ export class Grammars implements Parser {
     if (parser instanceof Error) throw parser;
     // The Kotlin grammar never returns from a text that ends in an annotation. The newline prevents that.
     const text = `${source}\n`;
-    const tree = parser.parse((index) => chunkAt(text, index));
+    const tree = parser.parse((index) => readChunk(text, index));
     if (tree === null) throw new Error(`the ${grammar} grammar returned no tree`);
     const cursor = tree.walk();
     try {
@@ -76,19 +76,19 @@ export class Grammars implements Parser {
     }
   }
 
-  async #newParser(grammar: GrammarName): Promise<TreeSitter.Parser> {
+  async #createParser(grammar: GrammarName): Promise<TreeSitter.Parser> {
     this.#library ??= import('@vscode/tree-sitter-wasm').then(async ({ default: library }) => {
-      await library.Parser.init({ locateFile: (file) => this.#fileOf(file) });
+      await library.Parser.init({ locateFile: (file) => this.#locateFile(file) });
       return library;
     });
     const library = await this.#library;
-    const language = await library.Language.load(this.#fileOf(`tree-sitter-${grammar}.wasm`));
+    const language = await library.Language.load(this.#locateFile(`tree-sitter-${grammar}.wasm`));
     return new library.Parser().setLanguage(language);
   }
 }
 
 /** A chunk must not end in the middle of a surrogate pair. */
-function chunkAt(text: string, index: number): string {
+function readChunk(text: string, index: number): string {
   const end = index + chunkLength;
   return text.slice(index, (text.codePointAt(end - 1) ?? 0) > 0xffff ? end + 1 : end);
 }
@@ -97,7 +97,7 @@ function chunkAt(text: string, index: number): string {
  * The grammars in the folder of the bundle. `ownsProcess` allows changing V8's flags, which apply to the
  * whole process.
  */
-export function bundledGrammars(ownsProcess: boolean): Grammars {
+export function createBundledGrammars(ownsProcess: boolean): Grammars {
   return new Grammars((file) => {
     // V8 needs half a gigabyte to optimise the one huge function of this grammar, and that saves no time.
     if (ownsProcess && file.includes('kotlin'))

@@ -13,16 +13,19 @@ import { manifestName, springApplicationName } from '../scan/declaredNames.ts';
 export type { NameOrigins };
 
 const maxFileBytes = 256 * 1024;
-const springConfig = /^(?:application|bootstrap)\.(?:properties|ya?ml)$/;
+const springConfigPattern = /^(?:application|bootstrap)\.(?:properties|ya?ml)$/;
 
 /** `projects` and `paths` are relative to `folder`. Files that cannot be read are skipped. */
 export function readNameOrigins(
   folder: string,
   { projects, paths }: { readonly projects: readonly string[]; readonly paths: readonly string[] },
 ): NameOrigins {
-  const modules = projects.map((project) => [project, declaredNames(join(folder, project))] as const);
+  const modules = projects.map((project) => [project, readDeclaredNames(join(folder, project))] as const);
   // A folder that contains several modules is a project, even without a manifest or a repository.
-  const root = [...rootNames(resolve(folder)), ...(projects.length > 1 ? [basename(resolve(folder))] : [])];
+  const root = [
+    ...findRootNames(resolve(folder)),
+    ...(projects.length > 1 ? [basename(resolve(folder))] : []),
+  ];
   return {
     serviceNames: { ...Object.fromEntries(modules), '.': root },
     connectorRules: paths
@@ -35,37 +38,37 @@ export function readNameOrigins(
  * Returns the names of the module that contains the folder, then those of the modules above it in the
  * repository.
  */
-function rootNames(folder: string): readonly string[] {
+function findRootNames(folder: string): readonly string[] {
   const ancestors = [folder];
   for (let current = folder; !isRepository(current); current = dirname(current)) {
-    if (dirname(current) === current) return moduleNames(folder);
+    if (dirname(current) === current) return readModuleNames(folder);
     ancestors.push(dirname(current));
   }
-  return ancestors.flatMap(moduleNames);
+  return ancestors.flatMap(readModuleNames);
 }
 
-function moduleNames(folder: string): readonly string[] {
-  const isModule = isRepository(folder) || fileNames(folder).some(isManifest);
-  return isModule ? [...declaredNames(folder), basename(folder)] : [];
+function readModuleNames(folder: string): readonly string[] {
+  const isModule = isRepository(folder) || listFileNames(folder).some(isManifest);
+  return isModule ? [...readDeclaredNames(folder), basename(folder)] : [];
 }
 
 function isRepository(folder: string): boolean {
   return existsSync(join(folder, '.git'));
 }
 
-function declaredNames(module: string): readonly string[] {
+function readDeclaredNames(module: string): readonly string[] {
   const resources = join(module, 'src', 'main', 'resources');
   return [
-    ...fileNames(resources)
-      .filter((name) => springConfig.test(name))
+    ...listFileNames(resources)
+      .filter((name) => springConfigPattern.test(name))
       .map((name) => springApplicationName(name, readText(join(resources, name)))),
-    ...fileNames(module)
+    ...listFileNames(module)
       .filter(isManifest)
       .map((name) => manifestName(name, () => readText(join(module, name)))),
   ].filter((name) => name !== undefined);
 }
 
-function fileNames(folder: string): readonly string[] {
+function listFileNames(folder: string): readonly string[] {
   try {
     return existsSync(folder) ? readdirSync(folder).sort() : [];
   } catch {

@@ -13,26 +13,28 @@ import type { Parser } from './grammars.ts';
 const maxTextLength = 2 * 1024 * 1024;
 
 /** The reason why a text that may contain names is not analysed. */
-export type PassedBy = 'generated' | 'large';
+export type TextSkipReason = 'generated' | 'large';
 
-export interface FoundInFile extends Found, Partial<Omit<FoundInProgram, keyof Found>> {
-  readonly passedBy?: PassedBy | undefined;
+export interface FileFindings extends Found, Partial<Omit<FoundInProgram, keyof Found>> {
+  readonly skipReason?: TextSkipReason | undefined;
 }
 
 /** `source.path` is relative to the scanned folder. */
-export async function namesInFile(parser: Parser, source: Omit<Source, 'tree'>): Promise<FoundInFile> {
+export async function findNamesInFile(parser: Parser, source: Omit<Source, 'tree'>): Promise<FileFindings> {
   const recogniser = recogniserOf(source.path);
   if (recogniser === undefined) return { names: [] };
   const { grammar, find, readsProperties = false } = recogniser;
   const maySetProperties = readsProperties && source.topicProperties.size > 0;
   if (!maySetProperties && !mayNameTopics(recogniser, source.text)) return { names: [] };
-  const passedBy = whyPassedBy(recogniser, source.text);
-  if (passedBy !== undefined) return { names: [], passedBy };
-  const found = find(
+  const skipReason = getSkipReason(recogniser, source.text);
+  if (skipReason !== undefined) return { names: [], skipReason };
+  const result = find(
     grammar === undefined ? source : { ...source, tree: await parser.parse(grammar, source.text) },
   );
-  const examples = await Promise.all((found.examples ?? []).map((one) => namesInExample(parser, one)));
-  return { ...found, names: [...found.names, ...examples.flat()].sort((a, b) => a.start - b.start) };
+  const examples = await Promise.all(
+    (result.examples ?? []).map((example) => findNamesInExample(parser, example)),
+  );
+  return { ...result, names: [...result.names, ...examples.flat()].sort((a, b) => a.start - b.start) };
 }
 
 /** A cheap test. If it fails, only another file can make a name in the text a topic. */
@@ -40,18 +42,18 @@ export function mayNameTopics({ gate, mayName }: Recogniser, text: string): bool
   return gate.test(text) && (mayName?.(text) ?? true);
 }
 
-export function whyPassedBy(
+export function getSkipReason(
   { grammar, largest = maxTextLength }: Recogniser,
   text: string,
-): PassedBy | undefined {
+): TextSkipReason | undefined {
   if (text.length > largest) return 'large';
   return grammar !== undefined && isGenerated(text) ? 'generated' : undefined;
 }
 
-async function namesInExample(
+async function findNamesInExample(
   parser: Parser,
-  { path, text, start: by }: Example,
+  { path, text, start: offset }: Example,
 ): Promise<readonly Occurrence[]> {
-  const { names } = await namesInFile(parser, { path, text, topicProperties: new Set() });
-  return names.map((name) => ({ ...moved(name, by), mention: true }));
+  const { names } = await findNamesInFile(parser, { path, text, topicProperties: new Set() });
+  return names.map((name) => ({ ...moved(name, offset), mention: true }));
 }

@@ -3,7 +3,7 @@ import type { Excerpt } from '../scan/code/excerpt.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import type { KeyedContext } from './crossFileIndex.ts';
 import type { Parser } from './grammars.ts';
-import { whyPassedBy } from './namesInFile.ts';
+import { getSkipReason } from './namesInFile.ts';
 import type { ProgramFile } from './sourceFile.ts';
 
 /** Starting a thread costs more than it saves on fewer files. */
@@ -17,11 +17,11 @@ export interface PendingTree {
   readonly parse: () => Promise<SyntaxTree>;
 }
 
-export class ParseAhead {
+export class ParseAheadQueue {
   readonly #upcoming: Iterator<ProgramFile>;
-  readonly #contextOf: (file: ProgramFile) => KeyedContext;
+  readonly #getContext: (file: ProgramFile) => KeyedContext;
   readonly #parser: Parser;
-  readonly #background: Parser | undefined;
+  readonly #backgroundParser: Parser | undefined;
   /** In the order of the list. */
   readonly #queue = new Map<ProgramFile, PendingTree & { readonly contextKey: string }>();
   #queuedLength = 0;
@@ -29,21 +29,21 @@ export class ParseAhead {
   /** `files` are in the order in which they will be taken. */
   constructor(
     files: readonly ProgramFile[],
-    contextOf: (file: ProgramFile) => KeyedContext,
+    getContext: (file: ProgramFile) => KeyedContext,
     parser: Parser,
-    background: Parser | undefined,
+    backgroundParser: Parser | undefined,
   ) {
-    this.#upcoming = (background === undefined || files.length < minFiles ? [] : files).values();
-    this.#contextOf = contextOf;
+    this.#upcoming = (backgroundParser === undefined || files.length < minFiles ? [] : files).values();
+    this.#getContext = getContext;
     this.#parser = parser;
-    this.#background = background;
+    this.#backgroundParser = backgroundParser;
     this.#fill();
   }
 
   /** Also accepts a file that is not in the list. */
   take(file: ProgramFile, context: KeyedContext): PendingTree {
     const queued = this.#queue.get(file);
-    if (queued === undefined) return pendingTree(file, context, this.#parser);
+    if (queued === undefined) return createPendingTree(file, context, this.#parser);
     // The files before this one were not needed after all.
     for (const [earlier, { text }] of this.#queue) {
       this.#queue.delete(earlier);
@@ -57,16 +57,16 @@ export class ParseAhead {
       excerpt === undefined ||
       queued.contextKey === context.key ||
       file.language.excerpt(text, context)?.text === excerpt.text;
-    return isCurrent ? queued : pendingTree(file, context, this.#parser);
+    return isCurrent ? queued : createPendingTree(file, context, this.#parser);
   }
 
   #fill(): void {
-    while (this.#background !== undefined && this.#queuedLength < maxQueuedLength) {
+    while (this.#backgroundParser !== undefined && this.#queuedLength < maxQueuedLength) {
       const { value: file, done } = this.#upcoming.next();
       if (done === true) return;
-      const context = this.#contextOf(file);
-      const { text, excerpt, parse } = pendingTree(file, context, this.#background);
-      if (whyPassedBy(file.recogniser, text) !== undefined) continue;
+      const context = this.#getContext(file);
+      const { text, excerpt, parse } = createPendingTree(file, context, this.#backgroundParser);
+      if (getSkipReason(file.recogniser, text) !== undefined) continue;
       const tree = parse();
       // A failure is reported when the file is taken, and does not matter otherwise.
       tree.catch(() => undefined);
@@ -76,7 +76,7 @@ export class ParseAhead {
   }
 }
 
-function pendingTree(file: ProgramFile, context: KeyedContext, parser: Parser): PendingTree {
+function createPendingTree(file: ProgramFile, context: KeyedContext, parser: Parser): PendingTree {
   const text = file.readText();
   const excerpt = file.language.excerpt(text, context);
   return { text, excerpt, parse: () => parser.parse(file.language.grammar, excerpt?.text ?? text) };

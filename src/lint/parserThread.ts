@@ -20,7 +20,7 @@ export interface ParseResponse {
 
 export class ParserThread implements Parser {
   readonly #file: string;
-  readonly #waiting = new Map<number, (result: ParseResponse['result']) => void>();
+  readonly #pending = new Map<number, (result: ParseResponse['result']) => void>();
   #worker: Worker | undefined;
   #lastId = 0;
 
@@ -35,7 +35,7 @@ export class ParserThread implements Parser {
     this.#worker ??= this.#start();
     this.#worker.postMessage(request);
     return new Promise((resolve, reject) => {
-      this.#waiting.set(request.id, (result) =>
+      this.#pending.set(request.id, (result) =>
         result instanceof Error ? reject(result) : resolve({ ...result, text }),
       );
     });
@@ -49,12 +49,12 @@ export class ParserThread implements Parser {
       .on('message', (response: ParseResponse) => this.#settle(response))
       .on('error', (error) => {
         this.#worker = undefined;
-        for (const id of this.#waiting.keys()) this.#settle({ id, result: error });
+        for (const id of this.#pending.keys()) this.#settle({ id, result: error });
       });
   }
 
   #settle({ id, result }: ParseResponse): void {
-    this.#waiting.get(id)?.(result);
-    this.#waiting.delete(id);
+    this.#pending.get(id)?.(result);
+    this.#pending.delete(id);
   }
 }

@@ -1,9 +1,9 @@
 /** The code that runs in a `ParserThread`. */
 import { parentPort } from 'node:worker_threads';
-import { bundledGrammars } from './grammars.ts';
+import { createBundledGrammars } from './grammars.ts';
 import type { ParseRequest, ParseResponse } from './parserThread.ts';
 
-const grammars = bundledGrammars(true);
+const grammars = createBundledGrammars(true);
 
 parentPort?.on('message', async ({ id, grammar, text }: ParseRequest) => {
   try {

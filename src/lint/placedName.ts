@@ -3,7 +3,7 @@
 import { LineIndex } from '../base/lineIndex.ts';
 import type { Occurrence, Role, Tentative } from '../scan/recogniser.ts';
 
-export interface PlacedName {
+export interface LocatedName {
   readonly name: string;
   /** From 0 on, in UTF-16 units; a name lies in one line. */
   readonly line: number;
@@ -23,19 +23,19 @@ export interface PlacedName {
   readonly configured?: { readonly name: string; readonly path: string };
 }
 
-export function placedNames(text: string, names: readonly Occurrence[]): readonly PlacedName[] {
+export function locateNames(text: string, names: readonly Occurrence[]): readonly LocatedName[] {
   const lines = new LineIndex(text);
-  const byPlace = [...names].sort((a, b) => a.start - b.start);
-  return byPlace.map(({ name, start, end, mention = false, through, tentative }) => {
+  const sorted = [...names].sort((a, b) => a.start - b.start);
+  return sorted.map(({ name, start, end, mention = false, through, tentative }) => {
     const { line, column } = lines.positionAt(start);
     const isVerbatim = text.slice(start, end) === name;
-    const placed = { name, line, start: column, end: column + end - start, isVerbatim, mention };
-    return { ...placed, ...(through && { through }), ...(tentative && { tentative }) };
+    const located = { name, line, start: column, end: column + end - start, isVerbatim, mention };
+    return { ...located, ...(through && { through }), ...(tentative && { tentative }) };
   });
 }
 
 /** A use of a topic, with its file and line. */
-export interface PlacedUse {
+export interface LocatedUse {
   /** Empty if only the running program knows it. */
   readonly name: string;
   readonly role: Role | undefined;

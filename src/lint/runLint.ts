@@ -5,25 +5,25 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { LintThread } from '../host/lintThread.ts';
-import { lintCommand } from './command.ts';
-import type { Terminal } from './report/terminalReport.ts';
+import { runLintCommand } from './command.ts';
+import type { TerminalInfo } from './report/terminalReport.ts';
 
 /** Returns the exit code. */
-export function runLint(args: readonly string[], terminal: Terminal | undefined): Promise<number> {
+export function runLint(args: readonly string[], terminal: TerminalInfo | undefined): Promise<number> {
   const openScanner = (usesCache: boolean) =>
     new LintThread(join(__dirname, 'lintWorker.cjs'), {
       ownsProcess: true,
-      cacheDirectory: usesCache ? join(cacheRoot(), 'lint') : undefined,
+      cacheDirectory: usesCache ? join(getCacheRoot(), 'lint') : undefined,
     });
-  return lintCommand(args, openScanner, process.env.EDDY_VERSION ?? '0.0.0', {
+  return runLintCommand(args, openScanner, process.env.EDDY_VERSION ?? '0.0.0', {
     terminal,
     showsProgress: process.stderr.isTTY && process.env.TERM !== 'dumb',
-    out: (text) => process.stdout.write(text),
-    complain: (text) => process.stderr.write(text),
+    writeOutput: (text) => process.stdout.write(text),
+    writeError: (text) => process.stderr.write(text),
   });
 }
 
-function cacheRoot(): string {
+function getCacheRoot(): string {
   const { EDDY_CACHE_DIR, XDG_CACHE_HOME, LOCALAPPDATA } = process.env;
   if (EDDY_CACHE_DIR) return EDDY_CACHE_DIR;
   if (XDG_CACHE_HOME) return join(XDG_CACHE_HOME, 'eddy');

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, wri
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import { threadId } from 'node:worker_threads';
-import { type FileRecord, hashOf } from './sourceFile.ts';
+import { type FileRecord, hashContent } from './sourceFile.ts';
 
 export type FileRecords = ReadonlyMap<string, FileRecord>;
 
@@ -17,13 +17,13 @@ const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
 export class ScanCache {
   readonly #directory: string;
   readonly #file: string;
-  readonly #build: string;
+  readonly #buildId: string;
 
-  /** @param build identifies the linter's code, because another build may find other names */
-  constructor(directory: string, scannedFolder: string, build: string) {
+  /** @param buildId identifies the linter's code, because another build may find other names */
+  constructor(directory: string, scannedFolder: string, buildId: string) {
     this.#directory = directory;
-    this.#file = join(directory, `${hashOf(scannedFolder)}.lint`);
-    this.#build = build;
+    this.#file = join(directory, `${hashContent(scannedFolder)}.lint`);
+    this.#buildId = buildId;
   }
 
   /** Returns no records if the cache is missing, damaged or outdated. */
@@ -32,7 +32,7 @@ export class ScanCache {
       const content = readFileSync(this.#file);
       const data = content.subarray(content.indexOf('\n') + 1);
       const header = content.subarray(0, content.length - data.length).toString();
-      return header === this.#headerOf(data) ? (deserialize(data) as FileRecords) : new Map();
+      return header === this.#createHeader(data) ? (deserialize(data) as FileRecords) : new Map();
     } catch {
       return new Map();
     }
@@ -45,7 +45,7 @@ export class ScanCache {
       const data = serialize(records);
       // The records contain parts of the user's sources.
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
-      writeFileSync(temporary, this.#headerOf(data), { mode: 0o600 });
+      writeFileSync(temporary, this.#createHeader(data), { mode: 0o600 });
       writeFileSync(temporary, data, { flag: 'a' });
       renameSync(temporary, this.#file);
       this.#deleteOldFiles();
@@ -54,8 +54,8 @@ export class ScanCache {
     }
   }
 
-  #headerOf(data: Uint8Array): string {
-    return `${hashOf(`${this.#build} ${hashOf(data)}`)}\n`;
+  #createHeader(data: Uint8Array): string {
+    return `${hashContent(`${this.#buildId} ${hashContent(data)}`)}\n`;
   }
 
   #deleteOldFiles(): void {

@@ -13,8 +13,8 @@ import { isGenerated } from '../scan/generated.ts';
 import type { Recogniser } from '../scan/recogniser.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
 import { mayNameTopics } from './namesInFile.ts';
-import { type PlacedName, placedNames } from './placedName.ts';
-import { messageOf, type Skipped } from './walk.ts';
+import { type LocatedName, locateNames } from './placedName.ts';
+import { describeError, type SkippedFile } from './walk.ts';
 
 const maxFileBytes = 2 * 1024 * 1024;
 /** Some file systems store times this coarsely, so a file that is younger can change without a new time. */
@@ -33,7 +33,7 @@ export interface FileRecord {
   /** See `Dialect.projectWide`. */
   readonly projectWide: { readonly needsBroker: boolean; readonly namesOtherBroker: boolean } | undefined;
   /** See `labelledLiterals`. */
-  readonly labelled: readonly PlacedName[];
+  readonly labelledNames: readonly LocatedName[];
   /** Set if the encoding was guessed. */
   readonly encoding: TextEncoding | undefined;
   /** Built only when another file needs it. */
@@ -56,10 +56,10 @@ export class SourceFile {
   readonly language: Language | undefined;
   readonly family: Family | undefined;
   readonly record: FileRecord;
-  readonly #location: string;
+  readonly #absolutePath: string;
 
-  private constructor(location: string, path: string, recogniser: Recogniser, record: FileRecord) {
-    this.#location = location;
+  private constructor(absolutePath: string, path: string, recogniser: Recogniser, record: FileRecord) {
+    this.#absolutePath = absolutePath;
     this.path = path;
     this.recogniser = recogniser;
     this.language = recogniser.language;
@@ -73,31 +73,37 @@ export class SourceFile {
    * read.
    */
   static open(
-    location: string,
+    absolutePath: string,
     path: string,
     recogniser: Recogniser,
     previous: FileRecord | undefined,
     indexedFamilies: ReadonlySet<Family | undefined>,
-  ): SourceFile | Skipped {
+  ): SourceFile | SkippedFile {
     let stamp: string;
     let bytes: Buffer;
     try {
-      const { size, mtimeMs, ctimeMs } = statSync(location);
+      const { size, mtimeMs, ctimeMs } = statSync(absolutePath);
       if (size > maxFileBytes) return { path, reason: 'large' };
       stamp = Date.now() - mtimeMs < timeResolutionMs ? '' : `${size} ${mtimeMs} ${ctimeMs}`;
       if (stamp !== '' && previous?.stamp === stamp)
-        return new SourceFile(location, path, recogniser, previous);
-      bytes = readFileSync(location);
+        return new SourceFile(absolutePath, path, recogniser, previous);
+      bytes = readFileSync(absolutePath);
     } catch (error) {
-      return { path, reason: 'unreadable', detail: messageOf(error) };
+      return { path, reason: 'unreadable', detail: describeError(error) };
     }
-    const hash = hashOf(bytes);
-    if (previous?.hash === hash) return new SourceFile(location, path, recogniser, { ...previous, stamp });
+    const hash = hashContent(bytes);
+    if (previous?.hash === hash)
+      return new SourceFile(absolutePath, path, recogniser, { ...previous, stamp });
     const decoded = decodeText(bytes);
     if (decoded === undefined) return { path, reason: 'binary' };
-    const file = new SourceFile(location, path, recogniser, recordOf(decoded, recogniser, stamp, hash));
+    const file = new SourceFile(
+      absolutePath,
+      path,
+      recogniser,
+      createRecord(decoded, recogniser, stamp, hash),
+    );
     if (file.family !== undefined && indexedFamilies.has(file.family))
-      file.record.index = indexOf(path, decoded.text);
+      file.record.index = buildFileIndex(path, decoded.text);
     return file;
   }
 
@@ -106,15 +112,15 @@ export class SourceFile {
   }
 
   get index(): FileIndex {
-    this.record.index ??= indexOf(this.path, this.readText());
+    this.record.index ??= buildFileIndex(this.path, this.readText());
     return this.record.index;
   }
 
   /** Texts are not retained: those of a large repository would take more memory than everything else. */
   readText(): string {
     try {
-      const bytes = readFileSync(this.#location);
-      if (hashOf(bytes) !== this.record.hash) this.#markChanged();
+      const bytes = readFileSync(this.#absolutePath);
+      if (hashContent(bytes) !== this.record.hash) this.#markChanged();
       return decodeText(bytes)?.text ?? '';
     } catch {
       this.#markChanged();
@@ -134,23 +140,23 @@ export class SourceFile {
   }
 }
 
-export function hashOf(content: string | Uint8Array): string {
+export function hashContent(content: string | Uint8Array): string {
   return createHash('sha1').update(content).digest('base64url');
 }
 
 /** See `FileRecord.projectWide`. */
-export function projectWideFacts({ language }: Recogniser, text: string): FileRecord['projectWide'] {
+export function getProjectWideFlags({ language }: Recogniser, text: string): FileRecord['projectWide'] {
   const rule = language?.projectWide;
   return rule && { needsBroker: rule.gate.test(text), namesOtherBroker: rule.others.test(text) };
 }
 
 /** See `FileRecord.labelled`. */
-export function labelledIn({ language, hasLabels }: Recogniser, text: string): readonly PlacedName[] {
+export function findLabelledNames({ language, hasLabels }: Recogniser, text: string): readonly LocatedName[] {
   const literals = language === undefined && hasLabels !== true ? [] : labelledLiterals(text);
-  return literals.length === 0 || isGenerated(text) ? [] : structuredClone(placedNames(text, literals));
+  return literals.length === 0 || isGenerated(text) ? [] : structuredClone(locateNames(text, literals));
 }
 
-function recordOf(
+function createRecord(
   { text, encoding, isGuessed }: DecodedText,
   recogniser: Recogniser,
   stamp: string,
@@ -160,14 +166,14 @@ function recordOf(
     stamp,
     hash,
     mayNameTopics: mayNameTopics(recogniser, text),
-    projectWide: projectWideFacts(recogniser, text),
-    labelled: labelledIn(recogniser, text),
+    projectWide: getProjectWideFlags(recogniser, text),
+    labelledNames: findLabelledNames(recogniser, text),
     encoding: isGuessed ? encoding : undefined,
     analyses: [],
   };
 }
 
-function indexOf(path: string, text: string): FileIndex {
+function buildFileIndex(path: string, text: string): FileIndex {
   // A substring keeps its whole text in memory. The clone does not.
   return { outline: structuredClone(outlineOf(path, text)), words: wordSetOf(text) };
 }

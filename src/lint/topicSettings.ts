@@ -17,7 +17,7 @@ import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
 import { normaliseKey } from '../scan/text/topicProperties.ts';
 import { sourceEnd } from '../scan/text/writtenText.ts';
 import { yamlTrees } from '../scan/text/yamlTree.ts';
-import type { PlacedName } from './placedName.ts';
+import type { LocatedName } from './placedName.ts';
 
 /** A setting whose value is a topic name. */
 export interface TopicSetting {
@@ -37,7 +37,7 @@ export class TopicSettings {
   readonly #lookups = new Map<string, readonly TopicSetting[]>();
   readonly #services: Services;
   /** The services that have topic settings. */
-  readonly #configured: ReadonlySet<string>;
+  readonly #configuredServices: ReadonlySet<string>;
 
   /** @param projects the folders with a build file, relative with `/` */
   constructor(settings: readonly TopicSetting[], projects: readonly string[]) {
@@ -48,8 +48,11 @@ export class TopicSettings {
         addTo(this.#bySuffix, suffix, setting);
       }
     }
-    this.#services = new Services(['', ...projects.filter((one) => one !== '.').map((one) => `/${one}`)]);
-    this.#configured = new Set(settings.map(({ path }) => this.#serviceOf(path)));
+    this.#services = new Services([
+      '',
+      ...projects.filter((project) => project !== '.').map((project) => `/${project}`),
+    ]);
+    this.#configuredServices = new Set(settings.map(({ path }) => this.#getService(path)));
   }
 
   /** The settings that a key means in the program at `path`. Returns none if they are ambiguous. */
@@ -62,24 +65,27 @@ export class TopicSettings {
   /** The result of a lookup depends only on the folder of the program. */
   #cached(request: string, path: string, find: () => readonly TopicSetting[]): readonly TopicSetting[] {
     const key = `${request} ${posix.dirname(path)}`;
-    const found = this.#lookups.get(key) ?? find();
-    this.#lookups.set(key, found);
-    return found;
+    const settings = this.#lookups.get(key) ?? find();
+    this.#lookups.set(key, settings);
+    return settings;
   }
 
   #lookUpKey(key: string, path: string): readonly TopicSetting[] {
-    const matches = this.#withKey(key);
-    const own = this.#inServiceOf(path, matches);
-    if (own.length > 0) return own;
+    const matches = this.#findByKey(key);
+    const inService = this.#filterByService(path, matches);
+    if (inService.length > 0) return inService;
     // A configuration server has a file for each service.
-    const service = this.#serviceOf(path).replace(/.*\//, '');
-    const served = matches.filter((setting) => service !== '' && fileNameOf(setting).startsWith(service));
-    if (served.length > 0 || this.#configured.has(this.#serviceOf(path))) return served;
+    const service = this.#getService(path).replace(/.*\//, '');
+    const fromConfigServer = matches.filter(
+      (setting) => service !== '' && getFileName(setting).startsWith(service),
+    );
+    if (fromConfigServer.length > 0 || this.#configuredServices.has(this.#getService(path)))
+      return fromConfigServer;
     // A module without configuration of its own belongs to the application next to it.
     const nearest = nearestTo(path, matches);
     const isOneApplication = isUniform(
       nearest,
-      (setting) => `${this.#serviceOf(setting.path)} ${fileNameOf(setting).replace(/[-.].*/, '')}`,
+      (setting) => `${this.#getService(setting.path)} ${getFileName(setting).replace(/[-.].*/, '')}`,
     );
     return isOneApplication || isUniform(nearest, ({ name }) => name) ? nearest : [];
   }
@@ -88,41 +94,41 @@ export class TopicSettings {
    * The settings of all services, if the key belongs to a shared module that each of them configures on its
    * own.
    */
-  ofOtherServices(key: string, path: string): readonly TopicSetting[] {
-    if (this.#configured.has(this.#serviceOf(path)) || this.lookUp(key, path).length > 0) return [];
+  lookUpInOtherServices(key: string, path: string): readonly TopicSetting[] {
+    if (this.#configuredServices.has(this.#getService(path)) || this.lookUp(key, path).length > 0) return [];
     return this.#cached(`others ${key}`, path, () => {
       const suffix = key.startsWith(unknownPrefix) ? key.slice(key.indexOf('.') + 1) : undefined;
       const matches =
-        suffix === undefined ? this.#withKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
+        suffix === undefined ? this.#findByKey(key) : (this.#bySuffix.get(normaliseKey(suffix)) ?? []);
       return isUniform(matches, (setting) => normaliseKey(setting.key)) ? matches : [];
     });
   }
 
   isSameService(path: string, otherPath: string): boolean {
-    return this.#serviceOf(path) === this.#serviceOf(otherPath);
+    return this.#getService(path) === this.#getService(otherPath);
   }
 
   /** Marks each default that the service's own configuration replaces by another name. */
-  compareDefaults(path: string, names: readonly PlacedName[]): readonly PlacedName[] {
+  compareDefaults(path: string, names: readonly LocatedName[]): readonly LocatedName[] {
     return names.map((name) => {
       if (name.defaultOf === undefined) return name;
-      const own = this.#inServiceOf(path, this.#withKey(name.defaultOf));
-      const [other] = own;
-      const isSame = other === undefined || own.some((setting) => setting.name === name.name);
+      const inService = this.#filterByService(path, this.#findByKey(name.defaultOf));
+      const [other] = inService;
+      const isSame = other === undefined || inService.some((setting) => setting.name === name.name);
       return isSame ? name : { ...name, configured: { name: other.name, path: other.path } };
     });
   }
 
   /** An environment variable matches wherever it is set, so the last part of a setting's key is enough. */
-  #withKey(key: string): readonly TopicSetting[] {
-    const wanted = normaliseKey(key);
+  #findByKey(key: string): readonly TopicSetting[] {
+    const normalisedKey = normaliseKey(key);
     const index = /\[\d+\]/.exec(key)?.[0] ?? '';
-    return (this.#bySuffix.get(wanted) ?? []).filter(
+    return (this.#bySuffix.get(normalisedKey) ?? []).filter(
       (setting) =>
         setting.key.includes(index) &&
         [setting.key, /[A-Z][A-Za-z\d]*_\w+$|(?<=\.)[A-Z\d]+$/.exec(setting.key)?.[0] ?? '']
           .map(normaliseKey)
-          .includes(wanted),
+          .includes(normalisedKey),
     );
   }
 
@@ -130,34 +136,37 @@ export class TopicSettings {
   #lookUpSuffix(key: string, path: string): readonly TopicSetting[] {
     const [section = '', ...parts] = key.slice(unknownPrefix.length).split('.');
     const matches = this.#bySuffix.get(normaliseKey(parts.join(''))) ?? [];
-    const own = this.#inServiceOf(path, matches);
-    const nearest = nearestTo(path, this.#configured.has(this.#serviceOf(path)) ? own : matches);
+    const inService = this.#filterByService(path, matches);
+    const nearest = nearestTo(
+      path,
+      this.#configuredServices.has(this.#getService(path)) ? inService : matches,
+    );
     const inSection = nearest.filter((setting) => normaliseKey(setting.key).includes(normaliseKey(section)));
     const best = inSection.length > 0 ? inSection : nearest;
     const isOneSetting = isUniform(
       best,
-      (setting) => `${this.#serviceOf(setting.path)} ${normaliseKey(setting.key)}`,
+      (setting) => `${this.#getService(setting.path)} ${normaliseKey(setting.key)}`,
     );
     return isOneSetting || isUniform(best, ({ name }) => name) ? best : [];
   }
 
-  #inServiceOf(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {
+  #filterByService(path: string, settings: readonly TopicSetting[]): readonly TopicSetting[] {
     return settings.filter((setting) => this.isSameService(setting.path, path));
   }
 
-  #serviceOf(path: string): string {
+  #getService(path: string): string {
     return this.#services.of(`/${path}`);
   }
 }
 
 /** The settings of a configuration file whose values contain the given names. */
-export function topicSettingsIn(
+export function findTopicSettings(
   path: string,
   text: string,
   names: readonly Occurrence[],
 ): readonly TopicSetting[] {
   if (names.length === 0 || isTest(path)) return [];
-  const settings = treesOf(path, text)
+  const settings = parseConfigTrees(path, text)
     .flatMap((tree) => settingsOf(tree))
     .sort((a, b) => a.text.start - b.text.start);
   const lines = new LineIndex(text);
@@ -173,7 +182,7 @@ export function topicSettingsIn(
 }
 
 /** Adds its key to each default, such as `orders` in `${app.topics.orders:orders}`. */
-export function withSettingKeys(text: string, names: readonly PlacedName[]): readonly PlacedName[] {
+export function withSettingKeys(text: string, names: readonly LocatedName[]): readonly LocatedName[] {
   const lines = text.split('\n');
   return names.map((name) => {
     const defaultOf = /\$\{([^{}:]+):[^{}]*$/.exec(lines[name.line]?.slice(0, name.start) ?? '')?.[1]?.trim();
@@ -181,17 +190,17 @@ export function withSettingKeys(text: string, names: readonly PlacedName[]): rea
   });
 }
 
-function treesOf(path: string, text: string): readonly ConfigNode[] {
+function parseConfigTrees(path: string, text: string): readonly ConfigNode[] {
   if (/\.ya?ml/.test(path)) return yamlTrees(text);
   if (/\.json/.test(path)) return [jsonTree(text) ?? []].flat();
   if (/\.properties/.test(path)) return [propertiesTree(text)];
   return /\.env|(?:^|\/)env\.\w+$/.test(path) ? [environmentTree(text)] : [];
 }
 
-function fileNameOf({ path }: TopicSetting): string {
+function getFileName({ path }: TopicSetting): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-function isUniform(settings: readonly TopicSetting[], keyOf: (setting: TopicSetting) => string): boolean {
-  return new Set(settings.map(keyOf)).size === 1;
+function isUniform(settings: readonly TopicSetting[], getKey: (setting: TopicSetting) => string): boolean {
+  return new Set(settings.map(getKey)).size === 1;
 }

@@ -6,47 +6,55 @@ import { dirname, join, resolve, sep } from 'node:path';
 import { isManifest, Services } from '../naming/services.ts';
 import { topicPlaces } from '../naming/topicMap.ts';
 import { unresolvedPlaces } from '../naming/unresolvedPlaces.ts';
-import type { FolderNames } from './folderScan.ts';
-import { workTreeOf } from './ignoreRules.ts';
-import type { ReportedPlace } from './report/judgedName.ts';
+import type { FolderScanResult } from './folderScan.ts';
+import { findWorkTree } from './ignoreRules.ts';
+import type { ReportedUse } from './report/judgedName.ts';
 
-interface LookedThrough {
+interface ScannedTarget {
   readonly folder: string;
-  readonly found: FolderNames;
+  readonly result: FolderScanResult;
   /** The path as the caller would write it. */
-  readonly shown: (path: string) => string;
+  readonly toDisplayPath: (path: string) => string;
 }
 
-export async function topicsOfTargets(targets: readonly LookedThrough[]): Promise<readonly ReportedPlace[]> {
+export async function collectTopicUses(targets: readonly ScannedTarget[]): Promise<readonly ReportedUse[]> {
   const folders = await Promise.all(
-    targets.map(async ({ folder, found }) => [
-      await projectAround(folder),
-      ...found.projects.map((path) => join(folder, path)),
+    targets.map(async ({ folder, result }) => [
+      await findEnclosingProject(folder),
+      ...result.projects.map((path) => join(folder, path)),
     ]),
   );
-  const services = new Services(folders.flat().map(slashed));
-  const places = targets.flatMap(({ folder, found, shown }) => {
-    const names = found.files.flatMap(({ path, names: inFile }) => inFile.map((name) => ({ ...name, path })));
-    return [...topicPlaces(names, found.uses), ...unresolvedPlaces(found.uses)].map((place) => {
-      const whole = slashed(join(folder, place.path));
-      return { ...place, whole, service: services.of(whole), file: shown(place.path) };
+  const services = new Services(folders.flat().map(toPosixPath));
+  const uses = targets.flatMap(({ folder, result, toDisplayPath }) => {
+    const names = result.files.flatMap(({ path, names: inFile }) =>
+      inFile.map((name) => ({ ...name, path })),
+    );
+    return [...topicPlaces(names, result.uses), ...unresolvedPlaces(result.uses)].map((use) => {
+      const absolutePath = toPosixPath(join(folder, use.path));
+      return {
+        ...use,
+        whole: absolutePath,
+        service: services.of(absolutePath),
+        file: toDisplayPath(use.path),
+      };
     });
   });
   // One path may lie below another one.
-  const keyOf = ({ whole, line, act, name }: (typeof places)[number]) => `${whole}:${line} ${act} ${name}`;
-  return [...new Map(places.map((place) => [keyOf(place), place])).values()];
+  const toKey = ({ whole: absolutePath, line, act, name }: (typeof uses)[number]) =>
+    `${absolutePath}:${line} ${act} ${name}`;
+  return [...new Map(uses.map((use) => [toKey(use), use])).values()];
 }
 
 /** The nearest folder of the repository with a build file, from this one upwards; else this one. */
-async function projectAround(folder: string): Promise<string> {
-  const top = await workTreeOf(folder);
-  if (top === undefined) return folder;
-  for (let above = resolve(folder); ; above = dirname(above)) {
-    if ((await readdir(above)).some(isManifest)) return above;
-    if (above === top) return folder;
+async function findEnclosingProject(folder: string): Promise<string> {
+  const workTree = await findWorkTree(folder);
+  if (workTree === undefined) return folder;
+  for (let current = resolve(folder); ; current = dirname(current)) {
+    if ((await readdir(current)).some(isManifest)) return current;
+    if (current === workTree) return folder;
   }
 }
 
-function slashed(path: string): string {
+function toPosixPath(path: string): string {
   return resolve(path).split(sep).join('/');
 }

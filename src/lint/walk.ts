@@ -6,7 +6,13 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
-import { type FolderRules, isIgnored, rulesAbove, rulesBelow, withFilesOf } from './ignoreRules.ts';
+import {
+  addIgnoreFiles,
+  type FolderIgnoreRules,
+  isIgnored,
+  loadInheritedRules,
+  rulesForSubfolder,
+} from './ignoreRules.ts';
 
 /** Why something is not looked at. */
 export type SkipReason =
@@ -18,7 +24,7 @@ export type SkipReason =
   | 'unreadable'
   | 'vendored';
 
-export interface Skipped {
+export interface SkippedFile {
   /** Relative, with `/`. */
   readonly path: string;
   readonly reason: SkipReason;
@@ -26,7 +32,7 @@ export interface Skipped {
 }
 
 /** The work of others, wherever it lies, and what tools leave behind. */
-const vendored = new Set([
+const vendoredFolders = new Set([
   'node_modules',
   'bower_components',
   'vendor',
@@ -36,43 +42,50 @@ const vendored = new Set([
   '.gradle',
   '.terraform',
 ]);
-const versionControl = new Set(['.git', '.hg', '.svn']);
+const versionControlFolders = new Set(['.git', '.hg', '.svn']);
 
 /** Yields paths relative to `root`, with `/`, folder by folder; links are not followed. */
-export async function* filesBelow(root: string, skip: (skipped: Skipped) => void): AsyncGenerator<string> {
-  const waiting: { readonly folder: string; readonly above: FolderRules }[] = [
-    { folder: '', above: await rulesAbove(root) },
+export async function* walkFiles(
+  root: string,
+  onSkipped: (skipped: SkippedFile) => void,
+): AsyncGenerator<string> {
+  const pending: { readonly folder: string; readonly inheritedRules: FolderIgnoreRules }[] = [
+    { folder: '', inheritedRules: await loadInheritedRules(root) },
   ];
-  for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-    const { folder, above } = next;
-    const entries = entriesOf(join(root, folder), folder, skip);
+  for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
+    const { folder, inheritedRules } = next;
+    const entries = readEntries(join(root, folder), folder, onSkipped);
     const names = entries.map(({ name }) => name);
-    const rules = await withFilesOf(above, join(root, folder), names);
-    const folders: typeof waiting = [];
+    const rules = await addIgnoreFiles(inheritedRules, join(root, folder), names);
+    const folders: typeof pending = [];
     for (const entry of entries) {
       const { name } = entry;
       const path = folder === '' ? name : `${folder}/${name}`;
-      if (versionControl.has(name)) continue;
-      if (entry.isDirectory() && vendored.has(name)) skip({ path, reason: 'vendored' });
+      if (versionControlFolders.has(name)) continue;
+      if (entry.isDirectory() && vendoredFolders.has(name)) onSkipped({ path, reason: 'vendored' });
       else if (entry.isDirectory() && !isIgnored(rules, `${name}/`)) {
-        folders.push({ folder: path, above: rulesBelow(rules, name) });
+        folders.push({ folder: path, inheritedRules: rulesForSubfolder(rules, name) });
       } else if (entry.isFile() && !isIgnored(rules, name)) yield path;
     }
-    waiting.push(...folders.reverse());
+    pending.push(...folders.reverse());
   }
 }
 
 /** A blocking call takes a fraction of the time of an asynchronous one, and a scan has its own thread. */
-function entriesOf(path: string, folder: string, skip: (skipped: Skipped) => void): readonly Dirent[] {
+function readEntries(
+  path: string,
+  folder: string,
+  onSkipped: (skipped: SkippedFile) => void,
+): readonly Dirent[] {
   try {
     const entries = readdirSync(path, { withFileTypes: true });
     return entries.sort((a, b) => (a.name < b.name ? -1 : 1));
   } catch (error) {
-    skip({ path: folder, reason: 'unreadable', detail: messageOf(error) });
+    onSkipped({ path: folder, reason: 'unreadable', detail: describeError(error) });
     return [];
   }
 }
 
-export function messageOf(error: unknown): string {
+export function describeError(error: unknown): string {
   return errorMessage(error);
 }

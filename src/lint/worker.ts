@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { LintRequest, LintResponse, LintSetup, ScanProgress } from './control.ts';
 import { FolderScan } from './folderScan.ts';
-import { bundledGrammars } from './grammars.ts';
+import { createBundledGrammars } from './grammars.ts';
 import { ParserThread } from './parserThread.ts';
 import { ScanCache } from './scanCache.ts';
-import { hashOf } from './sourceFile.ts';
-import { messageOf } from './walk.ts';
+import { hashContent } from './sourceFile.ts';
+import { describeError } from './walk.ts';
 
 const { cacheDirectory, ownsProcess = false }: LintSetup = workerData;
-const grammars = bundledGrammars(ownsProcess);
+const grammars = createBundledGrammars(ownsProcess);
 const backgroundParser = ownsProcess ? new ParserThread(join(__dirname, 'parserWorker.cjs')) : undefined;
 const scans = new Map<string, FolderScan>();
 const running = new Map<number, AbortController>();
@@ -24,24 +24,24 @@ parentPort?.on('message', (request: LintRequest) => {
     running.get(request.id)?.abort(new Error('cancelled'));
     return;
   }
-  handle(request).then(send, (error: unknown) => {
-    send({ kind: 'failed', id: request.id, reason: messageOf(error) });
+  handleRequest(request).then(send, (error: unknown) => {
+    send({ kind: 'failed', id: request.id, reason: describeError(error) });
   });
 });
 
-async function handle(request: Exclude<LintRequest, { kind: 'cancel' }>): Promise<LintResponse> {
+async function handleRequest(request: Exclude<LintRequest, { kind: 'cancel' }>): Promise<LintResponse> {
   const { id, folder } = request;
   const progress = (state: ScanProgress) => send({ kind: 'progress', id, folder, progress: state });
   if (request.kind === 'text') {
     progress({ finished: 0, path: request.path });
-    return { kind: 'found', id, result: await scanOf(folder).namesIn(request.path, request.text) };
+    return { kind: 'found', id, result: await getFolderScan(folder).scanText(request.path, request.text) };
   }
   const { paths, excluded } = request;
   const controller = new AbortController();
   running.set(id, controller);
   try {
     // A scan of single files must not replace the results for their folder.
-    const scan = paths === undefined ? scanOf(folder) : new FolderScan(folder, grammars);
+    const scan = paths === undefined ? getFolderScan(folder) : new FolderScan(folder, grammars);
     return {
       kind: 'scanned',
       id,
@@ -52,18 +52,18 @@ async function handle(request: Exclude<LintRequest, { kind: 'cancel' }>): Promis
   }
 }
 
-function scanOf(folder: string): FolderScan {
+function getFolderScan(folder: string): FolderScan {
   const scan =
-    scans.get(folder) ?? new FolderScan(folder, grammars, { cache: cacheOf(folder), backgroundParser });
+    scans.get(folder) ?? new FolderScan(folder, grammars, { cache: createCache(folder), backgroundParser });
   // The command line scans each folder once.
   if (!ownsProcess) scans.set(folder, scan);
   return scan;
 }
 
-function cacheOf(folder: string): ScanCache | undefined {
+function createCache(folder: string): ScanCache | undefined {
   return cacheDirectory === undefined
     ? undefined
-    : new ScanCache(cacheDirectory, folder, hashOf(readFileSync(__filename)));
+    : new ScanCache(cacheDirectory, folder, hashContent(readFileSync(__filename)));
 }
 
 function send(response: LintResponse): void {

@@ -1,7 +1,7 @@
 /** The report as one JSON object, for scripts. */
 import type { Verdict } from '../../naming/check.ts';
 import { topicMap, unknownTopics } from '../../naming/topicMap.ts';
-import { isDeparture, type JudgedName, type Report, type ReportedPlace } from './judgedName.ts';
+import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './judgedName.ts';
 
 interface JsonName {
   readonly file: string;
@@ -12,10 +12,10 @@ interface JsonName {
   readonly verdict: Verdict;
   readonly segment?: string;
   readonly suggestion?: string;
-  readonly through?: JudgedName['through'];
+  readonly through?: CheckedName['through'];
 }
 
-interface JsonPlace {
+interface JsonLocation {
   readonly service: string;
   readonly file: string;
   /** From 1 on. */
@@ -25,40 +25,47 @@ interface JsonPlace {
 /**
  * `{"names": […], "topics": […]}`: all names, or those that depart from something, and who uses which topic.
  */
-export function jsonReport({ names, topics, skipped }: Report, all: boolean): string {
-  const shown = all ? names : names.filter(isDeparture);
-  const mapped = topicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
+export function formatJsonReport({ names, topics, skipped }: LintReport, all: boolean): string {
+  const includedNames = all ? names : names.filter(isViolation);
+  const topicEntries = topicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
     name,
-    writes: writes.map(jsonPlace),
-    reads: reads.map(jsonPlace),
-    named: named.map(jsonPlace),
-    unknownDirection: unknown.length === 0 ? undefined : unknown.map(jsonPlace),
+    writes: writes.map(toJsonLocation),
+    reads: reads.map(toJsonLocation),
+    named: named.map(toJsonLocation),
+    unknownDirection: unknown.length === 0 ? undefined : unknown.map(toJsonLocation),
   }));
   const unnamed = unknownTopics(topics);
   const incomplete = skipped.filter(({ reason }) => reason === 'incomplete').map(({ path }) => path);
   const report = {
-    names: shown.map(jsonName),
-    topics: mapped,
-    unknownTopics: unnamed && { writes: unnamed.writes.map(jsonPlace), reads: unnamed.reads.map(jsonPlace) },
+    names: includedNames.map(toJsonName),
+    topics: topicEntries,
+    unknownTopics: unnamed && {
+      writes: unnamed.writes.map(toJsonLocation),
+      reads: unnamed.reads.map(toJsonLocation),
+    },
     incomplete: incomplete.length === 0 ? undefined : incomplete,
   };
   return `${JSON.stringify(report, undefined, 2)}\n`;
 }
 
-function jsonPlace({ service, file, line }: ReportedPlace): JsonPlace {
+function toJsonLocation({ service, file, line }: ReportedUse): JsonLocation {
   return { service, file, line: line + 1 };
 }
 
-function jsonName(judged: JudgedName): JsonName {
-  const { file, place, verdict, findings, through } = judged;
-  const departs = isDeparture(judged);
-  const segment = departs ? findings.find((finding) => finding.segment !== undefined)?.segment : undefined;
-  const suggestion = departs ? findings.find((one) => one.suggestion !== undefined)?.suggestion : undefined;
+function toJsonName(checked: CheckedName): JsonName {
+  const { file, location, verdict, findings, through } = checked;
+  const hasViolation = isViolation(checked);
+  const segment = hasViolation
+    ? findings.find((finding) => finding.segment !== undefined)?.segment
+    : undefined;
+  const suggestion = hasViolation
+    ? findings.find((finding) => finding.suggestion !== undefined)?.suggestion
+    : undefined;
   return {
     file,
-    line: place.line + 1,
-    column: place.start + 1,
-    name: place.name,
+    line: location.line + 1,
+    column: location.start + 1,
+    name: location.name,
     verdict,
     ...(segment === undefined ? {} : { segment }),
     ...(suggestion === undefined ? {} : { suggestion }),

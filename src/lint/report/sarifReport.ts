@@ -3,87 +3,87 @@ import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isComplete } from '../../naming/check.ts';
 import type { Finding, FindingCode, Severity } from '../../naming/convention.ts';
-import type { JudgedName, Report } from './judgedName.ts';
+import type { CheckedName, LintReport } from './judgedName.ts';
 import { incompleteWarning } from './textReport.ts';
 
-interface Rule {
+interface SarifRule {
   readonly name: string;
-  readonly short: string;
+  readonly shortDescription: string;
   readonly help: string;
   /** Where more is said of it; the convention is a team's own, and only told in `help`. */
   readonly helpUri?: string;
 }
 
-const rules: Readonly<Record<FindingCode, Rule>> = {
+const rules: Readonly<Record<FindingCode, SarifRule>> = {
   illegal: {
     name: 'IllegalTopicName',
-    short: 'Invalid topic name.',
+    shortDescription: 'Invalid topic name.',
     help: 'Topic names must have 1 to 249 characters. They can contain a-z, A-Z, 0-9, ".", "_", and "-", but cannot be "." or "..".',
     helpUri: 'https://kafka.apache.org/documentation/#basic_ops_add_topic',
   },
   collision: {
     name: 'CollidingTopicNames',
-    short: 'Topic name collides with another topic.',
+    shortDescription: 'Topic name collides with another topic.',
     help: 'Kafka replaces "." with "_" in metric names, so it does not allow topics that differ only in these characters.',
   },
   'missing-segment': {
     name: 'MissingSegment',
-    short: 'Topic name is missing a segment.',
+    shortDescription: 'Topic name is missing a segment.',
     help: 'Add the missing segment. The naming convention defines the segments of all topic names, for example service, domain, type, description and version.',
   },
   'wrong-segment': {
     name: 'WrongSegment',
-    short: 'Segment has an invalid value.',
+    shortDescription: 'Segment has an invalid value.',
     help: 'Segments must be lowercase. Types and domains must be in the list of your team. Versions must be v1, v2, and so on.',
   },
   'segment-order': {
     name: 'SegmentOrder',
-    short: 'Segments are in the wrong order.',
+    shortDescription: 'Segments are in the wrong order.',
     help: 'Put the segments in the order that the naming convention defines.',
   },
   environment: {
     name: 'EnvironmentInName',
-    short: 'Topic name contains an environment.',
+    shortDescription: 'Topic name contains an environment.',
     help: 'Remove the environment, so that the topic has the same name in every environment.',
   },
   'near-duplicate': {
     name: 'NearDuplicate',
-    short: 'Topic name is almost the same as another.',
+    shortDescription: 'Topic name is almost the same as another.',
     help: 'Names that differ by one character, in separators or in case often mean the same topic. Use one spelling.',
   },
   'several-versions': {
     name: 'SeveralVersions',
-    short: 'Several versions of the topic are in use.',
+    shortDescription: 'Several versions of the topic are in use.',
     help: 'Two versions are normal during a migration. Remove the old version afterward.',
   },
   'event-imperative': {
     name: 'EventInTheImperative',
-    short: 'Event name reads like a command.',
+    shortDescription: 'Event name reads like a command.',
     help: 'Use the past tense for events, for example created instead of create.',
   },
   'command-past-tense': {
     name: 'CommandInThePastTense',
-    short: 'Command name reads like an event.',
+    shortDescription: 'Command name reads like an event.',
     help: 'Use the base form of the verb for commands, for example create instead of created.',
   },
   'never-read': {
     name: 'TopicNeverRead',
-    short: 'Topic is never read.',
+    shortDescription: 'Topic is never read.',
     help: 'The code publishes to this topic, but none of it reads it. Set "unusedTopics" to false if other programs do.',
   },
   'never-written': {
     name: 'TopicNeverPublishedTo',
-    short: 'Topic is never published to.',
+    shortDescription: 'Topic is never published to.',
     help: 'The code reads this topic, but none of it publishes to it. Set "unusedTopics" to false if other programs do.',
   },
   'other-default': {
     name: 'DifferentDefault',
-    short: 'Default topic name differs from the configuration.',
+    shortDescription: 'Default topic name differs from the configuration.',
     help: 'Use the name from the configuration as the default, so that a missing setting does not lead to another topic.',
   },
   'derived-name': {
     name: 'DerivedName',
-    short: 'Topic name is derived by a tool and does not follow the convention.',
+    shortDescription: 'Topic name is derived by a tool and does not follow the convention.',
     help: 'A tool such as Debezium derives this name from its configuration. Change that configuration first, or ignore the name.',
   },
 };
@@ -96,7 +96,7 @@ const levels: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
 };
 
 /** GitHub rejects a run with more results. It shows 5,000 of them. */
-export const mostResults = 25_000;
+export const maxSarifResults = 25_000;
 
 /** What the report is made by, and where. */
 export interface SarifContext {
@@ -107,37 +107,39 @@ export interface SarifContext {
   readonly root: string;
 }
 
-export function sarifReport(report: Report, { version, directory, root }: SarifContext): string {
-  const { skipped, unread } = report;
-  const leftOut = leftOutOfSarif(report);
+export function formatSarifReport(report: LintReport, { version, directory, root }: SarifContext): string {
+  const { skipped, unreadableTargets } = report;
+  const truncationWarning = getSarifTruncationWarning(report);
   const log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',
     runs: [
       {
-        tool: { driver: { name: 'Eddy', version, semanticVersion: version, rules: codes.map(ruleOf) } },
+        tool: { driver: { name: 'Eddy', version, semanticVersion: version, rules: codes.map(toSarifRule) } },
         columnKind: 'utf16CodeUnits',
         invocations: [
           {
-            executionSuccessful: unread.length === 0,
+            executionSuccessful: unreadableTargets.length === 0,
             toolExecutionNotifications: [
-              ...(leftOut === undefined ? [] : [{ level: 'warning', message: messageOf(leftOut) }]),
-              ...[...unread, ...skipped].map(({ path, reason, detail }) => ({
+              ...(truncationWarning === undefined
+                ? []
+                : [{ level: 'warning', message: toSarifMessage(truncationWarning) }]),
+              ...[...unreadableTargets, ...skipped].map(({ path, reason, detail }) => ({
                 level:
                   reason === 'failed' || reason === 'unreadable' || reason === 'incomplete'
                     ? 'warning'
                     : 'note',
-                message: messageOf(
+                message: toSarifMessage(
                   `${reason === 'incomplete' ? incompleteWarning : `skipped, ${reason}`}: ${path}${detail === undefined ? '' : ` (${detail})`}`,
                 ),
               })),
             ],
           },
         ],
-        results: worstFirst(report)
-          .slice(0, mostResults)
-          .map(({ judged, finding }) =>
-            resultOf(judged, finding, { uri: uriOf(resolve(directory, judged.file), root) }),
+        results: sortBySeverity(report)
+          .slice(0, maxSarifResults)
+          .map(({ checked, finding }) =>
+            toSarifResult(checked, finding, { uri: toArtifactUri(resolve(directory, checked.file), root) }),
           ),
       },
     ],
@@ -146,39 +148,39 @@ export function sarifReport(report: Report, { version, directory, root }: SarifC
 }
 
 /** What does not fit into a run, in words. */
-export function leftOutOfSarif(report: Report): string | undefined {
-  const rest = worstFirst(report).slice(mostResults);
-  if (rest.length === 0) return undefined;
+export function getSarifTruncationWarning(report: LintReport): string | undefined {
+  const omitted = sortBySeverity(report).slice(maxSarifResults);
+  if (omitted.length === 0) return undefined;
   const counts = ['error', 'warning', 'note'].flatMap((level) => {
-    const count = rest.filter(({ finding }) => levels[finding.severity] === level).length;
+    const count = omitted.filter(({ finding }) => levels[finding.severity] === level).length;
     return count === 0 ? [] : [`${level}: ${count}`];
   });
-  return `left out ${rest.length} results (${counts.join(', ')}), because GitHub accepts at most ${mostResults} in a run. Check fewer folders at once.`;
+  return `left out ${omitted.length} results (${counts.join(', ')}), because GitHub accepts at most ${maxSarifResults} in a run. Check fewer folders at once.`;
 }
 
-interface Result {
-  readonly judged: JudgedName;
+interface SarifFinding {
+  readonly checked: CheckedName;
   readonly finding: Finding;
 }
 
-function worstFirst({ names }: Report): readonly Result[] {
+function sortBySeverity({ names }: LintReport): readonly SarifFinding[] {
   const results = names.flatMap((judged) => judged.findings.map((finding) => ({ judged, finding })));
   const order = Object.keys(levels);
   return results.sort((a, b) => order.indexOf(a.finding.severity) - order.indexOf(b.finding.severity));
 }
 
 /** Single braces would be places for arguments (3.11.5). */
-function messageOf(text: string): { readonly text: string } {
+function toSarifMessage(text: string): { readonly text: string } {
   return { text: text.replace(/[{}]/g, '$&$&') };
 }
 
-function ruleOf(code: FindingCode): object {
-  const { name, short, help, helpUri } = rules[code];
+function toSarifRule(code: FindingCode): object {
+  const { name, shortDescription, help, helpUri } = rules[code];
   const section = `docs/naming-rules.md#${code}`;
   return {
     id: code,
     name,
-    shortDescription: { text: short },
+    shortDescription: { text: shortDescription },
     fullDescription: { text: help },
     help: { text: `${help} See ${section} in the Eddy manual.` },
     ...(helpUri === undefined ? {} : { helpUri }),
@@ -186,30 +188,30 @@ function ruleOf(code: FindingCode): object {
 }
 
 /** Relative, as code hosts want it; files elsewhere have their whole address. */
-function uriOf(file: string, root: string): string {
+function toArtifactUri(file: string, root: string): string {
   const path = relative(root, file);
-  const isElsewhere = path.split(sep)[0] === '..' || isAbsolute(path);
-  return isElsewhere ? pathToFileURL(file).href : path.split(sep).map(encodeURIComponent).join('/');
+  const isOutsideRoot = path.split(sep)[0] === '..' || isAbsolute(path);
+  return isOutsideRoot ? pathToFileURL(file).href : path.split(sep).map(encodeURIComponent).join('/');
 }
 
-function resultOf(
-  { place, findings }: JudgedName,
+function toSarifResult(
+  { location, findings }: CheckedName,
   finding: Finding,
   artifactLocation: { readonly uri: string },
 ): object {
   const { code, severity, message, suggestion } = finding;
   const region = {
-    startLine: place.line + 1,
-    startColumn: place.start + 1,
-    endLine: place.line + 1,
-    endColumn: place.end + 1,
+    startLine: location.line + 1,
+    startColumn: location.start + 1,
+    endLine: location.line + 1,
+    endColumn: location.end + 1,
   };
-  const replaceable =
-    suggestion !== undefined && isComplete(suggestion) && place.isVerbatim && finding === findings[0];
-  const fix = replaceable
+  const isReplaceable =
+    suggestion !== undefined && isComplete(suggestion) && location.isVerbatim && finding === findings[0];
+  const fix = isReplaceable
     ? [
         {
-          description: messageOf(`Rename to ${suggestion}`),
+          description: toSarifMessage(`Rename to ${suggestion}`),
           artifactChanges: [
             {
               artifactLocation,
@@ -223,7 +225,7 @@ function resultOf(
     ruleId: code,
     ruleIndex: codes.indexOf(code),
     level: levels[severity],
-    message: messageOf(message),
+    message: toSarifMessage(message),
     locations: [{ physicalLocation: { artifactLocation, region } }],
     ...(fix.length === 0 ? {} : { fixes: fix }),
   };

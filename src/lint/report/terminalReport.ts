@@ -14,29 +14,29 @@ import {
 import { english } from '../../naming/sentence.ts';
 import { shortPaths } from '../../naming/services.ts';
 import { teamConfigPath } from '../../naming/teamConfig.ts';
-import { isDeparture, type JudgedName, type Report } from './judgedName.ts';
-import { type ListedName, nameLines, type Style } from './nameLines.ts';
-import { skippedLines } from './textReport.ts';
+import { type CheckedName, isViolation, type LintReport } from './judgedName.ts';
+import { formatNameLines, type ListedName, type TextStyle } from './nameLines.ts';
+import { formatSkippedLines } from './textReport.ts';
 
-export interface Terminal {
+export interface TerminalInfo {
   readonly columns: number;
   readonly isColoured: boolean;
 }
 
-export interface TerminalContext {
-  readonly terminal: Terminal;
+export interface TerminalReportOptions {
+  readonly terminal: TerminalInfo;
   /** Names that nothing is said of are listed, too. */
   readonly all: boolean;
   /** Remarks make `lint` fail, too: all are told. */
-  readonly areRemarksGrave: boolean;
+  readonly failsOnInformation: boolean;
   /** How long it took. */
-  readonly seconds: number;
+  readonly elapsedSeconds: number;
 }
 
-type Group = Severity | 'conforming' | 'ignored' | 'off';
+type ReportSection = Severity | 'conforming' | 'ignored' | 'off';
 
 /** In the order of the report. */
-const groups: Readonly<Record<Group, { readonly title: string; readonly style: Style }>> = {
+const groups: Readonly<Record<ReportSection, { readonly title: string; readonly style: TextStyle }>> = {
   error: { title: 'Errors', style: 'red' },
   warning: { title: 'Warnings', style: 'yellow' },
   information: { title: 'Information', style: 'cyan' },
@@ -45,41 +45,48 @@ const groups: Readonly<Record<Group, { readonly title: string; readonly style: S
   conforming: { title: 'Conforming', style: 'green' },
   ignored: { title: 'Not checked', style: undefined },
 };
-const order = Object.keys(groups) as Group[];
+const order = Object.keys(groups) as ReportSection[];
 const levels: readonly (Level | undefined)[] = ['illegal', 'collision', 'convention'];
 
 /** A name, and the places where the same is to be said of it. */
-interface Entry {
+interface NameEntry {
   readonly name: string;
-  readonly group: Group;
+  readonly group: ReportSection;
   readonly findings: readonly Finding[];
-  readonly places: readonly JudgedName[];
+  readonly occurrences: readonly CheckedName[];
 }
 
-export function terminalReport(
-  report: Report,
-  { terminal, all, areRemarksGrave, seconds }: TerminalContext,
+export function formatTerminalReport(
+  report: LintReport,
+  { terminal, all, failsOnInformation, elapsedSeconds }: TerminalReportOptions,
 ): string {
-  const paint = (style: Style, text: string): string =>
+  const paint = (style: TextStyle, text: string): string =>
     terminal.isColoured && style !== undefined ? styleText(style, text, { validateStream: false }) : text;
-  const isOpen = !areRemarksGrave && isConventionOpen(report);
-  const entries = entriesOf(isOpen ? report.names.map(withoutConvention) : report.names);
+  const skipsConvention = !failsOnInformation && hasNoConvention(report);
+  const entries = groupByName(skipsConvention ? report.names.map(withoutConventionFindings) : report.names);
   const shown = entries.filter(
-    ({ findings, places }) => all || findings.length > 0 || (isOpen && places.some((one) => !one.isAgreed)),
+    ({ findings, occurrences }) =>
+      all ||
+      findings.length > 0 ||
+      (skipsConvention && occurrences.some((occurrence) => !occurrence.hasTeamConfig)),
   );
-  const shortPath = shortPathsOf(report);
+  const shortPath = createPathShortener(report);
   const sections = order.flatMap((group) => {
     const members = shown.filter((entry) => entry.group === group);
     if (members.length === 0) return [];
     const { title, style } = groups[group];
     const layout = { columns: terminal.columns, paint, style, shortPath };
-    return [paint('bold', `${title}: ${members.length}`), ...nameLines(members.map(listed), layout), ''];
+    return [
+      paint('bold', `${title}: ${members.length}`),
+      ...formatNameLines(members.map(toListedName), layout),
+      '',
+    ];
   });
   const lines = [
     ...sections,
-    ...summary(entries, report, seconds),
-    ...skippedLines(report).map(escapeUnprintable),
-    ...conventionNote(report, isOpen),
+    ...formatSummary(entries, report, elapsedSeconds),
+    ...formatSkippedLines(report).map(escapeUnprintable),
+    ...formatConventionNote(report, skipsConvention),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
@@ -88,14 +95,15 @@ export function terminalReport(
  * True where no team's config holds, and no name follows the default convention either: there is none to
  * depart from.
  */
-function isConventionOpen({ names }: Report): boolean {
-  const unagreed = names.filter(({ isAgreed }) => !isAgreed);
+function hasNoConvention({ names }: LintReport): boolean {
+  const unconfigured = names.filter(({ hasTeamConfig }) => !hasTeamConfig);
   return (
-    unagreed.length > 0 && !unagreed.some(({ verdict, place }) => verdict === 'conforming' && !place.mention)
+    unconfigured.length > 0 &&
+    !unconfigured.some(({ verdict, location }) => verdict === 'conforming' && !location.mention)
   );
 }
 
-const ofConvention: ReadonlySet<FindingCode> = new Set([
+const conventionCodes: ReadonlySet<FindingCode> = new Set([
   'missing-segment',
   'wrong-segment',
   'segment-order',
@@ -107,71 +115,72 @@ const ofConvention: ReadonlySet<FindingCode> = new Set([
  * What is left to be said of a name where there is no convention to depart from. Warnings, as in `.kafka`
  * files, stay.
  */
-function withoutConvention(judged: JudgedName): JudgedName {
-  if (judged.isAgreed) return judged;
-  const findings = judged.findings.filter(
-    ({ code, severity }) => !ofConvention.has(code) || severity === 'warning' || severity === 'error',
+function withoutConventionFindings(checked: CheckedName): CheckedName {
+  if (checked.hasTeamConfig) return checked;
+  const findings = checked.findings.filter(
+    ({ code, severity }) => !conventionCodes.has(code) || severity === 'warning' || severity === 'error',
   );
-  return findings.length === judged.findings.length ? judged : { ...judged, findings, verdict: 'ignored' };
+  return findings.length === checked.findings.length ? checked : { ...checked, findings, verdict: 'ignored' };
 }
 
 /** Of files that the report knows: as much of the path as tells them apart. */
-function shortPathsOf({ names, topics }: Report): (file: string) => string {
+function createPathShortener({ names, topics }: LintReport): (file: string) => string {
   const files = [...names, ...topics].map(({ file }) => file);
   const paths = shortPaths([...new Set([...files, ...names.flatMap(({ through }) => through?.file ?? [])])]);
   return (file) => paths.get(file) ?? file;
 }
 
 /** Which convention the names were held against, and how a team sets its own. */
-function conventionNote({ names }: Report, isOpen: boolean): readonly string[] {
-  if (names.every(({ isAgreed }) => isAgreed)) return [];
+function formatConventionNote({ names }: LintReport, skipsConvention: boolean): readonly string[] {
+  if (names.every(({ hasTeamConfig }) => hasTeamConfig)) return [];
   return [
     '',
     `Naming convention: ${defaultConvention.template} (default)`,
-    ...(isOpen ? ['No name follows it, so names are only listed.'] : []),
+    ...(skipsConvention ? ['No name follows it, so names are only listed.'] : []),
     'To set your own, run "Eddy: Adopt Naming Convention…" in VS Code, which leaves',
     `existing names alone, or create ${teamConfigPath}, for example:`,
     '{ "template": "{domain}.{entity}.{event}" }',
   ];
 }
 
-function entriesOf(names: readonly JudgedName[]): readonly Entry[] {
-  const byName = new Map<string, JudgedName[]>();
-  for (const judged of names) {
-    const same = byName.get(judged.place.name);
-    if (same === undefined) byName.set(judged.place.name, [judged]);
-    else same.push(judged);
+function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
+  const byName = new Map<string, CheckedName[]>();
+  for (const checked of names) {
+    const existing = byName.get(checked.location.name);
+    if (existing === undefined) byName.set(checked.location.name, [checked]);
+    else existing.push(checked);
   }
   const entries = [...byName].map(([name, uses]) => {
-    const group = order.find((one) => uses.some((judged) => groupOf(judged) === one)) ?? 'ignored';
-    const findings = uses.find((judged) => groupOf(judged) === group)?.findings ?? [];
-    const places = findings.length === 0 ? uses : uses.filter((judged) => judged.findings.length > 0);
-    return { name, group, findings, places };
+    const group =
+      order.find((section) => uses.some((checked) => getSection(checked) === section)) ?? 'ignored';
+    const findings = uses.find((checked) => getSection(checked) === group)?.findings ?? [];
+    const occurrences = findings.length === 0 ? uses : uses.filter((checked) => checked.findings.length > 0);
+    return { name, group, findings, places: occurrences };
   });
-  const rank = ({ findings }: Entry): number => levels.indexOf(findings[0]?.level);
+  const rank = ({ findings }: NameEntry): number => levels.indexOf(findings[0]?.level);
   return entries.sort(
     (a, b) => rank(a) - rank(b) || b.places.length - a.places.length || (a.name < b.name ? -1 : 1),
   );
 }
 
-function groupOf({ findings, verdict }: JudgedName): Group {
+function getSection({ findings, verdict }: CheckedName): ReportSection {
   const worst = order.find((group) => findings.some(({ severity }) => severity === group));
   return worst ?? (verdict === 'conforming' || verdict === 'ignored' ? verdict : 'off');
 }
 
-function listed({ name, findings, places }: Entry): ListedName {
-  const better = findings.find(
+function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
+  const withSuggestion = findings.find(
     ({ code, suggestion }) => code !== 'near-duplicate' && suggestion !== undefined,
   );
-  const reasons = findings.map((finding) => ({
-    text: escapeUnprintable(shortly(finding)),
-    isPlain: finding.code === 'missing-segment' && better !== undefined,
+  const problems = findings.map((finding) => ({
+    text: escapeUnprintable(formatShortMessage(finding)),
+    isPlain: finding.code === 'missing-segment' && withSuggestion !== undefined,
   }));
-  return { name, reasons, suggestion: better?.suggestion, places };
+  return { name, problems, suggestion: withSuggestion?.suggestion, occurrences };
 }
 
 /** What is said beside the name: without the name, and without what to do, which the suggestion shows. */
-const short: Partial<Record<FindingCode, (values: readonly string[]) => string>> = {
+const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => string>> = {
   collision: ([, other]) => `collides with ${other}`,
   'missing-segment': ([, segments]) => `lacks ${segments}`,
   'segment-order': () => 'has its segments in another order',
@@ -182,22 +191,26 @@ const short: Partial<Record<FindingCode, (values: readonly string[]) => string>>
   'several-versions': ([other]) => `also in use: ${other}`,
 };
 
-function shortly({ code, message, sentence: { template, values } }: Finding): string {
+function formatShortMessage({ code, message, sentence: { template, values } }: Finding): string {
   // There is no suggestion to show what to do.
   if (code === 'derived-name') return message;
   const first = template.replace(/\.(?:\s.*)?$/, '').replace(/^[A-Z]/, (letter) => letter.toLowerCase());
-  return short[code]?.(values) ?? english({ template: first, values });
+  return shortMessages[code]?.(values) ?? english({ template: first, values });
 }
 
-function summary(entries: readonly Entry[], { looked }: Report, seconds: number): readonly string[] {
-  const number = (count: number): string => count.toLocaleString('en');
-  const departing = entries.filter(({ places }) => places.some(isDeparture)).length;
-  const conforming = entries.filter(({ places }) =>
-    places.every(({ verdict }) => verdict === 'conforming'),
+function formatSummary(
+  entries: readonly NameEntry[],
+  { fileCount }: LintReport,
+  seconds: number,
+): readonly string[] {
+  const formatCount = (count: number): string => count.toLocaleString('en');
+  const violating = entries.filter(({ occurrences }) => occurrences.some(isViolation)).length;
+  const conforming = entries.filter(({ occurrences }) =>
+    occurrences.every(({ verdict }) => verdict === 'conforming'),
   ).length;
-  const others = entries.length - departing - conforming;
+  const others = entries.length - violating - conforming;
   return [
-    `Topic names: ${number(entries.length)}. Conforming: ${number(conforming)}, not conforming: ${number(departing)}, not checked: ${number(others)}.`,
-    `Files read: ${number(looked)} in ${seconds.toFixed(1)} s.`,
+    `Topic names: ${formatCount(entries.length)}. Conforming: ${formatCount(conforming)}, not conforming: ${formatCount(violating)}, not checked: ${formatCount(others)}.`,
+    `Files read: ${formatCount(fileCount)} in ${seconds.toFixed(1)} s.`,
   ];
 }

@@ -1,9 +1,9 @@
 /** The report for people: a line a finding, as compilers write them, and a summary. */
 import type { Severity } from '../../naming/convention.ts';
-import type { Skipped, SkipReason } from '../walk.ts';
-import type { JudgedName, Report } from './judgedName.ts';
+import type { SkippedFile, SkipReason } from '../walk.ts';
+import type { CheckedName, LintReport } from './judgedName.ts';
 
-const reasons: Readonly<Record<Exclude<SkipReason, 'incomplete'>, string>> = {
+const skipReasonLabels: Readonly<Record<Exclude<SkipReason, 'incomplete'>, string>> = {
   binary: 'binary',
   failed: 'could not be parsed',
   generated: 'minified, bundled or compiled',
@@ -20,26 +20,26 @@ const plurals: Readonly<Record<Severity, readonly [one: string, many: string]>> 
 };
 
 /** With `all`, names that nothing is said of have a line, too. */
-export function textReport(report: Report, all: boolean): string {
-  const lines = report.names.flatMap((judged) => linesOf(judged, all));
-  return [...lines, summary(report), ...skippedLines(report)].map((line) => `${line}\n`).join('');
+export function formatTextReport(report: LintReport, all: boolean): string {
+  const lines = report.names.flatMap((checked) => formatFindings(checked, all));
+  return [...lines, formatSummary(report), ...formatSkippedLines(report)].map((line) => `${line}\n`).join('');
 }
 
 /** What was not looked at, a line a reason; nothing is left out silently. */
-export function skippedLines({ skipped }: Report): readonly string[] {
-  return Object.entries(reasons).flatMap(([reason, words]) => {
-    const of = skipped.filter((one) => one.reason === reason);
-    return of.length === 0 ? [] : [`skipped, ${words}: ${fileList(of)}`];
+export function formatSkippedLines({ skipped }: LintReport): readonly string[] {
+  return Object.entries(skipReasonLabels).flatMap(([reason, label]) => {
+    const files = skipped.filter((file) => file.reason === reason);
+    return files.length === 0 ? [] : [`skipped, ${label}: ${formatFileList(files)}`];
   });
 }
 
 /** The warning about files whose analysis reached a limit, if there are any. */
-export function incompleteLines({ skipped }: Report): readonly string[] {
+export function formatIncompleteLines({ skipped }: LintReport): readonly string[] {
   const files = skipped.filter(({ reason }) => reason === 'incomplete');
-  return files.length === 0 ? [] : [`${incompleteWarning}: ${fileList(files)}`];
+  return files.length === 0 ? [] : [`${incompleteWarning}: ${formatFileList(files)}`];
 }
 
-function fileList(files: readonly Skipped[]): string {
+function formatFileList(files: readonly SkippedFile[]): string {
   const shown = files
     .slice(0, 5)
     .map(({ path, detail }) => (detail === undefined ? path : `${path} (${detail})`));
@@ -47,22 +47,22 @@ function fileList(files: readonly Skipped[]): string {
   return shown.join(', ') + more;
 }
 
-function linesOf({ file, place, findings, verdict }: JudgedName, all: boolean): readonly string[] {
-  const at = `${file}:${place.line + 1}:${place.start + 1}`;
-  if (findings.length === 0) return all ? [`${at}: ${verdict}: ${place.name}`] : [];
+function formatFindings({ file, location, findings, verdict }: CheckedName, all: boolean): readonly string[] {
+  const position = `${file}:${location.line + 1}:${location.start + 1}`;
+  if (findings.length === 0) return all ? [`${position}: ${verdict}: ${location.name}`] : [];
   return findings.map(({ severity, message, code, suggestion }) => {
-    const better = suggestion === undefined ? '' : ` Suggested name: ${suggestion}`;
-    return `${at}: ${severity}: ${message}${better} [${code}]`;
+    const suggestionText = suggestion === undefined ? '' : ` Suggested name: ${suggestion}`;
+    return `${position}: ${severity}: ${message}${suggestionText} [${code}]`;
   });
 }
 
-function summary({ names, looked }: Report): string {
+function formatSummary({ names, fileCount }: LintReport): string {
   const files = new Set(names.map(({ file }) => file)).size;
-  const findings = names.flatMap((judged) => judged.findings);
+  const findings = names.flatMap((checked) => checked.findings);
   const counts = Object.entries(plurals).flatMap(([severity, [one, many]]) => {
     const count = findings.filter((finding) => finding.severity === severity).length;
     return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
   });
-  const said = counts.length === 0 ? 'no problems' : counts.join(', ');
-  return `${names.length} topic names in ${files} of ${looked} files: ${said}`;
+  const problemCounts = counts.length === 0 ? 'no problems' : counts.join(', ');
+  return `${names.length} topic names in ${files} of ${fileCount} files: ${problemCounts}`;
 }

@@ -30,7 +30,7 @@ const mayName = /kafka|topic|stream|messaging|destination|kcat|racecar|kaffe|\bb
 const never =
   /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
 
-const nothing: TextNames = { names: [], uses: [], passedBy: undefined };
+const nothing: TextNames = { names: [], uses: [], skipReason: undefined };
 
 export interface NamedFile extends Omit<FileNames, 'path'> {
   readonly uri: vscode.Uri;
@@ -55,7 +55,7 @@ interface KnownFolder {
   /** The last scan, without unsaved changes, so that suggestions do not change during typing. */
   lastScan?: ScannedFolder;
   /** Open documents that were not looked at, by their URI, and why. */
-  readonly unchecked: Map<string, TextNames['passedBy']>;
+  readonly unchecked: Map<string, TextNames['skipReason']>;
   readonly report: ScanReport;
   /**
    * Knows the names of the last scan; one that is being typed is judged beside them, and not remembered
@@ -113,7 +113,7 @@ export class WorkspaceNames implements vscode.Disposable {
   }
 
   /** Undefined for a document that is looked at. */
-  whyUnchecked(uri: vscode.Uri): TextNames['passedBy'] {
+  whyUnchecked(uri: vscode.Uri): TextNames['skipReason'] {
     return this.#folderOf(uri)?.unchecked.get(uri.toString());
   }
 
@@ -243,10 +243,10 @@ export class WorkspaceNames implements vscode.Disposable {
     const known = this.#knownOf(folder);
     // Until something has led to a scan there is nothing to lose, and no thread to be started for every text.
     const isAsked = known.isScanned || known.scanning !== undefined || mayName.test(document.getText());
-    const { names, uses, passedBy } = isAsked ? await this.#namesIn(document, folder) : nothing;
+    const { names, uses, skipReason } = isAsked ? await this.#namesIn(document, folder) : nothing;
     if (document.isClosed || document.version !== version) return;
-    if (passedBy === undefined) known.unchecked.delete(document.uri.toString());
-    else known.unchecked.set(document.uri.toString(), passedBy);
+    if (skipReason === undefined) known.unchecked.delete(document.uri.toString());
+    else known.unchecked.set(document.uri.toString(), skipReason);
     if (names.length === 0) known.files.delete(document.uri.toString());
     else known.files.set(document.uri.toString(), { uri: document.uri, names });
     const path = pathIn(folder, document.uri);

@@ -353,7 +353,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
       ],
     );
     const text = listener.replace('in-tray', 'inTray');
-    const typed = await scan.namesIn('parcels/src/main/java/Post.java', text);
+    const typed = await scan.scanText('parcels/src/main/java/Post.java', text);
     assert.deepEqual(
       typed.uses.map(({ name }) => name),
       ['parcels'],
@@ -383,7 +383,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
       program?.names.map((name) => name.configured),
       [configured, undefined, undefined],
     );
-    const typed = await scan.namesIn('src/main/java/Post.java', listener('post.stamps:s', 'post.letters:l'));
+    const typed = await scan.scanText('src/main/java/Post.java', listener('post.stamps:s', 'post.letters:l'));
     assert.deepEqual(
       typed.names.map((name) => name.configured),
       [undefined, configured],
@@ -425,7 +425,7 @@ class Post { @KafkaListener(topics = "\${post.in-tray}") void on(String letter) 
       'topics.ts': "export const A = 'a';\n",
     });
     await scan.scan();
-    const { names: typed } = await scan.namesIn('topics.ts', "// more\nexport const A = 'letters';\n");
+    const { names: typed } = await scan.scanText('topics.ts', "// more\nexport const A = 'letters';\n");
     assert.deepEqual(
       typed.map(({ name, line }) => `${line} ${name}`),
       ['1 letters'],

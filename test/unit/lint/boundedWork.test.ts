@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { defaultLimits, type ScanLimits } from '../../../src/lint/folderAnalysis.ts';
-import { type FolderNames, FolderScan } from '../../../src/lint/folderScan.ts';
+import { FolderScan, type FolderScanResult } from '../../../src/lint/folderScan.ts';
 import { cyclicProject, type Links, languages, plantedTopic } from './cyclicProjects.ts';
 import { producerOf, TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
@@ -15,7 +15,7 @@ const maxStepsPerModule = 2_500;
 async function scan(
   files: Readonly<Record<string, string>>,
   limits: Partial<ScanLimits> = {},
-): Promise<FolderNames> {
+): Promise<FolderScanResult> {
   const folder = new TestFolder();
   folder.make();
   try {
@@ -28,8 +28,8 @@ async function scan(
   }
 }
 
-const namesOf = ({ files }: FolderNames) => files.flatMap(({ names }) => names.map(({ name }) => name));
-const problemsOf = ({ skipped }: FolderNames) => skipped.map(({ path, reason }) => `${path} ${reason}`);
+const namesOf = ({ files }: FolderScanResult) => files.flatMap(({ names }) => names.map(({ name }) => name));
+const problemsOf = ({ skipped }: FolderScanResult) => skipped.map(({ path, reason }) => `${path} ${reason}`);
 
 describe('the work of a scan', () => {
   const link: fc.Arbitrary<Links> = fc.tuple(fc.nat(999), fc.nat(999));

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
-import { lintCommand } from '../../../src/lint/command.ts';
-import type { Terminal } from '../../../src/lint/report/terminalReport.ts';
+import { runLintCommand } from '../../../src/lint/command.ts';
+import type { TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
 import { producerOf, TestFolder, whileClosed } from './files.ts';
 import { scannerInThisThread } from './installedGrammars.ts';
 
@@ -15,15 +15,15 @@ interface Outcome {
 
 const lint = (...args: readonly string[]): Promise<Outcome> => lintIn(undefined, args);
 
-async function lintIn(terminal: Terminal | undefined, args: readonly string[]): Promise<Outcome> {
+async function lintIn(terminal: TerminalInfo | undefined, args: readonly string[]): Promise<Outcome> {
   let out = '';
   let complaints = '';
-  const code = await lintCommand(args, scannerInThisThread, '1.2.3', {
+  const code = await runLintCommand(args, scannerInThisThread, '1.2.3', {
     terminal,
-    out: (text) => {
+    writeOutput: (text) => {
       out += text;
     },
-    complain: (text) => {
+    writeError: (text) => {
       complaints += text;
     },
   });

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { Grammars } from '../../../src/lint/grammars.ts';
-import { placedNames } from '../../../src/lint/placedName.ts';
+import { locateNames } from '../../../src/lint/placedName.ts';
 import type { GrammarName } from '../../../src/scan/recogniser.ts';
 import { recogniserOf } from '../../../src/scan/recognisers.ts';
 import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
@@ -90,7 +90,7 @@ describe('the scan of a folder', () => {
       'a.ts': 'export const topic = 1;\n',
       'text.bin': producerOf('no program'),
     });
-    const { files, looked, skipped } = await scan.scan();
+    const { files, fileCount, skipped } = await scan.scan();
     assert.deepEqual(files, [
       {
         path: 'b/send.ts',
@@ -100,7 +100,7 @@ describe('the scan of a folder', () => {
         ],
       },
     ]);
-    assert.deepEqual([looked, skipped], [2, []]);
+    assert.deepEqual([fileCount, skipped], [2, []]);
   });
 
   it('reads only what has changed since the last time, and forgets what is gone', async () => {
@@ -119,10 +119,10 @@ describe('the scan of a folder', () => {
     folder.write({ 'a.ts': producerOf('saved') });
     await scan.scan();
     assert.deepEqual(
-      (await scan.namesIn('a.ts', producerOf('typed', 'too'))).names.map(({ name }) => name),
+      (await scan.scanText('a.ts', producerOf('typed', 'too'))).names.map(({ name }) => name),
       ['typed', 'too'],
     );
-    assert.deepEqual((await scan.namesIn('a.txt', producerOf('typed'))).names, []);
+    assert.deepEqual((await scan.scanText('a.txt', producerOf('typed'))).names, []);
     assert.deepEqual(await names(), ['a.ts:2 saved']);
   });
 
@@ -136,8 +136,8 @@ describe('the scan of a folder', () => {
       'broken.py': "from kafka import KafkaProducer\nKafkaProducer().send('a')\n",
     });
     for (let round = 0; round < 2; round += 1) {
-      const { files, skipped, looked } = await scan.scan();
-      assert.deepEqual([files.map(({ path }) => path), looked], [['a.ts'], 6]);
+      const { files, skipped, fileCount } = await scan.scan();
+      assert.deepEqual([files.map(({ path }) => path), fileCount], [['a.ts'], 6]);
       assert.deepEqual(skipped.map(({ path, reason }) => `${path} ${reason}`).toSorted(), [
         'binary.ts binary',
         'broken.py failed',
@@ -260,7 +260,7 @@ describe('the place of a name', () => {
       start: text.indexOf(`"${name}"`) + 1,
       end: text.indexOf(`"${name}"`) + 2,
     });
-    const placed = placedNames(text, [at('c'), at('a'), at('b')]);
+    const placed = locateNames(text, [at('c'), at('a'), at('b')]);
     assert.deepEqual(
       placed.map(({ name, line, start, end }) => [name, line, start, end]),
       [
@@ -273,7 +273,7 @@ describe('the place of a name', () => {
 
   it('may be replaced only where the name stands as it is', () => {
     const text = "'a\\u002eb' 'a.b'";
-    const placed = placedNames(text, [
+    const placed = locateNames(text, [
       { name: 'a.b', start: 1, end: 9 },
       { name: 'a.b', start: 12, end: 15, mention: true },
     ]);

@@ -3,7 +3,7 @@
  * cut off or huge.
  */
 import assert from 'node:assert/strict';
-import { namesInFile } from '../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../src/lint/namesInFile.ts';
 import { projects } from '../../corpus/projects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
@@ -12,7 +12,7 @@ const files = projects()
   .flatMap((project) => Object.entries(project.files));
 
 async function assertPlaces(path: string, text: string): Promise<number> {
-  const { names } = await namesInFile(installedGrammars, { path, text, topicProperties: new Set() });
+  const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });
   for (const { name, start, end } of names) assert.equal(text.slice(start, end), name, path);
   return names.length;
 }

@@ -7,7 +7,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import fastCheck from 'fast-check';
-import { filesBelow } from '../../../src/lint/walk.ts';
+import { walkFiles } from '../../../src/lint/walk.ts';
 import { TestFolder } from './files.ts';
 
 const env = {
@@ -48,7 +48,7 @@ describe('the files that Git leaves', () => {
 
   async function walked(below = '.'): Promise<readonly string[]> {
     const paths: string[] = [];
-    for await (const path of filesBelow(join(folder.root, below), () => undefined)) paths.push(path);
+    for await (const path of walkFiles(join(folder.root, below), () => undefined)) paths.push(path);
     return paths.sort();
   }
 

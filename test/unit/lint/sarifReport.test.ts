@@ -6,9 +6,9 @@ import assert from 'node:assert/strict';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Ajv } from 'ajv';
-import type { PlacedName } from '../../../src/lint/placedName.ts';
-import type { JudgedName, Report } from '../../../src/lint/report/judgedName.ts';
-import { mostResults, sarifReport } from '../../../src/lint/report/sarifReport.ts';
+import type { LocatedName } from '../../../src/lint/placedName.ts';
+import type { CheckedName, LintReport } from '../../../src/lint/report/judgedName.ts';
+import { formatSarifReport, maxSarifResults } from '../../../src/lint/report/sarifReport.ts';
 import { check } from '../../../src/naming/check.ts';
 import { defaultConvention, type FindingCode, type NameContext } from '../../../src/naming/convention.ts';
 import { sarifSchema } from './sarifSchema.ts';
@@ -53,22 +53,25 @@ interface SarifResult {
 
 function judged(
   name: string,
-  place: Partial<PlacedName> = {},
+  place: Partial<LocatedName> = {},
   file = 'a.ts',
   context: NameContext = {},
-): JudgedName {
+): CheckedName {
   return {
     file,
-    place: { name, line: 4, start: 10, end: 10 + name.length, isVerbatim: true, mention: false, ...place },
-    isAgreed: true,
+    location: { name, line: 4, start: 10, end: 10 + name.length, isVerbatim: true, mention: false, ...place },
+    hasTeamConfig: true,
     verdict: 'convention',
     findings: check(name, defaultConvention, { service: 'shop', ...context }),
   };
 }
 
-function report(names: readonly JudgedName[], skipped: Report['skipped'] = [], root = directory) {
+function report(names: readonly CheckedName[], skipped: LintReport['skipped'] = [], root = directory) {
   const sarif = JSON.parse(
-    sarifReport({ names, topics: [], looked: 1, skipped, unread: [] }, { version: '1.2.3', directory, root }),
+    formatSarifReport(
+      { names, topics: [], fileCount: 1, skipped, unreadableTargets: [] },
+      { version: '1.2.3', directory, root },
+    ),
   ) as Sarif;
   assert.ok(isSarif(sarif), JSON.stringify(isSarif.errors, undefined, 2));
   const [run] = sarif.runs;
@@ -100,7 +103,7 @@ describe('the SARIF report', () => {
   });
 
   it('has a fix where the suggestion is whole and what stands there is the name', () => {
-    const fixesOf = (one: JudgedName) => report([one]).results[0]?.fixes;
+    const fixesOf = (one: CheckedName) => report([one]).results[0]?.fixes;
     const [fix] = fixesOf(judged('shop.order.event.created')) ?? [];
     assert.deepEqual(fix?.artifactChanges[0]?.replacements, [
       {
@@ -136,13 +139,13 @@ describe('the SARIF report', () => {
   });
 
   it('has the worst results first, no more than GitHub accepts, and says what it left out', () => {
-    const many = Array.from({ length: mostResults }, () => judged('orders'));
+    const many = Array.from({ length: maxSarifResults }, () => judged('orders'));
     const { results, invocations } = report([
       ...many,
       judged('a.b', {}, 'b.ts', { existing: ['a_b'] }),
       judged('or ders'),
     ]);
-    assert.equal(results.length, mostResults);
+    assert.equal(results.length, maxSarifResults);
     assert.deepEqual(
       results.slice(0, 2).map(({ ruleId }) => ruleId),
       ['illegal', 'missing-segment'],
@@ -183,8 +186,8 @@ describe('the SARIF report', () => {
 
   it('is held to the standard by a schema that bites', () => {
     const good = JSON.parse(
-      sarifReport(
-        { names: [judged('or ders')], topics: [], looked: 1, skipped: [], unread: [] },
+      formatSarifReport(
+        { names: [judged('or ders')], topics: [], fileCount: 1, skipped: [], unreadableTargets: [] },
         { version: '1.2.3', directory, root: directory },
       ),
     );

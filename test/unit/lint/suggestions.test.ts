@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { lintCommand } from '../../../src/lint/command.ts';
+import { runLintCommand } from '../../../src/lint/command.ts';
 import { producerOf, TestFolder } from './files.ts';
 import { scannerInThisThread } from './installedGrammars.ts';
 
@@ -21,11 +21,11 @@ describe('suggested names in a project', () => {
   async function lint(files: Record<string, string>, format = 'text', path = ''): Promise<string> {
     folder.write(files);
     let output = '';
-    const out = (text: string) => {
+    const writeOutput = (text: string) => {
       output += text;
     };
     const args = ['--format', format, join(folder.root, path)];
-    await lintCommand(args, scannerInThisThread, '1.2.3', { out, complain: assert.fail });
+    await runLintCommand(args, scannerInThisThread, '1.2.3', { writeOutput, writeError: assert.fail });
     return output;
   }
 

@@ -1,8 +1,8 @@
 /** What `lint` prints where somebody reads it: each name once, the worst first, in lines that fit. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
-import type { JudgedName } from '../../../src/lint/report/judgedName.ts';
-import { type Terminal, terminalReport } from '../../../src/lint/report/terminalReport.ts';
+import type { CheckedName } from '../../../src/lint/report/judgedName.ts';
+import { formatTerminalReport, type TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { Judge } from '../../../src/naming/judge.ts';
 import { readTeamConfig } from '../../../src/naming/teamConfig.ts';
@@ -11,10 +11,10 @@ interface Use {
   readonly name: string;
   readonly file?: string;
   readonly mention?: boolean;
-  readonly through?: JudgedName['through'];
+  readonly through?: CheckedName['through'];
 }
 
-function judged(uses: readonly Use[], isAgreed: boolean): readonly JudgedName[] {
+function judged(uses: readonly Use[], isAgreed: boolean): readonly CheckedName[] {
   const judge = new Judge({
     conventionFor: () => defaultConvention,
     baseline: new Set(),
@@ -43,18 +43,23 @@ function judged(uses: readonly Use[], isAgreed: boolean): readonly JudgedName[] 
 
 function report(
   uses: readonly Use[],
-  terminal: Partial<Terminal> = {},
-  { all = false, isAgreed = true, areRemarksGrave = false } = {},
+  terminal: Partial<TerminalInfo> = {},
+  { all = false, isAgreed = true, areRemarksGrave: failsOnInformation = false } = {},
 ): string {
-  return terminalReport(
+  return formatTerminalReport(
     {
       names: judged(uses, isAgreed),
       topics: [],
-      looked: 1200,
+      fileCount: 1200,
       skipped: [{ path: 'b', reason: 'binary' }],
-      unread: [],
+      unreadableTargets: [],
     },
-    { terminal: { columns: 80, isColoured: false, ...terminal }, all, areRemarksGrave, seconds: 2.345 },
+    {
+      terminal: { columns: 80, isColoured: false, ...terminal },
+      all,
+      failsOnInformation,
+      elapsedSeconds: 2.345,
+    },
   );
 }
 

@@ -1,6 +1,6 @@
 /** Topic names in configuration files are assigned to the settings that contain them. */
 import assert from 'node:assert/strict';
-import { topicSettingsIn } from '../../../src/lint/topicSettings.ts';
+import { findTopicSettings } from '../../../src/lint/topicSettings.ts';
 
 describe('the settings that contain topic names', () => {
   const cases = {
@@ -14,7 +14,7 @@ describe('the settings that contain topic names', () => {
         return { name, start, end: start + name.length };
       });
       assert.deepEqual(
-        topicSettingsIn(path, text, names).map(({ key, name }) => `${key} ${name}`),
+        findTopicSettings(path, text, names).map(({ key, name }) => `${key} ${name}`),
         ['app.topics orders', 'app.topics payments'],
       );
     });

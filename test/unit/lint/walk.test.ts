@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesBelow, type Skipped } from '../../../src/lint/walk.ts';
+import { type SkippedFile, walkFiles } from '../../../src/lint/walk.ts';
 import { TestFolder, whileClosed } from './files.ts';
 
 describe('the files below a folder', () => {
@@ -12,10 +12,10 @@ describe('the files below a folder', () => {
 
   async function walk(
     below = '',
-  ): Promise<{ readonly paths: readonly string[]; readonly skipped: Skipped[] }> {
-    const skipped: Skipped[] = [];
+  ): Promise<{ readonly paths: readonly string[]; readonly skipped: SkippedFile[] }> {
+    const skipped: SkippedFile[] = [];
     const paths: string[] = [];
-    const files = filesBelow(join(folder.root, below), (one) => skipped.push(one));
+    const files = walkFiles(join(folder.root, below), (one) => skipped.push(one));
     for await (const path of files) paths.push(path);
     return { paths, skipped };
   }

@@ -1,6 +1,6 @@
 /** Programs that tell topics apart: a record's topic is compared with a text, in each language's own way. */
 import assert from 'node:assert/strict';
-import { namesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 const programs: Readonly<Record<string, readonly [text: string, names: readonly string[]]>> = {
@@ -62,7 +62,7 @@ class A { bool On(ConsumeResult<string, string> r) => r.Topic == "letters" || r.
 describe('a topic that is compared with a text', () => {
   for (const [path, [text, expected]] of Object.entries(programs)) {
     it(path, async () => {
-      const { names } = await namesInFile(installedGrammars, { path, text, topicProperties: new Set() });
+      const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });
       assert.deepEqual(
         names.map(({ name }) => name),
         expected,

@@ -3,12 +3,12 @@
  * not end in time.
  */
 import assert from 'node:assert/strict';
-import { namesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function count(path: string, lines: readonly string[]): Promise<number> {
   const source = { path, text: lines.join('\n'), topicProperties: new Set<string>() };
-  return (await namesInFile(installedGrammars, source)).names.length;
+  return (await findNamesInFile(installedGrammars, source)).names.length;
 }
 
 const times = (length: number, line: (index: number) => string) => Array.from({ length }, (_, i) => line(i));

@@ -1,10 +1,10 @@
 /** Ways of naming a topic in programs that were once missed, and texts that were once taken for one. */
 import assert from 'node:assert/strict';
-import { namesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function namesIn(path: string, text: string): Promise<readonly string[]> {
-  const { names } = await namesInFile(installedGrammars, { path, text, topicProperties: new Set() });
+  const { names } = await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() });
   return names.map(({ name }) => name);
 }
 

@@ -3,11 +3,11 @@
  * one.
  */
 import assert from 'node:assert/strict';
-import { namesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function namesIn(text: string): Promise<readonly string[]> {
-  const { names } = await namesInFile(installedGrammars, {
+  const { names } = await findNamesInFile(installedGrammars, {
     path: 'Main.scala',
     text,
     topicProperties: new Set(),

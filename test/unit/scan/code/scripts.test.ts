@@ -3,11 +3,11 @@
  * always ends.
  */
 import assert from 'node:assert/strict';
-import { namesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function occurrences(path: string, text: string) {
-  return (await namesInFile(installedGrammars, { path, text, topicProperties: new Set() })).names;
+  return (await findNamesInFile(installedGrammars, { path, text, topicProperties: new Set() })).names;
 }
 
 async function namesIn(path: string, text: string): Promise<readonly string[]> {
