@@ -1,5 +1,6 @@
 /**
- * `eddy lint`: finds the topic names below some paths and says which break the rules. A bundle of its own.
+ * The `eddy lint` command. It finds the topic names in files and folders, and reports those that violate the
+ * naming rules. It is bundled separately.
  */
 
 import { lstat, readFile, stat } from 'node:fs/promises';
@@ -29,11 +30,11 @@ import { formatIncompleteLines, formatSkippedLines, formatTextReport } from './r
 import { collectTopicUses } from './topicsOfTargets.ts';
 import { describeError, type SkippedFile } from './walk.ts';
 
-/** Bad use: the message says what to do. */
+/** An error in the arguments or the configuration. The message explains how to fix it. */
 class UsageError extends Error {}
 
 const formats = ['text', 'json', 'sarif', 'asyncapi', 'mermaid'] as const;
-/** What `--fail-on` may say, and how grave it is. */
+/** The values of `--fail-on`, with the rank of each severity. */
 const severityRanks: Readonly<Record<string, number>> = {
   hint: 0,
   info: 1,
@@ -45,17 +46,17 @@ const severityRanks: Readonly<Record<string, number>> = {
 export type Scanner = Pick<LintThread, 'scan' | 'close'>;
 
 export interface CommandOutput {
-  /** Where somebody reads what is put out; undefined for a file or another program. */
+  /** The terminal that standard output is connected to. Undefined if the output goes to a file or a pipe. */
   readonly terminal?: TerminalInfo | undefined;
-  /** Standard error is a terminal. */
+  /** True if standard error is a terminal. */
   readonly showsProgress?: boolean;
   readonly writeOutput: (text: string) => void;
   readonly writeError: (text: string) => void;
 }
 
 /**
- * The exit code: 0 = nothing at or above `--fail-on`, 1 = something, 2 = bad use, 3 = the linter failed, or
- * could not read what it was asked for.
+ * Runs the command and returns its exit code: 0 if no finding reaches the `--fail-on` severity, 1 if one
+ * does, 2 for a usage error, and 3 if the linter failed or could not read a path from the command line.
  */
 export async function runLintCommand(
   args: readonly string[],
@@ -107,7 +108,7 @@ export async function runLintCommand(
   }
 }
 
-/** Of a document: what is looked through. */
+/** Builds the title of an AsyncAPI document from the names of the scanned paths. */
 function documentTitle(paths: readonly string[]): string {
   return paths.map((path) => basename(resolve(path))).join(', ');
 }
@@ -159,11 +160,11 @@ function parseOptions(args: readonly string[]) {
   }
 }
 
-/** What one path led to. */
+/** A path from the command line, with its scan result. */
 interface LintTarget {
-  /** As it was given. */
+  /** The path as the user typed it. */
   readonly argument: string;
-  /** The folder that found paths are relative to. */
+  /** The folder that the paths in `result` are relative to. */
   readonly folder: string;
   readonly isFile: boolean;
   readonly result: FolderScanResult;
@@ -171,7 +172,7 @@ interface LintTarget {
 }
 
 interface LoadedConfig {
-  /** The folder that the paths in it are relative to. */
+  /** The folder that the paths in the configuration are relative to. */
   readonly root: string;
   readonly config: TeamConfig;
 }
@@ -192,7 +193,7 @@ async function lintPaths(
     targets.push({ argument, folder, isFile, result: await scan(folder, scanOptions), config });
   }
   const configs = [...new Set(targets.map(({ config }) => config))];
-  // One file does not tell what others do.
+  // A scan of single files cannot show that a topic has no producer or no consumer.
   const hasOnlyFolders = targets.every(({ isFile }) => !isFile);
   const oneSided = oneSidedTopics(hasOnlyFolders ? targets.flatMap(({ result }) => result.uses) : []);
   const origins = new TopicOrigins(targets.map(({ result }) => result));
@@ -220,7 +221,7 @@ async function lintPaths(
 }
 
 interface SkippedPath extends SkippedFile {
-  /** It is the very path that was given, not something below it. */
+  /** True if this is the path from the command line, and not a file inside it. */
   readonly isTarget: boolean;
 }
 
@@ -280,13 +281,13 @@ function toLintConfig(loaded: LoadedConfig | undefined): Agreement {
   };
 }
 
-/** The path as the caller would write it. */
+/** Returns the path for the report, which starts with the argument that the user typed. */
 function displayPath({ argument, isFile }: LintTarget, { path }: Pick<SkippedFile, 'path'>): string {
   const start = argument.split(sep).join('/');
   return isFile ? start : posix.join(start, path);
 }
 
-/** The same for any file of the folder, also where only one file of it was given. */
+/** Like `displayPath`, but also works for the other files in the folder of a target that is a single file. */
 function displayPathInFolder(target: LintTarget, path: string): string {
   return target.isFile
     ? posix.join(posix.dirname(displayPath(target, { path })), path)

@@ -1,6 +1,6 @@
 /**
- * The messages between the linter's thread and its host. Types only: no other file of `lint/` may be imported
- * by `host/` or `ui/`.
+ * The messages between the linter's thread and its host. This file contains only types, and is the only file
+ * of `lint/` that `host/` and `ui/` may import.
  */
 import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
 import type { LocatedName, LocatedUse } from './placedName.ts';
@@ -16,9 +16,9 @@ export type {
 
 /** The thread's `workerData`. */
 export interface LintSetup {
-  /** Without it, results are cached only in memory. */
+  /** The directory of the disk cache. If it is undefined, results are cached only in memory. */
   readonly cacheDirectory?: string | undefined;
-  /** The process runs nothing but the linter, which may then use a second thread and set V8's flags. */
+  /** True if the process runs only the linter. The linter may then start a second thread and set V8 flags. */
   readonly ownsProcess?: boolean | undefined;
 }
 
@@ -27,7 +27,7 @@ export interface LintSetup {
  * with that ID.
  */
 export type LintRequest =
-  /** Finds the names in a text of the folder while it is being edited. */
+  /** Finds the names in the unsaved text of a file in the folder. */
   | {
       readonly kind: 'text';
       readonly id: number;
@@ -35,7 +35,7 @@ export type LintRequest =
       readonly path: string;
       readonly text: string;
     }
-  /** See `ScanOptions`. */
+  /** Scans a folder. See `ScanOptions`. */
   | {
       readonly kind: 'scan';
       readonly id: number;

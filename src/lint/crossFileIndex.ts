@@ -1,6 +1,6 @@
 /**
- * Collects what the analysed files export, and selects the part that concerns one file. The index only grows
- * during a scan.
+ * Collects the exports of the analysed files, and selects those that are relevant to one file. The index only
+ * grows during a scan.
  */
 
 import { addTo } from '../base/multimap.ts';
@@ -20,7 +20,7 @@ export interface ContextRequest {
 }
 
 export interface KeyedContext extends FileContext {
-  /** Equal for equal contexts, also across scans. Empty for an empty context. */
+  /** A hash that is equal for equal contexts, even across scans. It is empty for an empty context. */
   readonly key: string;
 }
 
@@ -31,12 +31,12 @@ interface IndexedSink {
 }
 
 export class CrossFileIndex {
-  /** By the hash of the word that a file must contain. */
+  /** The sinks, by language family and then by the hash of the word that a calling file must contain. */
   readonly #sinks = new Map<Family | undefined, Map<number, IndexedSink[]>>();
-  /** By the low bits of the same hash. */
+  /** A prefilter for `#sinks`, indexed by the low 16 bits of the word hash. */
   readonly #mayHaveSink = new Uint8Array(0x10000);
   readonly #sinkIds = new Set<string>();
-  /** By the path of the declaring file, then by the key of the expression. */
+  /** The external uses, by the path of the declaring file and then by expression key. */
   readonly #externalUses = new Map<string, Map<string, ExternalUse>>();
   /** The project-wide modules, by the folder that they apply to. */
   readonly #modules = new Map<string, Set<string>>();
@@ -51,12 +51,15 @@ export class CrossFileIndex {
   add(path: string, { sinks, shared }: FileExports): void {
     for (const sink of sinks) this.#addSink(sink);
     const folder = findApplicationFolder(path);
-    // With a second broker in the application, the broker of a handler is unknown.
+    // If the application also uses another message broker, a handler could belong to either one.
     if (shared.length === 0 || this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))) return;
     this.#modules.set(folder, new Set([...(this.#modules.get(folder) ?? []), ...shared]));
   }
 
-  /** Separate from `add`, so that a file of constants is analysed once for all of its users. */
+  /**
+   * Records the file's uses of symbols from other files. This is separate from `add`, so that a file of
+   * constants is analysed once for all files that use it.
+   */
   addExternalUses(path: string, { elsewhere }: FileExports): void {
     for (const { path: declaringPath, by, tentative } of elsewhere) {
       const uses = this.#externalUses.get(declaringPath) ?? new Map<string, ExternalUse>();
@@ -111,7 +114,7 @@ export class CrossFileIndex {
       if (this.#mayHaveSink[word & 0xffff] === 0) continue;
       for (const indexed of byWord.get(word) ?? noSinks) {
         const { sink, alternatives } = indexed;
-        // Calls within the declaring file are followed without the index.
+        // Call sites in the declaring file are resolved without the index.
         if (sink.path === path && sink.kind !== 'property') continue;
         if (alternatives.some((requiredWords) => requiredWords.every((hash) => hasWord(words, hash))))
           matches.push(indexed);
@@ -124,7 +127,8 @@ export class CrossFileIndex {
 const noSinks: readonly IndexedSink[] = [];
 
 /**
- * The sources around a file that form one application, such as `apps/shop/src/`. Otherwise the file's folder.
+ * Returns the source root of the file's application, such as `apps/shop/src/`. Falls back to the file's
+ * folder.
  */
 function findApplicationFolder(path: string): string {
   return /^.*\bsrc\//.exec(path)?.[0] ?? path.slice(0, path.lastIndexOf('/') + 1);

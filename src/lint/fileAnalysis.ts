@@ -13,13 +13,13 @@ import { findTopicSettings, type TopicSetting, withSettingKeys } from './topicSe
 /** A use whose topic may still have to be looked up in the configuration. */
 export interface UnresolvedUse extends Omit<TopicUse, 'at'> {
   readonly path: string;
-  /** Starts at 0. */
+  /** The zero-based line. */
   readonly line: number;
-  /** The name is written in configuration or in a script. */
+  /** True if the name is in a configuration file or a script. */
   readonly isConfiguration?: true;
 }
 
-/** Plain data, which the scan cache stores on disk. */
+/** The result for one file. It must be plain data, because the scan cache stores it on disk. */
 export interface FileAnalysis extends FileExports {
   readonly names: readonly LocatedName[];
   readonly uses: readonly UnresolvedUse[];
@@ -30,7 +30,7 @@ export interface FileAnalysis extends FileExports {
   readonly isIncomplete: boolean;
 }
 
-/** Also returns the steps that the analysis took. */
+/** Finds the names in a parsed program, and counts the steps of the analysis. */
 export async function analyseProgram(
   { view, program }: ParsedFile,
   dialect: Dialect,
@@ -46,7 +46,8 @@ export async function analyseProgram(
     try {
       return { ...findNames(program, dialect, { ...context, view, project, budget }), steps: budget.steps };
     } catch (error) {
-      // The analysis is synchronous, and loading is not. This repeats at most once for each grammar.
+      // The analysis is synchronous, so load the missing grammar and retry. This happens at most once per
+      // grammar.
       if (!(error instanceof GrammarNotLoaded)) throw error;
       await grammars.load(error.grammar);
     }
@@ -66,7 +67,7 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
   const lines = new LineIndex(text);
   const locatedNames = locateNames(text, names);
   const nonMentions = names.filter(({ mention }) => mention !== true);
-  // The clone releases the text, which its substrings would otherwise keep in memory.
+  // Substrings keep the whole source text in memory. Cloning them releases it.
   return structuredClone({
     names: topicProperties.length === 0 ? locatedNames : withSettingKeys(text, locatedNames),
     uses:

@@ -18,7 +18,7 @@ import { describeError, type SkippedFile } from './walk.ts';
 
 export interface ScanLimits {
   readonly maxStepsPerFile: number;
-  /** Parsing counts too. A scan of apache/kafka takes about a sixth of the default. */
+  /** Includes the cost of parsing. A scan of apache/kafka uses about a sixth of the default. */
   readonly maxStepsPerScan: number;
 }
 
@@ -28,12 +28,12 @@ export const defaultLimits: ScanLimits = { maxStepsPerFile, maxStepsPerScan: 100
 const charactersPerStep = 4;
 /** A name is followed through at least this many wrappers in different files. */
 const maxRounds = 12;
-/** Above this share of the heap limit, the scan ends with what it has found. */
+/** If heap usage exceeds this fraction of the limit, the scan ends with partial results. */
 const maxHeapShare = 0.85;
 
 export interface AnalysisOptions {
   readonly grammars: Grammars;
-  /** Parses in another thread. */
+  /** A parser that runs in another thread. */
   readonly backgroundParser: Parser | undefined;
   readonly limits: ScanLimits;
   /** Called before each file that is not cached. It may throw to cancel the scan. */
@@ -47,7 +47,7 @@ export class FolderAnalysis {
   readonly results = new Map<SourceFile, FileAnalysis>();
   /** The keys of the settings that programs use as topics. */
   readonly topicProperties = new Set<string>();
-  /** The files that failed, or that a limit of the scan left out. */
+  /** The files whose analysis failed or was skipped because the scan reached a limit. */
   readonly #problems = new Map<SourceFile, SkippedFile>();
   readonly #files: readonly SourceFile[];
   readonly #options: AnalysisOptions;
@@ -67,12 +67,12 @@ export class FolderAnalysis {
     this.#uncached = new Set(files.filter(({ record }) => record.analyses.length === 0));
   }
 
-  /** The work of this scan so far. Cached results cost nothing. */
+  /** The number of steps that this scan has used so far. Cached results use none. */
   get steps(): number {
     return this.#steps + Math.ceil((this.#parsedLength + this.programs.parsedLength) / charactersPerStep);
   }
 
-  /** The reason why a file was not analysed, or not completely. */
+  /** Returns the reason why a file was skipped or only partly analysed. */
   getProblem(file: SourceFile): SkippedFile | undefined {
     const { passedBy, isIncomplete = false } = this.results.get(file) ?? {};
     const reason = passedBy ?? (isIncomplete ? 'incomplete' : undefined);
@@ -90,7 +90,7 @@ export class FolderAnalysis {
 
   async #analyseAll(): Promise<void> {
     const programs = this.#files.filter((file) => file.isProgram());
-    // Callers mostly come after the files that they call, so that few files are parsed twice.
+    // This order usually puts callers after the files that they call, so few files are parsed twice.
     const ordered = programs.toSorted((a, b) => getLayer(a) - getLayer(b));
     for (const layer of new Set(ordered.map(getLayer)))
       await this.#analyseToFixedPoint(ordered.filter((file) => getLayer(file) <= layer));
@@ -102,7 +102,7 @@ export class FolderAnalysis {
     await this.#analyseTexts(nonPrograms.filter(({ recogniser }) => recogniser.readsProperties === true));
   }
 
-  /** Analyses the programs whose context has changed, until there are none. */
+  /** Analyses the programs whose context has changed, and repeats until no context changes. */
   async #analyseToFixedPoint(files: readonly ProgramFile[], beforeRound?: () => void): Promise<void> {
     for (let round = 0; ; round += 1) {
       beforeRound?.();
@@ -196,7 +196,7 @@ export class FolderAnalysis {
       if (skipReason !== undefined) return toFileAnalysis(path, text, { names: [], skipReason });
       parsed = toParsedFile(path, await parse(), language, excerpt);
       this.#parsedLength += parsed.parsedLength;
-      // Other files rarely refer to a test, so tests must not displace the programs that they all refer to.
+      // Other files rarely refer to a test, so tests must not evict frequently used programs from the cache.
       if (isFullyParsed(parsed) && getLayer(file) < testLayer) this.programs.retain(parsed);
     }
     const { grammars, limits } = this.#options;
@@ -214,7 +214,7 @@ export class FolderAnalysis {
 
 const testLayer = 2;
 
-/** 0 for the application, 1 for the helpers of tests, and 2 for tests. */
+/** Returns 0 for application code, 1 for test helpers, and 2 for tests. */
 function getLayer({ path }: SourceFile): number {
   if (!isTest(path)) return 0;
   return isTest(path.slice(path.lastIndexOf('/') + 1)) ? testLayer : 1;

@@ -1,5 +1,5 @@
 /**
- * Completes the result of each file with the facts that only the whole folder has: settings, bindings and
+ * Completes the result of each file with information from the rest of the folder: settings, bindings and
  * callers.
  */
 
@@ -17,7 +17,8 @@ export class FolderLinker {
   /** The names that are certainly Kafka topics. */
   readonly #topics = new Set<string>();
   /**
-   * The topic names that Debezium's outbox router can produce, with `routedValue` for the value of the row.
+   * The topic names that Debezium's outbox router can produce. `routedValue` is the placeholder for the value
+   * from the outbox row.
    */
   readonly #outboxRoutes: readonly string[];
   /** The uses that create or manage a topic. */
@@ -26,16 +27,16 @@ export class FolderLinker {
   readonly #suppliedSinks = new Set<string>();
   /** The role and name of each use that is not a fallback. */
   readonly #certainUses = new Set<string>();
-  /** The settings that programs use. They get their direction from those programs. */
+  /** The settings that programs use. Those programs determine whether the topic is read or written. */
   readonly #usedSettings = new Set<string>();
 
   /**
-   * The roles of the settings that only a shared module uses. The arrow belongs to the service that has the
-   * setting.
+   * The roles of the settings that only a shared module uses. The use is attributed to the service that
+   * defines the setting.
    */
   readonly #sharedRoles = new Map<string, Role[]>();
 
-  /** @param projects the folders with a build file, relative with `/` */
+  /** @param projects the folders with a build file, as relative paths with forward slashes */
   constructor(
     analyses: readonly FileAnalysis[],
     projects: readonly string[],
@@ -69,8 +70,8 @@ export class FolderLinker {
   }
 
   /**
-   * Combines the names of a file's analysis with its labelled literals, and drops the tentative names that
-   * lack evidence.
+   * Merges the names from a file's analysis with its labelled literals, and drops the tentative names that
+   * are not confirmed.
    */
   linkNames(
     path: string,
@@ -86,7 +87,7 @@ export class FolderLinker {
     return this.#settings.compareDefaults(path, names);
   }
 
-  /** The name of a use is empty if only the running program knows it. */
+  /** Resolves the topic of each use. The name is empty if it is known only at run time. */
   linkUses(uses: readonly UnresolvedUse[]): readonly LocatedUse[] {
     const resolved = uses
       .flatMap((use) => this.#sharedRoles.get(locationKey(use))?.map((role) => ({ ...use, role })) ?? [use])
@@ -115,7 +116,7 @@ export class FolderLinker {
     return [use.name, ...routed].filter((name) => this.#topics.has(name));
   }
 
-  /** An injected `NewTopic` is known if its service declares only one. */
+  /** Resolves an injected `NewTopic`. This is possible only if its service declares exactly one topic. */
   #resolveDeclaredTopic(path: string): readonly string[] {
     const serviceDeclarations = this.#declarations.filter(
       (use) => !isDeclaredTopic(use) && this.#settings.isSameService(use.path, path),
@@ -139,7 +140,7 @@ export class FolderLinker {
     // A tentative use may belong to another broker, and a guessed setting comes with a separate unknown use.
     if (tentative !== undefined || certainty !== undefined || setting?.startsWith(unknownPrefix) === true)
       return false;
-    // The callers of a sink have uses of their own.
+    // If a caller passes a topic to the sink, the use is reported at that call site instead.
     return !suppliedBy.some((sink) => this.#suppliedSinks.has(sink));
   }
 

@@ -1,6 +1,6 @@
 /**
- * The programs of one scan, as the cross-file analysis sees them. A program is parsed when an analysis first
- * refers to it.
+ * Gives the cross-file analysis access to the programs of one scan. A program is parsed when an analysis
+ * first refers to it.
  */
 
 import { addTo } from '../base/multimap.ts';
@@ -18,8 +18,8 @@ import { GrammarNotLoaded, type Grammars } from './grammars.ts';
 import { hashContent, type SourceFile } from './sourceFile.ts';
 
 /**
- * The total length of the sources whose programs are retained. A program takes about ten times the memory of
- * its source.
+ * The maximum total source length of the retained programs. A program takes about ten times the memory of its
+ * source.
  */
 const maxRetainedLength = 1_500_000;
 
@@ -33,7 +33,7 @@ export class FolderPrograms implements Project {
   parsedLength = 0;
   readonly #files: ReadonlyMap<string, SourceFile>;
   readonly #grammars: Grammars;
-  /** By `outlineKey`, for the families in `#indexedFamilies`. */
+  /** The outlines of the families in `#indexedFamilies`, by `outlineKey`. */
   readonly #outlinesByName = new Map<string, Outline[]>();
   readonly #indexedFamilies = new Set<Family>();
   /** Ordered from the least to the most recently used. */
@@ -54,7 +54,7 @@ export class FolderPrograms implements Project {
     return parsed;
   }
 
-  /** The whole program of a file, if it does not have to be parsed again. */
+  /** Returns the file's program if it is in memory and was not parsed from an excerpt. */
   getRetained(path: string): ParsedFile | undefined {
     const parsed = this.#retained.get(path);
     return parsed !== undefined && isFullyParsed(parsed) ? parsed : undefined;
@@ -71,7 +71,7 @@ export class FolderPrograms implements Project {
     }
   }
 
-  /** Changes if any of the dependencies changes. See `Dependencies` for the keys. */
+  /** Returns a hash that changes when any of the dependencies changes. See `Dependencies` for the keys. */
   fingerprint(dependencies: readonly string[]): string {
     const parts = dependencies.map((key) => {
       const fingerprint = this.#fingerprints.get(key) ?? this.#computeFingerprint(key);

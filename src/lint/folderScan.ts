@@ -28,17 +28,17 @@ import { type FileRecord, findLabelledNames, getProjectWideFlags, SourceFile } f
 import { type SkippedFile, walkFiles } from './walk.ts';
 
 /**
- * Files are read with blocking calls, which are much faster for small files. Other requests run after this
- * many.
+ * Files are read with blocking calls, which are much faster for small files. The scan yields to other
+ * requests after this many files.
  */
 const filesPerSlice = 64;
-/** A smaller folder is scanned quickly, so it gets no file in the cache directory. */
+/** A folder with fewer files is scanned quickly, so its results are not cached on disk. */
 const minCachedFiles = 200;
-/** A scan with less work is not saved again. This is about half a second. */
+/** A scan with fewer steps does not rewrite the disk cache. This many steps take about half a second. */
 const minStepsToSave = 200_000;
 
 export interface FileNames {
-  /** Relative to the folder, with `/`. */
+  /** The path relative to the folder, with forward slashes. */
   readonly path: string;
   readonly names: readonly LocatedName[];
   /** Set if the encoding was guessed. An editor may read such a file as UTF-8, which changes the columns. */
@@ -48,23 +48,23 @@ export interface FileNames {
 export interface TextScanResult {
   readonly names: readonly LocatedName[];
   readonly uses: readonly LocatedUse[];
-  /** The reason why the text was not analysed, or not completely. */
+  /** The reason why the text was skipped or only partly analysed. */
   readonly skipReason: TextSkipReason | 'incomplete' | undefined;
 }
 
 export interface FolderScanResult {
-  /** The files that contain names, folder by folder. */
+  /** The files that contain names, ordered by folder. */
   readonly files: readonly FileNames[];
-  /** Includes the files that were analysed only in part. Their names so far are in `files`. */
+  /** The skipped and partly analysed files. The names from a partial analysis are in `files`. */
   readonly skipped: readonly SkippedFile[];
-  /** What files do with topics, whose names may be written elsewhere. */
+  /** The uses of topics. The name of a topic may be declared in a different file than its use. */
   readonly uses: readonly LocatedUse[];
-  /** The folders with a build file, relative with `/`. Each is a service. */
+  /** The folders with a build file, as relative paths with forward slashes. Each one is a service. */
   readonly projects: readonly string[];
   readonly origins: NameOrigins;
-  /** The number of files of a kind that can contain a name. */
+  /** The number of files of a supported type. */
   readonly fileCount: number;
-  /** The work of the scan. See `ScanLimits`. */
+  /** The number of steps that the scan used. See `ScanLimits`. */
   readonly steps: number;
 }
 
@@ -80,7 +80,7 @@ export interface ScanOptions {
 export interface ScanProgress {
   /** The number of files that have been analysed at least once, or need no analysis. */
   readonly finished: number;
-  /** Unknown while the files are being listed. */
+  /** The number of files to scan. It is undefined while the files are being listed. */
   readonly total?: number;
   /** The file whose analysis starts now. */
   readonly path?: string;
@@ -88,7 +88,7 @@ export interface ScanProgress {
 
 export interface FolderScanOptions {
   readonly cache?: ScanCache | undefined;
-  /** Parses in another thread. */
+  /** A parser that runs in another thread. */
   readonly backgroundParser?: Parser | undefined;
   readonly limits?: ScanLimits;
 }
@@ -248,7 +248,7 @@ export class FolderScan {
       language,
       excerpt,
     );
-    // The resolutions of the scan may contain offsets in the saved version of this text.
+    // Do not reuse the scan's resolutions, because their offsets may refer to the saved version of this text.
     const project = {
       outlines: programs.outlines,
       read: (other: string) => programs.read(other),

@@ -1,6 +1,6 @@
 /**
- * What Git keeps beside a work tree: which files it tracks, and the patterns of `info/exclude`. Git is not
- * run for it: a repository may name programs that Git would start, and not every machine has Git.
+ * Reads the tracked files and the `info/exclude` patterns from a repository's `.git` folder. It does not run
+ * Git, because a repository can configure programs that Git would start, and Git may not be installed.
  */
 import { readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -9,14 +9,16 @@ import { decodeText } from '../base/decodeText.ts';
 export interface GitMetadata {
   /** The text of `info/exclude`. */
   readonly exclude: string;
-  /** Files and the folders they lie in, from the top of the work tree, with `/`. */
+  /**
+   * The tracked files and their parent folders, relative to the root of the work tree, with forward slashes.
+   */
   readonly tracked: ReadonlySet<string>;
 }
 
-/** For a folder with `.git` in it. What cannot be read is as though it were empty. */
+/** Reads the metadata of a work tree. A file that cannot be read is treated as empty. */
 export async function readGitMetadata(workTree: string): Promise<GitMetadata> {
   const dotGit = join(workTree, '.git');
-  // In a linked work tree and in a submodule `.git` is a file that names the folder.
+  // In a linked work tree or a submodule, `.git` is a file that contains the path of the real folder.
   const link = /^gitdir: (.+)/.exec((await readText(dotGit)) ?? '')?.[1]?.trim();
   const gitDir = link === undefined ? dotGit : resolve(workTree, link);
   const commonDir = resolve(gitDir, (await readText(join(gitDir, 'commondir')))?.trim() ?? '');
@@ -33,7 +35,7 @@ async function readText(file: string): Promise<string | undefined> {
   return bytes && decodeText(bytes)?.text;
 }
 
-/** Entries of an index in Git's versions 2 to 4; none of one that is damaged. */
+/** Returns the paths in a Git index of version 2 to 4, or none if the index is corrupt. */
 function parseIndexPaths(index: Buffer, hashLength: number): readonly string[] {
   const paths: string[] = [];
   if (index.length < 12 || index.toString('latin1', 0, 4) !== 'DIRC') return paths;
@@ -42,7 +44,8 @@ function parseIndexPaths(index: Buffer, hashLength: number): readonly string[] {
   let offset = 12;
   for (let remaining = index.readUInt32BE(8); remaining > 0; remaining -= 1) {
     const start = offset;
-    // Behind ten numbers of the file and its hash: flags, with two more bytes where they say so.
+    // Skip ten 32-bit stat fields and the hash. The flags follow, with two more bytes if the extended flag is
+    // set.
     offset += 40 + hashLength;
     if (offset + 2 > index.length) return [];
     offset += (index.readUInt16BE(offset) & 0x4000) === 0 ? 2 : 4;
@@ -56,13 +59,13 @@ function parseIndexPaths(index: Buffer, hashLength: number): readonly string[] {
     if (end === -1 || prefixLength < 0) return [];
     previousPath = Buffer.concat([previousPath.subarray(0, prefixLength), index.subarray(offset, end)]);
     paths.push(previousPath.toString());
-    // Entries begin at multiples of eight, but for version 4.
+    // Before version 4, entries are padded to a multiple of eight bytes.
     offset = version === 4 ? end + 1 : start + ((end - start + 8) & ~7);
   }
   return paths;
 }
 
-/** A number of seven bits a byte, the high ones first, as Git packs them. */
+/** Reads Git's variable-length integer, which has seven bits per byte, most significant first. */
 function readVarint(bytes: Buffer, start: number): { readonly value: number; readonly end: number } {
   let offset = start;
   let byte = bytes[offset] ?? 0;

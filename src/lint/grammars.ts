@@ -30,11 +30,11 @@ export class GrammarNotLoaded extends Error {
 export class Grammars implements Parser {
   readonly #locateFile: (name: string) => string;
   readonly #loading = new Map<GrammarName, Promise<void>>();
-  /** The error is that of a grammar which could not be loaded. */
+  /** The parser of each grammar, or the error if the grammar could not be loaded. */
   readonly #parsers = new Map<GrammarName, TreeSitter.Parser | Error>();
   #library: Promise<typeof TreeSitter> | undefined;
 
-  /** `fileOf` returns the path of `tree-sitter.wasm`, `tree-sitter-java.wasm` and so on. */
+  /** @param locateFile returns the path of a file such as `tree-sitter.wasm` or `tree-sitter-java.wasm` */
   constructor(locateFile: (name: string) => string) {
     this.#locateFile = locateFile;
   }
@@ -44,7 +44,7 @@ export class Grammars implements Parser {
     return this.parseLoaded(grammar, source);
   }
 
-  /** Never rejects. If loading fails, `parseLoaded` throws the error. */
+  /** Loads a grammar. The promise never rejects. If loading fails, `parseLoaded` throws the error. */
   load(grammar: GrammarName): Promise<void> {
     const loading =
       this.#loading.get(grammar) ??
@@ -59,7 +59,7 @@ export class Grammars implements Parser {
   parseLoaded(grammar: GrammarName, source: string): SyntaxTree {
     const parser = this.#parsers.get(grammar) ?? new GrammarNotLoaded(grammar);
     if (parser instanceof Error) throw parser;
-    // The Kotlin grammar never returns from a text that ends in an annotation. The newline prevents that.
+    // The Kotlin grammar hangs on a text that ends in an annotation. The newline prevents that.
     const text = `${source}\n`;
     const tree = parser.parse((index) => readChunk(text, index));
     if (tree === null) throw new Error(`the ${grammar} grammar returned no tree`);
@@ -87,15 +87,15 @@ export class Grammars implements Parser {
   }
 }
 
-/** A chunk must not end in the middle of a surrogate pair. */
+/** Returns the chunk that starts at `index`. It never ends in the middle of a surrogate pair. */
 function readChunk(text: string, index: number): string {
   const end = index + chunkLength;
   return text.slice(index, (text.codePointAt(end - 1) ?? 0) > 0xffff ? end + 1 : end);
 }
 
 /**
- * The grammars in the folder of the bundle. `ownsProcess` allows changing V8's flags, which apply to the
- * whole process.
+ * Uses the grammars next to the bundle. `ownsProcess` allows changing V8 flags, which apply to the whole
+ * process.
  */
 export function createBundledGrammars(ownsProcess: boolean): Grammars {
   return new Grammars((file) => {
@@ -106,7 +106,10 @@ export function createBundledGrammars(ownsProcess: boolean): Grammars {
   });
 }
 
-/** In one walk: the parser's own nodes are made anew for every question, which costs more than parsing. */
+/**
+ * Copies the tree in one traversal. Tree-sitter creates a new node object on every access, which costs more
+ * than parsing.
+ */
 function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTree, 'nodes' | 'kinds'> {
   const nodes = new Int32Array(count * rowLength);
   const kinds: Record<number, NodeKind | undefined> = {};

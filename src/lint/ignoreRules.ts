@@ -1,6 +1,6 @@
 /**
- * Which files and folders ignore files leave: `.gitignore` as Git reads it, and `.ignore`, which holds for
- * tools that search. It goes down folder by folder, since a folder that is ignored hides all that lies in it.
+ * Applies `.gitignore` files as Git does, and `.ignore` files as search tools do. The rules are built folder
+ * by folder, because ignoring a folder also ignores its contents.
  */
 import { readFile, stat } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
@@ -11,22 +11,22 @@ import { readGitMetadata } from './gitFolder.ts';
 /** The rules of one ignore file. */
 interface IgnoreFile {
   readonly rules: Ignore;
-  /** How long the path of the folder is that its patterns are relative to. */
+  /** The length of the path of the folder that the patterns are relative to. */
   readonly basePathLength: number;
-  /** Git's own do not hold for what Git tracks. */
+  /** True for `.gitignore` and `info/exclude`, which do not apply to tracked files. */
   readonly isGitIgnore: boolean;
 }
 
-/** What holds for the things in a folder. */
+/** The ignore rules that apply to the entries of a folder. */
 export interface FolderIgnoreRules {
   /** The folder's path: '' or `a/b/`. */
   readonly path: string;
-  /** Those that lie deeper come first, and win. */
+  /** The ignore files in order of precedence, deepest first. */
   readonly files: readonly IgnoreFile[];
-  /** Git ignores the folder: nothing is left but what it tracks all the same. */
+  /** True if Git ignores the folder. Only its tracked files are scanned. */
   readonly isIgnored: boolean;
   readonly tracked: ReadonlySet<string>;
-  /** How long the path of the folder is that tracked paths are relative to. */
+  /** The length of the path of the work tree, which tracked paths are relative to. */
   readonly workTreePathLength: number;
 }
 
@@ -39,8 +39,8 @@ const noRules: FolderIgnoreRules = {
 };
 
 /**
- * What the repository says that the folder is part of, without what lies in the folder itself. Nothing when
- * it says that the folder is to be ignored: somebody has asked for it all the same.
+ * Returns the rules that a folder inherits from its parent folders in the repository. If they ignore the
+ * folder itself, it returns no rules, because the user explicitly chose that folder.
  */
 export async function loadInheritedRules(folder: string): Promise<FolderIgnoreRules> {
   let current = await findWorkTree(folder);
@@ -57,7 +57,7 @@ export async function loadInheritedRules(folder: string): Promise<FolderIgnoreRu
   return rules;
 }
 
-/** The top folder of the repository that a file or folder is part of. */
+/** Returns the root of the Git work tree that contains a file or folder. */
 export async function findWorkTree(path: string): Promise<string | undefined> {
   let folder = resolve(path);
   while (!(await pathExists(join(folder, '.git')))) {
@@ -67,7 +67,10 @@ export async function findWorkTree(path: string): Promise<string | undefined> {
   return folder;
 }
 
-/** Adds what the folder's own files say. `names` are what lies in it, where that is known. */
+/**
+ * Adds the rules from the folder's own ignore files. `names` lists the folder's entries, if the caller knows
+ * them.
+ */
 export async function addIgnoreFiles(
   rules: FolderIgnoreRules,
   folder: string,
@@ -96,20 +99,20 @@ export async function addIgnoreFiles(
   return result;
 }
 
-/** What the folder's files say of a thing in it; the name of a folder ends in `/`. */
+/** Returns true if an entry of the folder is ignored. The name of a subfolder must end in `/`. */
 export function isIgnored(rules: FolderIgnoreRules, name: string): boolean {
   const path = (rules.path + name).slice(rules.workTreePathLength).replace(/\/$/, '');
   return matchesRules(rules, name, rules.tracked.has(path));
 }
 
-/** What holds in a folder of the folder, before its own files are read. */
+/** Returns the rules for a subfolder, before its own ignore files are read. */
 export function rulesForSubfolder(rules: FolderIgnoreRules, name: string): FolderIgnoreRules {
   const path = `${rules.path}${name}/`;
   if (matchesRules(rules, `${name}/`, false)) {
     return { ...rules, path, files: rules.files.filter(({ isGitIgnore }) => !isGitIgnore), isIgnored: true };
   }
-  // Where a deeper file has taken the folder back, the others must not hide what lies in it on the folder's
-  // account.
+  // A deeper ignore file may have included the folder again. The outer files' patterns for that folder must
+  // then not hide its contents.
   const files = rules.files.map((file) => {
     const folder = path.slice(file.basePathLength);
     if (!file.rules.test(folder).ignored) return file;
@@ -132,12 +135,12 @@ function matchesRules(
   return isFolderIgnored && !isTracked;
 }
 
-/** None for a file without a pattern. */
+/** Returns an empty list if the file has no patterns. */
 function parseIgnoreFile(text: string, basePathLength: number, isGitIgnore: boolean): readonly IgnoreFile[] {
   return /^[^#\r\n]/m.test(text) ? [{ rules: createMatcher(text), basePathLength, isGitIgnore }] : [];
 }
 
-/** Case counts, as it does for Git where it matters. */
+/** Creates a case-sensitive matcher, as Git uses on case-sensitive file systems. */
 function createMatcher(patterns: string | Ignore): Ignore {
   return ignore({ ignorecase: false }).add(patterns);
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the topic names of one file on its own. It selects the recogniser, and parses the text if that needs
- * a tree.
+ * Finds the topic names in a single file, without cross-file analysis. It selects the recogniser, and parses
+ * the text if the recogniser needs a syntax tree.
  */
 import type { FoundInProgram } from '../scan/code/findNames.ts';
 import { isGenerated } from '../scan/generated.ts';
@@ -9,7 +9,7 @@ import { recogniserOf } from '../scan/recognisers.ts';
 import { moved } from '../scan/text/names.ts';
 import type { Parser } from './grammars.ts';
 
-/** In UTF-16 units, for kinds of files that have no smaller limit of their own. */
+/** The default limit in UTF-16 code units. Some file types have a smaller one. */
 const maxTextLength = 2 * 1024 * 1024;
 
 /** The reason why a text that may contain names is not analysed. */
@@ -37,7 +37,10 @@ export async function findNamesInFile(parser: Parser, source: Omit<Source, 'tree
   return { ...result, names: [...result.names, ...examples.flat()].sort((a, b) => a.start - b.start) };
 }
 
-/** A cheap test. If it fails, only another file can make a name in the text a topic. */
+/**
+ * A cheap prefilter. If it returns false, a name in the text can be a topic only through a use in another
+ * file.
+ */
 export function mayNameTopics({ gate, mayName }: Recogniser, text: string): boolean {
   return gate.test(text) && (mayName?.(text) ?? true);
 }

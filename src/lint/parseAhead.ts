@@ -6,9 +6,9 @@ import type { Parser } from './grammars.ts';
 import { getSkipReason } from './namesInFile.ts';
 import type { ProgramFile } from './sourceFile.ts';
 
-/** Starting a thread costs more than it saves on fewer files. */
+/** With fewer files, starting a thread costs more than it saves. */
 const minFiles = 100;
-/** The total length of the texts that wait for their analysis. A tree takes five bytes per character. */
+/** The maximum total length of the queued texts. A tree takes five bytes per character. */
 const maxQueuedLength = 1_000_000;
 
 export interface PendingTree {
@@ -22,11 +22,11 @@ export class ParseAheadQueue {
   readonly #getContext: (file: ProgramFile) => KeyedContext;
   readonly #parser: Parser;
   readonly #backgroundParser: Parser | undefined;
-  /** In the order of the list. */
+  /** The queued files, in the order of the list. */
   readonly #queue = new Map<ProgramFile, PendingTree & { readonly contextKey: string }>();
   #queuedLength = 0;
 
-  /** `files` are in the order in which they will be taken. */
+  /** @param files the files in the order in which `take` will be called */
   constructor(
     files: readonly ProgramFile[],
     getContext: (file: ProgramFile) => KeyedContext,
@@ -40,18 +40,20 @@ export class ParseAheadQueue {
     this.#fill();
   }
 
-  /** Also accepts a file that is not in the list. */
+  /**
+   * Removes a file from the queue and returns its tree. A file that is not queued is parsed in this thread.
+   */
   take(file: ProgramFile, context: KeyedContext): PendingTree {
     const queued = this.#queue.get(file);
     if (queued === undefined) return createPendingTree(file, context, this.#parser);
-    // The files before this one were not needed after all.
+    // Drop the earlier files too, because the caller skipped them.
     for (const [earlier, { text }] of this.#queue) {
       this.#queue.delete(earlier);
       this.#queuedLength -= text.length;
       if (earlier === file) break;
     }
     this.#fill();
-    // The context may have grown since the file was queued, and then needs more of the file.
+    // If the context has grown since the file was queued, the excerpt may be too small.
     const { text, excerpt } = queued;
     const isCurrent =
       excerpt === undefined ||

@@ -1,6 +1,6 @@
 /**
- * Parses in a thread of its own, which uses a second processor. The thread starts with the first text and
- * ends with its parent.
+ * Parses in a worker thread, to use a second core. The thread starts with the first request and ends with its
+ * parent.
  */
 import { Worker } from 'node:worker_threads';
 import type { GrammarName } from '../scan/recogniser.ts';
@@ -42,7 +42,7 @@ export class ParserThread implements Parser {
   }
 
   #start(): Worker {
-    // Trees are stored outside the heap, and no object lives long.
+    // A small heap is enough, because trees are stored outside it and all objects are short-lived.
     return new Worker(this.#file, {
       resourceLimits: { maxYoungGenerationSizeMb: 4, maxOldGenerationSizeMb: 64 },
     })

@@ -1,25 +1,32 @@
-/** A name by line and column, as editors and reports count: offsets mean nothing without the text. */
+/**
+ * Topic names and uses with line and column positions. Editors and reports need these, because an offset is
+ * useless without the text.
+ */
 
 import { LineIndex } from '../base/lineIndex.ts';
 import type { Occurrence, Role, Tentative } from '../scan/recogniser.ts';
 
 export interface LocatedName {
   readonly name: string;
-  /** From 0 on, in UTF-16 units; a name lies in one line. */
+  /**
+   * The zero-based line. A name never spans lines. `start` and `end` are zero-based columns in UTF-16 code
+   * units.
+   */
   readonly line: number;
   readonly start: number;
-  /** Exclusive. */
+  /** The end column, exclusive. */
   readonly end: number;
   /**
-   * What stands there is the name itself and may be replaced: it is not put together from parts, nor escaped.
+   * True if the source text is exactly the name, without concatenation or escapes, so that a fix can replace
+   * it.
    */
   readonly isVerbatim: boolean;
   readonly mention: boolean;
   readonly through?: Occurrence['through'];
   readonly tentative?: Tentative;
-  /** The key of the setting that it is the default of. */
+  /** The key of the setting for which this name is the default. */
   readonly defaultOf?: string;
-  /** What the configuration has in place of that default, and where. */
+  /** The name that the configuration sets instead of this default, and the file that sets it. */
   readonly configured?: { readonly name: string; readonly path: string };
 }
 
@@ -36,13 +43,13 @@ export function locateNames(text: string, names: readonly Occurrence[]): readonl
 
 /** A use of a topic, with its file and line. */
 export interface LocatedUse {
-  /** Empty if only the running program knows it. */
+  /** The topic name. It is empty if it is known only at run time. */
   readonly name: string;
   readonly role: Role | undefined;
-  /** The call creates, describes or deletes the topic. */
+  /** True if the call creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
-  /** Relative to the folder, with `/`. */
+  /** The path relative to the folder, with forward slashes. */
   readonly path: string;
-  /** From 0 on. */
+  /** The zero-based line. */
   readonly line: number;
 }

@@ -7,19 +7,20 @@ import { type FileRecord, hashContent } from './sourceFile.ts';
 
 export type FileRecords = ReadonlyMap<string, FileRecord>;
 
-/** The caches of the folders that were scanned least recently are deleted above this number. */
+/** The maximum number of cached folders. The least recently saved caches are deleted first. */
 const maxCacheFiles = 20;
 const cacheFileName = /^[\w-]{27}\.lint(?:\.\d+-\d+)?$/;
 
 /**
- * The file starts with a line that holds a checksum of the build and the data. Any other content is ignored.
+ * The cache file of one folder. Its first line is a checksum of the build and the data. If the checksum does
+ * not match, the file is ignored.
  */
 export class ScanCache {
   readonly #directory: string;
   readonly #file: string;
   readonly #buildId: string;
 
-  /** @param buildId identifies the linter's code, because another build may find other names */
+  /** @param buildId identifies the linter's code, because a different build may find different names */
   constructor(directory: string, scannedFolder: string, buildId: string) {
     this.#directory = directory;
     this.#file = join(directory, `${hashContent(scannedFolder)}.lint`);

@@ -1,6 +1,6 @@
 /**
- * One file of a scan, with the facts that are known about it without parsing. Those facts are cached by the
- * file's content.
+ * One file of a scan, with the information that is available without parsing it. That information is cached
+ * by content hash.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
@@ -17,26 +17,29 @@ import { type LocatedName, locateNames } from './placedName.ts';
 import { describeError, type SkippedFile } from './walk.ts';
 
 const maxFileBytes = 2 * 1024 * 1024;
-/** Some file systems store times this coarsely, so a file that is younger can change without a new time. */
+/**
+ * The coarsest timestamp resolution of common file systems. A file that was modified more recently can change
+ * again without a new timestamp.
+ */
 const timeResolutionMs = 2_000;
 
-/** Plain data, which the scan cache stores on disk. */
+/** The cached information about a file. It must be plain data, because the scan cache stores it on disk. */
 export interface FileRecord {
   /**
-   * The size and times of the file. While they stay the same, the file is not read again. Empty if they prove
-   * nothing.
+   * The size and timestamps of the file. The file is not read again while they are unchanged. Empty if they
+   * are unreliable.
    */
   stamp: string;
   hash: string;
-  /** The text has the words without which it cannot name a topic on its own. */
+  /** True if the text passes the recogniser's keyword prefilter. */
   readonly mayNameTopics: boolean;
   /** See `Dialect.projectWide`. */
   readonly projectWide: { readonly needsBroker: boolean; readonly namesOtherBroker: boolean } | undefined;
-  /** See `labelledLiterals`. */
+  /** The string literals that are labelled as topics. */
   readonly labelledNames: readonly LocatedName[];
   /** Set if the encoding was guessed. */
   readonly encoding: TextEncoding | undefined;
-  /** Built only when another file needs it. */
+  /** The index is built only when another file needs it. */
   index?: FileIndex;
   analyses: readonly CachedAnalysis[];
 }
@@ -49,7 +52,7 @@ interface FileIndex {
 export type ProgramFile = SourceFile & { readonly language: Language };
 
 export class SourceFile {
-  /** Relative to the scanned folder, with `/`. */
+  /** The path relative to the scanned folder, with forward slashes. */
   readonly path: string;
   readonly recogniser: Recogniser;
   /** Undefined for a file that is not a program. */
@@ -116,7 +119,10 @@ export class SourceFile {
     return this.record.index;
   }
 
-  /** Texts are not retained: those of a large repository would take more memory than everything else. */
+  /**
+   * Reads the text from disk. Texts are not cached, because in a large repository they would use more memory
+   * than everything else.
+   */
   readText(): string {
     try {
       const bytes = readFileSync(this.#absolutePath);
@@ -128,12 +134,12 @@ export class SourceFile {
     }
   }
 
-  /** The file was changed or deleted after it was listed. */
+  /** True if the file was changed or deleted after it was listed. */
   get hasChanged(): boolean {
     return this.record.hash === '';
   }
 
-  /** The next scan then replaces the record, even if the content has changed back. */
+  /** Invalidates the record, so that the next scan replaces it even if the content has changed back. */
   #markChanged(): void {
     this.record.stamp = '';
     this.record.hash = '';
@@ -150,7 +156,7 @@ export function getProjectWideFlags({ language }: Recogniser, text: string): Fil
   return rule && { needsBroker: rule.gate.test(text), namesOtherBroker: rule.others.test(text) };
 }
 
-/** See `FileRecord.labelled`. */
+/** See `FileRecord.labelledNames`. */
 export function findLabelledNames({ language, hasLabels }: Recogniser, text: string): readonly LocatedName[] {
   const literals = language === undefined && hasLabels !== true ? [] : labelledLiterals(text);
   return literals.length === 0 || isGenerated(text) ? [] : structuredClone(locateNames(text, literals));

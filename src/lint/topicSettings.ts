@@ -1,7 +1,7 @@
 /**
- * Connects programs that refer to a topic by the key of a setting, such as `${app.topics.orders}`, with the
- * configuration that has the name. A key applies within a service, because two services may use the same key
- * for different topics.
+ * Resolves the setting keys that programs use as topics, such as `${app.topics.orders}`, to the names in the
+ * configuration. Keys are scoped to a service, because two services may use the same key for different
+ * topics.
  */
 
 import { posix } from 'node:path';
@@ -21,25 +21,25 @@ import type { LocatedName } from './placedName.ts';
 
 /** A setting whose value is a topic name. */
 export interface TopicSetting {
-  /** With dots between its parts. */
+  /** The dot-separated key. */
   readonly key: string;
   readonly name: string;
   readonly path: string;
   readonly line: number;
 }
 
-/** A key is also found by at most this many of its last parts. */
+/** The maximum number of parts in an indexed key suffix. */
 const maxSuffixParts = 5;
 
 export class TopicSettings {
-  /** By the normalised form of each key and of its suffixes. */
+  /** The settings, by normalised key and by each normalised key suffix. */
   readonly #bySuffix = new Map<string, TopicSetting[]>();
   readonly #lookups = new Map<string, readonly TopicSetting[]>();
   readonly #services: Services;
   /** The services that have topic settings. */
   readonly #configuredServices: ReadonlySet<string>;
 
-  /** @param projects the folders with a build file, relative with `/` */
+  /** @param projects the folders with a build file, as relative paths with forward slashes */
   constructor(settings: readonly TopicSetting[], projects: readonly string[]) {
     for (const setting of settings) {
       const parts = setting.key.split(/\.|__|:/);
@@ -55,14 +55,14 @@ export class TopicSettings {
     this.#configuredServices = new Set(settings.map(({ path }) => this.#getService(path)));
   }
 
-  /** The settings that a key means in the program at `path`. Returns none if they are ambiguous. */
+  /** Returns the settings that a key refers to in the program at `path`, or none if the key is ambiguous. */
   lookUp(key: string, path: string): readonly TopicSetting[] {
     return this.#cached(`own ${key}`, path, () =>
       key.startsWith(unknownPrefix) ? this.#lookUpSuffix(key, path) : this.#lookUpKey(key, path),
     );
   }
 
-  /** The result of a lookup depends only on the folder of the program. */
+  /** Caches a lookup per folder, because the result does not depend on the file name. */
   #cached(request: string, path: string, find: () => readonly TopicSetting[]): readonly TopicSetting[] {
     const key = `${request} ${posix.dirname(path)}`;
     const settings = this.#lookups.get(key) ?? find();
@@ -91,8 +91,8 @@ export class TopicSettings {
   }
 
   /**
-   * The settings of all services, if the key belongs to a shared module that each of them configures on its
-   * own.
+   * Returns the matching settings of all services, if the key is used by a shared module that each service
+   * configures separately.
    */
   lookUpInOtherServices(key: string, path: string): readonly TopicSetting[] {
     if (this.#configuredServices.has(this.#getService(path)) || this.lookUp(key, path).length > 0) return [];
@@ -119,7 +119,10 @@ export class TopicSettings {
     });
   }
 
-  /** An environment variable matches wherever it is set, so the last part of a setting's key is enough. */
+  /**
+   * Returns the settings with this key. An environment variable matches at any nesting level, so only the
+   * last part of its key is compared.
+   */
   #findByKey(key: string): readonly TopicSetting[] {
     const normalisedKey = normaliseKey(key);
     const index = /\[\d+\]/.exec(key)?.[0] ?? '';
@@ -132,7 +135,7 @@ export class TopicSettings {
     );
   }
 
-  /** See `unknownPrefix` for the form of the key. */
+  /** Looks up a key of which only the end is known. See `unknownPrefix` for its format. */
   #lookUpSuffix(key: string, path: string): readonly TopicSetting[] {
     const [section = '', ...parts] = key.slice(unknownPrefix.length).split('.');
     const matches = this.#bySuffix.get(normaliseKey(parts.join(''))) ?? [];
@@ -159,7 +162,7 @@ export class TopicSettings {
   }
 }
 
-/** The settings of a configuration file whose values contain the given names. */
+/** Returns the settings of a configuration file whose values contain the given names. */
 export function findTopicSettings(
   path: string,
   text: string,
@@ -181,7 +184,10 @@ export function findTopicSettings(
     });
 }
 
-/** Adds its key to each default, such as `orders` in `${app.topics.orders:orders}`. */
+/**
+ * Sets `defaultOf` on each name that is the default of a placeholder, such as `orders` in
+ * `${app.topics.orders:orders}`.
+ */
 export function withSettingKeys(text: string, names: readonly LocatedName[]): readonly LocatedName[] {
   const lines = text.split('\n');
   return names.map((name) => {

@@ -1,6 +1,4 @@
-/**
- * The map of the topics in everything that `lint` has looked through, with files as the caller writes them.
- */
+/** Collects the topic uses of all scanned paths for the report, and assigns each use to a service. */
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isManifest, Services } from '../naming/services.ts';
@@ -13,7 +11,7 @@ import type { ReportedUse } from './report/judgedName.ts';
 interface ScannedTarget {
   readonly folder: string;
   readonly result: FolderScanResult;
-  /** The path as the caller would write it. */
+  /** Converts a relative path to the form that the user typed. */
   readonly toDisplayPath: (path: string) => string;
 }
 
@@ -39,13 +37,16 @@ export async function collectTopicUses(targets: readonly ScannedTarget[]): Promi
       };
     });
   });
-  // One path may lie below another one.
+  // Remove duplicates, because one scanned path may contain another.
   const toKey = ({ whole: absolutePath, line, act, name }: (typeof uses)[number]) =>
     `${absolutePath}:${line} ${act} ${name}`;
   return [...new Map(uses.map((use) => [toKey(use), use])).values()];
 }
 
-/** The nearest folder of the repository with a build file, from this one upwards; else this one. */
+/**
+ * Returns the nearest folder with a build file, searching upwards within the repository. Falls back to
+ * `folder`.
+ */
 async function findEnclosingProject(folder: string): Promise<string> {
   const workTree = await findWorkTree(folder);
   if (workTree === undefined) return folder;

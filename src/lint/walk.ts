@@ -1,6 +1,6 @@
 /**
- * The files of a folder that a linter may look at: what ignore files leave, without what others have written
- * (`node_modules`). It reads none of them.
+ * Lists the files to scan in a folder, without reading them. It skips ignored files and third-party folders
+ * such as `node_modules`.
  */
 
 import { type Dirent, readdirSync } from 'node:fs';
@@ -14,7 +14,7 @@ import {
   rulesForSubfolder,
 } from './ignoreRules.ts';
 
-/** Why something is not looked at. */
+/** The reason why a file or folder was not analysed. */
 export type SkipReason =
   | 'binary'
   | 'failed'
@@ -25,13 +25,13 @@ export type SkipReason =
   | 'vendored';
 
 export interface SkippedFile {
-  /** Relative, with `/`. */
+  /** The relative path, with forward slashes. */
   readonly path: string;
   readonly reason: SkipReason;
   readonly detail?: string;
 }
 
-/** The work of others, wherever it lies, and what tools leave behind. */
+/** The folders with third-party code or tool output. They are skipped at any depth. */
 const vendoredFolders = new Set([
   'node_modules',
   'bower_components',
@@ -44,7 +44,9 @@ const vendoredFolders = new Set([
 ]);
 const versionControlFolders = new Set(['.git', '.hg', '.svn']);
 
-/** Yields paths relative to `root`, with `/`, folder by folder; links are not followed. */
+/**
+ * Yields paths relative to `root` with forward slashes, folder by folder. It does not follow symbolic links.
+ */
 export async function* walkFiles(
   root: string,
   onSkipped: (skipped: SkippedFile) => void,
@@ -71,7 +73,10 @@ export async function* walkFiles(
   }
 }
 
-/** A blocking call takes a fraction of the time of an asynchronous one, and a scan has its own thread. */
+/**
+ * Lists a folder synchronously. That is much faster than an asynchronous call, and the scan has its own
+ * thread.
+ */
 function readEntries(
   path: string,
   folder: string,

@@ -1,11 +1,11 @@
-/** The report as one JSON object, for scripts. */
+/** Formats the report as one JSON object, for scripts. */
 import type { Verdict } from '../../naming/check.ts';
 import { topicMap, unknownTopics } from '../../naming/topicMap.ts';
 import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './judgedName.ts';
 
 interface JsonName {
   readonly file: string;
-  /** Both from 1 on. */
+  /** The one-based line. The column is one-based too. */
   readonly line: number;
   readonly column: number;
   readonly name: string;
@@ -18,12 +18,13 @@ interface JsonName {
 interface JsonLocation {
   readonly service: string;
   readonly file: string;
-  /** From 1 on. */
+  /** The one-based line. */
   readonly line: number;
 }
 
 /**
- * `{"names": […], "topics": […]}`: all names, or those that depart from something, and who uses which topic.
+ * Returns `{"names": […], "topics": […]}`. `names` has the violations, or every name if `all` is set.
+ * `topics` lists the services that use each topic.
  */
 export function formatJsonReport({ names, topics, skipped }: LintReport, all: boolean): string {
   const includedNames = all ? names : names.filter(isViolation);

@@ -1,20 +1,20 @@
-/** A name as reports show it: where it stands, and what is said of it. */
+/** The data that all report formats share: each topic name with its location and findings. */
 import type { Judgement } from '../../naming/judge.ts';
 import type { TopicPlace } from '../../naming/topicMap.ts';
 import type { LocatedName } from '../placedName.ts';
 import type { SkippedFile } from '../walk.ts';
 
 export interface CheckedName extends Judgement {
-  /** As the caller wrote the path, with `/`. */
+  /** The path in the form that the user typed, with forward slashes. */
   readonly file: string;
   readonly location: LocatedName;
-  /** A team's config says which convention holds for it, not the default. */
+  /** True if the convention for this name comes from a team configuration and not from the default. */
   readonly hasTeamConfig: boolean;
-  /** What makes a topic of it in another file. */
+  /** The reference in another file that uses this name as a topic. */
   readonly through?: { readonly name: string; readonly file: string } | undefined;
 }
 
-/** What a file has to do with a topic, and for which service. */
+/** A use of a topic, with its file and service. */
 export interface ReportedUse extends TopicPlace {
   readonly file: string;
   readonly service: string;
@@ -23,14 +23,14 @@ export interface ReportedUse extends TopicPlace {
 export interface LintReport {
   readonly names: readonly CheckedName[];
   readonly topics: readonly ReportedUse[];
-  /** How many files could have held a name. */
+  /** The number of files of a supported type. */
   readonly fileCount: number;
   readonly skipped: readonly SkippedFile[];
-  /** What was asked for by its path, and could not be read: the report is silent where it should not be. */
+  /** The paths from the command line that could not be read. The report is incomplete if there are any. */
   readonly unreadableTargets: readonly SkippedFile[];
 }
 
-/** True for names that depart from something, unless the team wants to hear nothing of it. */
+/** Returns true if the name breaks a rule and the team has not turned that rule off. */
 export function isViolation({ verdict, findings }: CheckedName): boolean {
   const breaksRule = verdict === 'illegal' || verdict === 'collision' || verdict === 'convention';
   return breaksRule && findings.length > 0;

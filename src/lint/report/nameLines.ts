@@ -1,6 +1,6 @@
 /**
- * The lines of names in a terminal: each with what is to be said of it and where it stands. Names that stand
- * in one file alone share its path. What would break lines is left out where something else tells it.
+ * Lays out topic names for a terminal, each with its problems and locations. Names that occur only in the
+ * same file are grouped under its path. To avoid wrapping, redundant details are omitted.
  */
 import { displayWidth, escapeUnprintable } from '../../base/textWidth.ts';
 import type { CheckedName } from './judgedName.ts';
@@ -9,7 +9,6 @@ export type TextStyle = 'red' | 'yellow' | 'cyan' | 'green' | 'dim' | 'bold' | u
 
 export interface ListedName {
   readonly name: string;
-  /** What is wrong with it. */
   readonly problems: readonly NameProblem[];
   readonly suggestion: string | undefined;
   readonly occurrences: readonly CheckedName[];
@@ -17,31 +16,31 @@ export interface ListedName {
 
 export interface NameProblem {
   readonly text: string;
-  /** The suggestion tells it, too. */
+  /** True if the suggested name already makes this problem obvious. */
   readonly isImpliedBySuggestion: boolean;
 }
 
 export interface TerminalLayout {
   readonly columns: number;
   readonly paint: (style: TextStyle, text: string) => string;
-  /** What names are painted in. */
+  /** The style of the names. */
   readonly style: TextStyle;
-  /** As much of a file's path as tells it from others. */
+  /** Returns the shortest suffix of a path that distinguishes it from the other files. */
   readonly shortPath: (file: string) => string;
 }
 
-/** Places that are listed of a name. */
+/** The maximum number of locations that are listed for one name. */
 const maxOccurrences = 5;
 
-/** A piece of a line, which is not broken. */
+/** A part of a line that is never wrapped. */
 interface LineSegment {
-  /** Between it and the one before. */
+  /** The whitespace between this segment and the previous one. */
   readonly gap: string;
   readonly style: TextStyle;
   readonly text: string;
 }
 
-/** What lines have, from most to least. */
+/** The levels of detail, from most to least detailed. */
 const detailLevels = [
   { showsReferences: true, showsImplied: true },
   { showsReferences: false, showsImplied: true },
@@ -62,7 +61,10 @@ export function formatNameLines(names: readonly ListedName[], layout: TerminalLa
   });
 }
 
-/** A name that shares no file: beside it its places, or below it where they are in several files. */
+/**
+ * Formats a name that is not in a file group. Its locations follow on the same line, or below if they are in
+ * several files.
+ */
 function formatName(one: ListedName, layout: TerminalLayout): readonly string[] {
   const { name, occurrences } = one;
   const files = groupBy(occurrences.slice(0, maxOccurrences), ({ file }) => file).map((group) => {
@@ -86,7 +88,7 @@ function formatName(one: ListedName, layout: TerminalLayout): readonly string[] 
   return [...lines, ...below.flatMap((texts) => formatLocationLines(texts, layout))];
 }
 
-/** What stands below a name's line: a place, and how it was found there. */
+/** Formats a location below a name, with the reference through which the name was found. */
 function formatLocationLines(
   [first, ...others]: readonly string[],
   { columns, paint }: TerminalLayout,
@@ -95,7 +97,7 @@ function formatLocationLines(
   return wrapSegments([{ gap: '', style: 'dim', text: `  ${first}` }, ...others.map(dim)], columns, paint);
 }
 
-/** Names that stand in one file: its path, and below it a line each, in columns. */
+/** Formats the names of one file: the path, and then one line per name in aligned columns. */
 function formatFileBlock(names: readonly ListedName[], layout: TerminalLayout): readonly string[] {
   const rows = [...names].sort((a, b) => byPosition(a.occurrences[0], b.occurrences[0]));
   const widest = (getText: (listed: ListedName) => string): number =>
@@ -173,14 +175,14 @@ function formatProblems(
   ];
 }
 
-/** What makes a topic of it in another file. */
+/** Describes the reference in another file that uses the name as a topic. */
 function formatReference({ through }: CheckedName, { shortPath }: TerminalLayout): readonly string[] {
   return through === undefined
     ? []
     : [`through ${escapeUnprintable(through.name)} in ${escapeUnprintable(shortPath(through.file))}`];
 }
 
-/** Lines with as much detail as fits all of them. */
+/** Builds the lines at the highest level of detail at which all of them fit. */
 function fitToWidth(
   { columns, paint }: TerminalLayout,
   buildLines: (detail: DetailLevel) => readonly (readonly LineSegment[])[],
@@ -193,7 +195,7 @@ function fitToWidth(
   return { detail, lines: buildLines(detail).flatMap((parts) => wrapSegments(parts, columns, paint)) };
 }
 
-/** What does not fit goes on below, deeper than the places. */
+/** Wraps segments that do not fit. Continuation lines are indented more than locations. */
 function wrapSegments(
   parts: readonly LineSegment[],
   columns: number,

@@ -1,7 +1,7 @@
 /** Shows the progress of a long scan in one line of a terminal. */
 import type { ScanProgress } from '../folderScan.ts';
 
-/** A shorter run shows nothing. */
+/** The time before the line first appears, so that a short scan shows no progress. */
 const delayMs = 1_000;
 const intervalMs = 100;
 const eraseLine = '\r\u001b[K';

@@ -1,4 +1,7 @@
-/** The report as SARIF 2.1.0, which code hosts and editors show beside the code (OASIS Standard, 2020). */
+/**
+ * Formats the report as SARIF 2.1.0 (OASIS Standard, 2020), which code hosts and editors show next to the
+ * code.
+ */
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isComplete } from '../../naming/check.ts';
@@ -10,7 +13,7 @@ interface SarifRule {
   readonly name: string;
   readonly shortDescription: string;
   readonly help: string;
-  /** Where more is said of it; the convention is a team's own, and only told in `help`. */
+  /** A link to more information. Convention rules have none, because each team defines its own convention. */
   readonly helpUri?: string;
 }
 
@@ -98,12 +101,12 @@ const levels: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
 /** GitHub rejects a run with more results. It shows 5,000 of them. */
 export const maxSarifResults = 25_000;
 
-/** What the report is made by, and where. */
+/** The tool version and the directories that a SARIF report needs. */
 export interface SarifContext {
   readonly version: string;
-  /** What the report's paths are relative to as they were given. */
+  /** The directory that the paths in the lint report are relative to. */
   readonly directory: string;
-  /** What they are to be relative to: the top of the repository, for code hosts. */
+  /** The directory that the SARIF paths are relative to. Code hosts expect the repository root. */
   readonly root: string;
 }
 
@@ -147,7 +150,7 @@ export function formatSarifReport(report: LintReport, { version, directory, root
   return `${JSON.stringify(log, undefined, 2)}\n`;
 }
 
-/** What does not fit into a run, in words. */
+/** Returns a warning if the report has more results than fit in one run. */
 export function getSarifTruncationWarning(report: LintReport): string | undefined {
   const omitted = sortBySeverity(report).slice(maxSarifResults);
   if (omitted.length === 0) return undefined;
@@ -169,7 +172,7 @@ function sortBySeverity({ names }: LintReport): readonly SarifFinding[] {
   return results.sort((a, b) => order.indexOf(a.finding.severity) - order.indexOf(b.finding.severity));
 }
 
-/** Single braces would be places for arguments (3.11.5). */
+/** Doubles the braces, because single braces mark placeholders in SARIF (section 3.11.5). */
 function toSarifMessage(text: string): { readonly text: string } {
   return { text: text.replace(/[{}]/g, '$&$&') };
 }
@@ -187,7 +190,7 @@ function toSarifRule(code: FindingCode): object {
   };
 }
 
-/** Relative, as code hosts want it; files elsewhere have their whole address. */
+/** Returns a relative URI, as code hosts require. A file outside the root gets an absolute file URL. */
 function toArtifactUri(file: string, root: string): string {
   const path = relative(root, file);
   const isOutsideRoot = path.split(sep)[0] === '..' || isAbsolute(path);

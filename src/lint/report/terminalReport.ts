@@ -1,6 +1,6 @@
 /**
- * The report for who reads it in a terminal: a name once, however often it is used, with what is wrong with
- * it and where it stands. The worst names come first. `textReport.ts` has a line a place, for programs.
+ * Formats the report for a terminal. Each name appears once, with its problems and locations, and the most
+ * severe come first. `textReport.ts` prints one line per location instead, for other programs.
  */
 import { styleText } from 'node:util';
 import { escapeUnprintable } from '../../base/textWidth.ts';
@@ -25,17 +25,17 @@ export interface TerminalInfo {
 
 export interface TerminalReportOptions {
   readonly terminal: TerminalInfo;
-  /** Names that nothing is said of are listed, too. */
+  /** True if names without findings are listed too. */
   readonly all: boolean;
-  /** Remarks make `lint` fail, too: all are told. */
+  /** True if informational findings fail the command. All of them are then shown. */
   readonly failsOnInformation: boolean;
-  /** How long it took. */
+  /** The duration of the scan. */
   readonly elapsedSeconds: number;
 }
 
 type ReportSection = Severity | 'conforming' | 'ignored' | 'off';
 
-/** In the order of the report. */
+/** The sections, in the order in which they are printed. */
 const groups: Readonly<Record<ReportSection, { readonly title: string; readonly style: TextStyle }>> = {
   error: { title: 'Errors', style: 'red' },
   warning: { title: 'Warnings', style: 'yellow' },
@@ -48,7 +48,7 @@ const groups: Readonly<Record<ReportSection, { readonly title: string; readonly 
 const order = Object.keys(groups) as ReportSection[];
 const levels: readonly (Level | undefined)[] = ['illegal', 'collision', 'convention'];
 
-/** A name, and the places where the same is to be said of it. */
+/** A name with its findings, and the occurrences that they apply to. */
 interface NameEntry {
   readonly name: string;
   readonly group: ReportSection;
@@ -92,8 +92,7 @@ export function formatTerminalReport(
 }
 
 /**
- * True where no team's config holds, and no name follows the default convention either: there is none to
- * depart from.
+ * Returns true if some names have no team configuration, and none of those follows the default convention.
  */
 function hasNoConvention({ names }: LintReport): boolean {
   const unconfigured = names.filter(({ hasTeamConfig }) => !hasTeamConfig);
@@ -112,8 +111,8 @@ const conventionCodes: ReadonlySet<FindingCode> = new Set([
 ]);
 
 /**
- * What is left to be said of a name where there is no convention to depart from. Warnings, as in `.kafka`
- * files, stay.
+ * Removes the convention findings from a name that has no team configuration. Warnings and errors, such as
+ * those in `.kafka` files, remain.
  */
 function withoutConventionFindings(checked: CheckedName): CheckedName {
   if (checked.hasTeamConfig) return checked;
@@ -123,14 +122,14 @@ function withoutConventionFindings(checked: CheckedName): CheckedName {
   return findings.length === checked.findings.length ? checked : { ...checked, findings, verdict: 'ignored' };
 }
 
-/** Of files that the report knows: as much of the path as tells them apart. */
+/** Returns a function that shortens each path of the report to its shortest unique suffix. */
 function createPathShortener({ names, topics }: LintReport): (file: string) => string {
   const files = [...names, ...topics].map(({ file }) => file);
   const paths = shortPaths([...new Set([...files, ...names.flatMap(({ through }) => through?.file ?? [])])]);
   return (file) => paths.get(file) ?? file;
 }
 
-/** Which convention the names were held against, and how a team sets its own. */
+/** Explains that the default convention was used, and how a team can set its own. */
 function formatConventionNote({ names }: LintReport, skipsConvention: boolean): readonly string[] {
   if (names.every(({ hasTeamConfig }) => hasTeamConfig)) return [];
   return [
@@ -179,7 +178,9 @@ function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
   return { name, problems, suggestion: withSuggestion?.suggestion, occurrences };
 }
 
-/** What is said beside the name: without the name, and without what to do, which the suggestion shows. */
+/**
+ * The messages that are printed next to a name. They omit the name, and the fix that the suggestion shows.
+ */
 const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => string>> = {
   collision: ([, other]) => `collides with ${other}`,
   'missing-segment': ([, segments]) => `lacks ${segments}`,
@@ -192,7 +193,7 @@ const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => 
 };
 
 function formatShortMessage({ code, message, sentence: { template, values } }: Finding): string {
-  // There is no suggestion to show what to do.
+  // This finding has no suggestion, so the full message is needed.
   if (code === 'derived-name') return message;
   const first = template.replace(/\.(?:\s.*)?$/, '').replace(/^[A-Z]/, (letter) => letter.toLowerCase());
   return shortMessages[code]?.(values) ?? english({ template: first, values });

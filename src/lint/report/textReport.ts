@@ -1,4 +1,4 @@
-/** The report for people: a line a finding, as compilers write them, and a summary. */
+/** Formats the report as plain text: one line per finding in the style of a compiler, and then a summary. */
 import type { Severity } from '../../naming/convention.ts';
 import type { SkippedFile, SkipReason } from '../walk.ts';
 import type { CheckedName, LintReport } from './judgedName.ts';
@@ -19,13 +19,13 @@ const plurals: Readonly<Record<Severity, readonly [one: string, many: string]>> 
   hint: ['hint', 'hints'],
 };
 
-/** With `all`, names that nothing is said of have a line, too. */
+/** Formats the report. If `all` is set, names without findings also get a line. */
 export function formatTextReport(report: LintReport, all: boolean): string {
   const lines = report.names.flatMap((checked) => formatFindings(checked, all));
   return [...lines, formatSummary(report), ...formatSkippedLines(report)].map((line) => `${line}\n`).join('');
 }
 
-/** What was not looked at, a line a reason; nothing is left out silently. */
+/** Lists the skipped files with one line per reason, so that no file is skipped silently. */
 export function formatSkippedLines({ skipped }: LintReport): readonly string[] {
   return Object.entries(skipReasonLabels).flatMap(([reason, label]) => {
     const files = skipped.filter((file) => file.reason === reason);
@@ -33,7 +33,7 @@ export function formatSkippedLines({ skipped }: LintReport): readonly string[] {
   });
 }
 
-/** The warning about files whose analysis reached a limit, if there are any. */
+/** Returns the warning about files whose analysis reached a limit, if there are any. */
 export function formatIncompleteLines({ skipped }: LintReport): readonly string[] {
   const files = skipped.filter(({ reason }) => reason === 'incomplete');
   return files.length === 0 ? [] : [`${incompleteWarning}: ${formatFileList(files)}`];
