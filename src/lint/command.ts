@@ -19,15 +19,15 @@ import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '
 import { serviceTopics } from '../naming/topicMap.ts';
 import { TopicOrigins } from '../naming/topicOrigins.ts';
 import { oneSidedTopics } from '../naming/usage.ts';
+import { collectTopicUses } from './collectTopicUses.ts';
 import type { FolderScanResult } from './folderScan.ts';
 import { findWorkTree } from './ignoreRules.ts';
 import { formatJsonReport } from './report/jsonReport.ts';
-import type { CheckedName, LintReport } from './report/judgedName.ts';
+import type { CheckedName, LintReport } from './report/lintReport.ts';
 import { ProgressLine } from './report/progressLine.ts';
 import { formatSarifReport, getSarifTruncationWarning } from './report/sarifReport.ts';
 import { formatTerminalReport, type TerminalInfo } from './report/terminalReport.ts';
 import { formatIncompleteLines, formatSkippedLines, formatTextReport } from './report/textReport.ts';
-import { collectTopicUses } from './topicsOfTargets.ts';
 import { describeError, type SkippedFile } from './walk.ts';
 
 /** An error in the arguments or the configuration. The message explains how to fix it. */

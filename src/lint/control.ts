@@ -3,7 +3,7 @@
  * of `lint/` that `host/` and `ui/` may import.
  */
 import type { FileNames, FolderScanResult, ScanProgress, TextScanResult } from './folderScan.ts';
-import type { LocatedName, LocatedUse } from './placedName.ts';
+import type { LocatedName, LocatedUse } from './locatedName.ts';
 
 export type {
   FileNames,

@@ -5,9 +5,9 @@ import type { TopicUse } from '../scan/code/findings.ts';
 import { type FileContext, type FileExports, findNames } from '../scan/code/findNames.ts';
 import type { Dialect } from '../scan/code/rules.ts';
 import { WorkBudget } from '../scan/code/workBudget.ts';
+import type { FileFindings, TextSkipReason } from './findNamesInFile.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
-import type { FileFindings, TextSkipReason } from './namesInFile.ts';
-import { type LocatedName, locateNames } from './placedName.ts';
+import { type LocatedName, locateNames } from './locatedName.ts';
 import { findTopicSettings, type TopicSetting, withSettingKeys } from './topicSettings.ts';
 
 /** A use whose topic may still have to be looked up in the configuration. */

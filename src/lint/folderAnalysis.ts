@@ -9,10 +9,10 @@ import { maxStepsPerFile } from '../scan/code/workBudget.ts';
 import { AnalysisCache } from './analysisCache.ts';
 import { CrossFileIndex, type KeyedContext } from './crossFileIndex.ts';
 import { analyseProgram, type FileAnalysis, toFileAnalysis } from './fileAnalysis.ts';
+import { findNamesInFile, getSkipReason } from './findNamesInFile.ts';
 import { FolderPrograms, isFullyParsed, toParsedFile } from './folderPrograms.ts';
 import type { Grammars, Parser } from './grammars.ts';
-import { findNamesInFile, getSkipReason } from './namesInFile.ts';
-import { ParseAheadQueue } from './parseAhead.ts';
+import { ParseAheadQueue } from './parseAheadQueue.ts';
 import { hashContent, type ProgramFile, type SourceFile } from './sourceFile.ts';
 import { describeError, type SkippedFile } from './walk.ts';
 

@@ -10,19 +10,19 @@ import type { Family } from '../scan/code/outline.ts';
 import { wordSetOf } from '../scan/code/wordSet.ts';
 import { recogniserOf } from '../scan/recognisers.ts';
 import { analyseProgram, toFileAnalysis } from './fileAnalysis.ts';
-import { defaultLimits, FolderAnalysis, type ScanLimits } from './folderAnalysis.ts';
-import { FolderLinker } from './folderLinks.ts';
-import { toParsedFile } from './folderPrograms.ts';
-import type { Grammars, Parser } from './grammars.ts';
-import { type NameOrigins, readNameOrigins } from './nameOrigins.ts';
 import {
   type FileFindings,
   findNamesInFile,
   getSkipReason,
   mayNameTopics,
   type TextSkipReason,
-} from './namesInFile.ts';
-import type { LocatedName, LocatedUse } from './placedName.ts';
+} from './findNamesInFile.ts';
+import { defaultLimits, FolderAnalysis, type ScanLimits } from './folderAnalysis.ts';
+import { FolderLinker } from './folderLinker.ts';
+import { toParsedFile } from './folderPrograms.ts';
+import type { Grammars, Parser } from './grammars.ts';
+import type { LocatedName, LocatedUse } from './locatedName.ts';
+import { type NameOrigins, readNameOrigins } from './nameOrigins.ts';
 import type { ScanCache } from './scanCache.ts';
 import { type FileRecord, findLabelledNames, getProjectWideFlags, SourceFile } from './sourceFile.ts';
 import { type SkippedFile, walkFiles } from './walk.ts';

@@ -12,8 +12,8 @@ import { type WordSet, wordSetOf } from '../scan/code/wordSet.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { Recogniser } from '../scan/recogniser.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
-import { mayNameTopics } from './namesInFile.ts';
-import { type LocatedName, locateNames } from './placedName.ts';
+import { mayNameTopics } from './findNamesInFile.ts';
+import { type LocatedName, locateNames } from './locatedName.ts';
 import { describeError, type SkippedFile } from './walk.ts';
 
 const maxFileBytes = 2 * 1024 * 1024;

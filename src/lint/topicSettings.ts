@@ -17,7 +17,7 @@ import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
 import { normaliseKey } from '../scan/text/topicProperties.ts';
 import { sourceEnd } from '../scan/text/writtenText.ts';
 import { yamlTrees } from '../scan/text/yamlTree.ts';
-import type { LocatedName } from './placedName.ts';
+import type { LocatedName } from './locatedName.ts';
 
 /** A setting whose value is a topic name. */
 export interface TopicSetting {

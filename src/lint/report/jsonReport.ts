@@ -1,7 +1,7 @@
 /** Formats the report as one JSON object, for scripts. */
 import type { Verdict } from '../../naming/check.ts';
 import { topicMap, unknownTopics } from '../../naming/topicMap.ts';
-import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './judgedName.ts';
+import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './lintReport.ts';
 
 interface JsonName {
   readonly file: string;

@@ -3,7 +3,7 @@
  * same file are grouped under its path. To avoid wrapping, redundant details are omitted.
  */
 import { displayWidth, escapeUnprintable } from '../../base/textWidth.ts';
-import type { CheckedName } from './judgedName.ts';
+import type { CheckedName } from './lintReport.ts';
 
 export type TextStyle = 'red' | 'yellow' | 'cyan' | 'green' | 'dim' | 'bold' | undefined;
 

@@ -6,7 +6,7 @@ import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { isComplete } from '../../naming/check.ts';
 import type { Finding, FindingCode, Severity } from '../../naming/convention.ts';
-import type { CheckedName, LintReport } from './judgedName.ts';
+import type { CheckedName, LintReport } from './lintReport.ts';
 import { incompleteWarning } from './textReport.ts';
 
 interface SarifRule {

@@ -14,7 +14,7 @@ import {
 import { english } from '../../naming/sentence.ts';
 import { shortPaths } from '../../naming/services.ts';
 import { teamConfigPath } from '../../naming/teamConfig.ts';
-import { type CheckedName, isViolation, type LintReport } from './judgedName.ts';
+import { type CheckedName, isViolation, type LintReport } from './lintReport.ts';
 import { formatNameLines, type ListedName, type TextStyle } from './nameLines.ts';
 import { formatSkippedLines } from './textReport.ts';
 

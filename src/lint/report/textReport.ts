@@ -1,7 +1,7 @@
 /** Formats the report as plain text: one line per finding in the style of a compiler, and then a summary. */
 import type { Severity } from '../../naming/convention.ts';
 import type { SkippedFile, SkipReason } from '../walk.ts';
-import type { CheckedName, LintReport } from './judgedName.ts';
+import type { CheckedName, LintReport } from './lintReport.ts';
 
 const skipReasonLabels: Readonly<Record<Exclude<SkipReason, 'incomplete'>, string>> = {
   binary: 'binary',

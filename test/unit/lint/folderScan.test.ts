@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { Grammars } from '../../../src/lint/grammars.ts';
-import { locateNames } from '../../../src/lint/placedName.ts';
+import { locateNames } from '../../../src/lint/locatedName.ts';
 import type { GrammarName } from '../../../src/scan/recogniser.ts';
 import { recogniserOf } from '../../../src/scan/recognisers.ts';
 import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';

@@ -3,7 +3,7 @@
  * cut off or huge.
  */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../src/lint/findNamesInFile.ts';
 import { projects } from '../../corpus/projects.ts';
 import { installedGrammars } from './installedGrammars.ts';
 

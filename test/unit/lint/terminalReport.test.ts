@@ -1,7 +1,7 @@
 /** What `lint` prints where somebody reads it: each name once, the worst first, in lines that fit. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
-import type { CheckedName } from '../../../src/lint/report/judgedName.ts';
+import type { CheckedName } from '../../../src/lint/report/lintReport.ts';
 import { formatTerminalReport, type TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { Judge } from '../../../src/naming/judge.ts';

@@ -1,6 +1,6 @@
 /** Programs that tell topics apart: a record's topic is compared with a text, in each language's own way. */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 const programs: Readonly<Record<string, readonly [text: string, names: readonly string[]]>> = {

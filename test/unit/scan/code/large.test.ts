@@ -3,7 +3,7 @@
  * not end in time.
  */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function count(path: string, lines: readonly string[]): Promise<number> {

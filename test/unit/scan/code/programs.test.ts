@@ -1,6 +1,6 @@
 /** Ways of naming a topic in programs that were once missed, and texts that were once taken for one. */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function namesIn(path: string, text: string): Promise<readonly string[]> {

@@ -3,7 +3,7 @@
  * always ends.
  */
 import assert from 'node:assert/strict';
-import { findNamesInFile } from '../../../../src/lint/namesInFile.ts';
+import { findNamesInFile } from '../../../../src/lint/findNamesInFile.ts';
 import { installedGrammars } from '../../lint/installedGrammars.ts';
 
 async function occurrences(path: string, text: string) {

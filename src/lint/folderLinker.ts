@@ -9,7 +9,7 @@ import { isTest } from '../naming/topicMap.ts';
 import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
 import type { Role } from '../scan/recogniser.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
-import type { LocatedName, LocatedUse } from './placedName.ts';
+import type { LocatedName, LocatedUse } from './locatedName.ts';
 import { type TopicSetting, TopicSettings } from './topicSettings.ts';
 
 export class FolderLinker {

@@ -2,8 +2,8 @@
 import type { Excerpt } from '../scan/code/excerpt.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import type { KeyedContext } from './crossFileIndex.ts';
+import { getSkipReason } from './findNamesInFile.ts';
 import type { Parser } from './grammars.ts';
-import { getSkipReason } from './namesInFile.ts';
 import type { ProgramFile } from './sourceFile.ts';
 
 /** With fewer files, starting a thread costs more than it saves. */

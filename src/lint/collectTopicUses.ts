@@ -6,7 +6,7 @@ import { topicPlaces } from '../naming/topicMap.ts';
 import { unresolvedPlaces } from '../naming/unresolvedPlaces.ts';
 import type { FolderScanResult } from './folderScan.ts';
 import { findWorkTree } from './ignoreRules.ts';
-import type { ReportedUse } from './report/judgedName.ts';
+import type { ReportedUse } from './report/lintReport.ts';
 
 interface ScannedTarget {
   readonly folder: string;

@@ -1,7 +1,7 @@
 /** The data that all report formats share: each topic name with its location and findings. */
 import type { Judgement } from '../../naming/judge.ts';
 import type { TopicPlace } from '../../naming/topicMap.ts';
-import type { LocatedName } from '../placedName.ts';
+import type { LocatedName } from '../locatedName.ts';
 import type { SkippedFile } from '../walk.ts';
 
 export interface CheckedName extends Judgement {
