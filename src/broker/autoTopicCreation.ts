@@ -27,26 +27,26 @@ export interface AutoTopicCreationHost {
 }
 
 /** What a topic is made with; -1: as many as topics have by default. */
-interface Shape {
+interface TopicSettings {
   readonly numPartitions: number;
   readonly replicationFactor: number;
   readonly configs: readonly { readonly name: string; readonly value: string }[];
 }
 
-export interface ShapedTopic extends Shape {
+export interface AutoCreatedTopic extends TopicSettings {
   readonly name: string;
 }
 
-interface Failure {
-  readonly why: string;
-  readonly until: number;
+interface CreationFailure {
+  readonly reason: string;
+  readonly retryAtMs: number;
 }
 
 export class AutoTopicCreation {
   readonly #host: AutoTopicCreationHost;
-  readonly #underWay = new Set<string>();
+  readonly #inFlight = new Set<string>();
   /** Of topics that are asked for again and again: why they were refused. */
-  readonly #failures = new Map<string, Failure>();
+  readonly #failures = new Map<string, CreationFailure>();
 
   constructor(host: AutoTopicCreationHost) {
     this.#host = host;
@@ -61,7 +61,7 @@ export class AutoTopicCreation {
 
   /** Asks the controller for the topic, once at a time; the client is told to try again meanwhile. */
   create(name: string, clientId: string): void {
-    this.#ask({ name, ...this.#shapeOf(name) }, clientId);
+    this.#sendCreateRequest({ name, ...this.#settingsFor(name) }, clientId);
   }
 
   /**
@@ -69,57 +69,62 @@ export class AutoTopicCreation {
    * @returns why topics were refused lately, by their names
    */
   createShaped(
-    topics: readonly ShapedTopic[],
+    topics: readonly AutoCreatedTopic[],
     clientId: string,
     retryAfterMs: number,
   ): ReadonlyMap<string, string> {
     const { timers } = this.#host;
-    for (const [name, { until }] of this.#failures) if (timers.now >= until) this.#failures.delete(name);
-    const refused = new Map<string, string>();
+    for (const [name, { retryAtMs }] of this.#failures)
+      if (timers.now >= retryAtMs) this.#failures.delete(name);
+    const errors = new Map<string, string>();
     for (const topic of topics) {
       const failure = this.#failures.get(topic.name);
-      if (failure !== undefined) refused.set(topic.name, failure.why);
+      if (failure !== undefined) errors.set(topic.name, failure.reason);
       else
-        this.#ask(topic, clientId, (why) =>
-          this.#failures.set(topic.name, { why, until: timers.now + retryAfterMs }),
+        this.#sendCreateRequest(topic, clientId, (reason) =>
+          this.#failures.set(topic.name, { reason, retryAtMs: timers.now + retryAfterMs }),
         );
     }
-    return refused;
+    return errors;
   }
 
-  #ask(topic: ShapedTopic, clientId: string, onRefused: (why: string) => void = () => {}): void {
+  #sendCreateRequest(
+    topic: AutoCreatedTopic,
+    clientId: string,
+    onRejected: (reason: string) => void = () => {},
+  ): void {
     const { controllers, image, observer } = this.#host;
     const { name } = topic;
-    if (this.#underWay.has(name) || image.topicsByName.has(name)) return;
-    this.#underWay.add(name);
+    if (this.#inFlight.has(name) || image.topicsByName.has(name)) return;
+    this.#inFlight.add(name);
     observer.topicAskedFor?.(name, clientId);
     const body = { topics: [{ ...topic, assignments: [] }], timeoutMs: 30_000, validateOnly: false };
     controllers.ask(createTopicsApi, createTopicsApi.maxVersion, body, (response) => {
-      this.#underWay.delete(name);
+      this.#inFlight.delete(name);
       const [result] = response?.topics ?? [];
       if (result?.errorCode === errorCodes.NONE) return;
       observer.topicAskedFor?.(name, undefined);
-      if (result !== undefined) onRefused(result.errorMessage ?? errorByCode(result.errorCode).message);
+      if (result !== undefined) onRejected(result.errorMessage ?? errorByCode(result.errorCode).message);
     });
   }
 
-  #shapeOf(name: string): Shape {
+  #settingsFor(name: string): TopicSettings {
     const { configs } = this.#host;
     switch (name) {
       case offsetsTopicName:
         return {
           numPartitions: configs.number('offsets.topic.num.partitions'),
-          replicationFactor: this.#replicas('offsets.topic.replication.factor'),
+          replicationFactor: this.#replicationFactor('offsets.topic.replication.factor'),
           configs: offsetsTopicConfigs,
         };
       case transactionTopicName:
-        return this.#stateTopic(transactionTopicConfigs, {
+        return this.#stateTopicSettings(transactionTopicConfigs, {
           partitions: 'transaction.state.log.num.partitions',
           replicas: 'transaction.state.log.replication.factor',
           minIsr: 'transaction.state.log.min.isr',
         });
       case shareStateTopicName:
-        return this.#stateTopic(shareStateTopicConfigs, {
+        return this.#stateTopicSettings(shareStateTopicConfigs, {
           partitions: 'share.coordinator.state.topic.num.partitions',
           replicas: 'share.coordinator.state.topic.replication.factor',
           minIsr: 'share.coordinator.state.topic.min.isr',
@@ -129,22 +134,22 @@ export class AutoTopicCreation {
     }
   }
 
-  /** @param names of the configs that say what it is made with */
-  #stateTopic(
-    ownConfigs: Shape['configs'],
-    names: { readonly partitions: string; readonly replicas: string; readonly minIsr: string },
-  ): Shape {
+  /** @param configNames of the configs that say what it is made with */
+  #stateTopicSettings(
+    topicConfigs: TopicSettings['configs'],
+    configNames: { readonly partitions: string; readonly replicas: string; readonly minIsr: string },
+  ): TopicSettings {
     const { configs } = this.#host;
-    const replicationFactor = this.#replicas(names.replicas);
-    const minIsr = Math.min(configs.number(names.minIsr), replicationFactor);
+    const replicationFactor = this.#replicationFactor(configNames.replicas);
+    const minIsr = Math.min(configs.number(configNames.minIsr), replicationFactor);
     return {
-      numPartitions: configs.number(names.partitions),
+      numPartitions: configs.number(configNames.partitions),
       replicationFactor,
-      configs: [...ownConfigs, { name: 'min.insync.replicas', value: String(minIsr) }],
+      configs: [...topicConfigs, { name: 'min.insync.replicas', value: String(minIsr) }],
     };
   }
 
-  #replicas(config: string): number {
+  #replicationFactor(config: string): number {
     const { configs, image } = this.#host;
     return Math.min(configs.number(config), image.brokers.size);
   }

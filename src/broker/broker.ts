@@ -79,14 +79,14 @@ export class Broker {
   readonly image = new MetadataImage();
   /** undefined where nobody's rights are looked at. */
   readonly authorizer: Authorizer | undefined;
-  readonly quotaUse: QuotaUse;
+  readonly quotaManager: QuotaUse;
   /** Of clients that this node changes topics for, while it is the active controller. */
   readonly mutationQuotas: MutationQuotas;
   readonly purgatory: Purgatory;
   readonly memoryLimit: MemoryLimit;
   readonly observer: ClusterObserver;
   readonly quorum: QuorumNode;
-  readonly controllers: ControllerLink;
+  readonly controllerChannel: ControllerLink;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
@@ -115,20 +115,20 @@ export class Broker {
     this.clusterId = options.clusterId;
     this.configs = configs;
     this.authorizer = options.authorizer && new Authorizer(this.image.acls, options.authorizer);
-    this.quotaUse = new QuotaUse(this.image.quotas, configs);
+    this.quotaManager = new QuotaUse(this.image.quotas, configs);
     this.mutationQuotas = new MutationQuotas(this.image.quotas, configs);
     this.memoryLimit = memoryLimit;
     this.observer = options.observer;
     this.timers = new Timers(now);
     this.purgatory = new Purgatory(this.timers);
-    this.quorum = this.#makeQuorum();
-    this.controllers = this.#linkControllers(controllerTimeoutMs);
+    this.quorum = this.#createQuorum();
+    this.controllerChannel = this.#createControllerChannel(controllerTimeoutMs);
     this.#snapshots = new SnapshotGenerator(this.quorum, {
       maxBytes: configs.number('metadata.log.max.record.bytes.between.snapshots'),
       maxIntervalMs: configs.number('metadata.log.max.snapshot.interval.ms'),
       now: () => this.timers.now,
     });
-    this.#lifecycle = this.#makeLifecycle();
+    this.#lifecycle = this.#createLifecycle();
     this.clientMetrics = new ClientMetrics(this.image, configs, options.newUuid);
     this.producerIds = new ProducerIds(this);
     this.autoTopics = new AutoTopicCreation(this);
@@ -149,7 +149,7 @@ export class Broker {
       // Replicas act on metadata, which may tell of the registration before its answer does.
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
-      askController: (api, version, body, reply) => this.controllers.ask(api, version, body, reply),
+      askController: (api, version, body, reply) => this.controllerChannel.ask(api, version, body, reply),
       roleChanged: (partition, removed) => {
         this.groups.partitionChanged(partition, removed);
         this.transactions.partitionChanged(partition, removed);
@@ -218,7 +218,7 @@ export class Broker {
     handler.handle(this, body, context, reply as Reply<Api>);
   }
 
-  #makeQuorum(): QuorumNode {
+  #createQuorum(): QuorumNode {
     const { nodeId, voters, disk, peers, configs, random } = this.#options;
     const segmentBytes = configs.number('metadata.log.segment.bytes');
     disk.metadataLog.updateConfigs({
@@ -248,13 +248,13 @@ export class Broker {
       send: quorumSend(peers, configs.number('controller.quorum.fetch.timeout.ms')),
       listener: {
         handleCommit: (batches) => this.#replay(batches),
-        handleLoadSnapshot: (snapshot) => this.#load(snapshot),
+        handleLoadSnapshot: (snapshot) => this.#loadSnapshot(snapshot),
         handleLeaderChange: (leaderId) => this.#controllerChanged(leaderId),
       },
     });
   }
 
-  #makeLifecycle(): BrokerLifecycle {
+  #createLifecycle(): BrokerLifecycle {
     const { nodeId, clusterId, endpoint, configs, newUuid, disk } = this.#options;
     const previousBrokerEpoch = disk.cleanShutdownEpoch ?? -1;
     const listener = { name: 'PLAINTEXT', host: endpoint.host, port: endpoint.port, securityProtocol: 0 };
@@ -273,14 +273,14 @@ export class Broker {
       registration,
       // As in Kafka (KAFKA-14392): a controller that falls silent must not cost a broker its session with the
       // next.
-      controllers: this.#linkControllers(configs.number('broker.session.timeout.ms') / 2),
+      controllers: this.#createControllerChannel(configs.number('broker.session.timeout.ms') / 2),
       timers: this.timers,
       heartbeatIntervalMs: configs.number('broker.heartbeat.interval.ms'),
       metadataOffset: () => this.image.offset,
     });
   }
 
-  #linkControllers(requestTimeoutMs: number): ControllerLink {
+  #createControllerChannel(requestTimeoutMs: number): ControllerLink {
     const { peers } = this.#options;
     const leaderId = (): number => this.quorum.leaderId;
     return new ControllerLink({ peers, timers: this.timers, leaderId, requestTimeoutMs });
@@ -290,25 +290,25 @@ export class Broker {
     const changes = batches.flatMap(({ baseOffset, records }) =>
       records.map((record, index) => this.image.replay(decodeMetadataRecord(record), baseOffset + index)),
     );
-    this.#act(changes);
+    this.#applyChanges(changes);
     this.#snapshots.committed(batches, this.image);
   }
 
   /** A whole image instead of the changes that led to it: what differs from the one before is acted on. */
-  #load(snapshot: Snapshot): void {
+  #loadSnapshot(snapshot: Snapshot): void {
     const before = this.image.clone();
     this.image.load(decodeSnapshot(snapshot).records.map(decodeMetadataRecord), snapshot.offset - 1);
-    this.#act([...imageDifference(before, this.image)]);
+    this.#applyChanges([...imageDifference(before, this.image)]);
     this.#snapshots.reset();
   }
 
-  #act(changes: readonly MetadataChange[]): void {
+  #applyChanges(changes: readonly MetadataChange[]): void {
     this.purgatory.together(() => {
-      if (this.#joined) for (const change of changes) this.#apply(change);
+      if (this.#joined) for (const change of changes) this.#applyChange(change);
       else {
         // What is deleted never comes back, so that this much of history can be acted on.
-        for (const change of changes) if (change.type === 'topicRemoved') this.#forget(change.topic);
-        this.#join();
+        for (const change of changes) if (change.type === 'topicRemoved') this.#deleteLogs(change.topic);
+        this.#joinIfRegistered();
       }
       if (changes.some(({ type }) => type === 'broker')) this.replicas.brokersChanged();
     });
@@ -320,7 +320,7 @@ export class Broker {
    * gone. The registration took every leadership of an earlier start away, so that from here on the image is
    * the present.
    */
-  #join(): void {
+  #joinIfRegistered(): void {
     if (this.image.brokers.get(this.nodeId)?.incarnationId !== this.#lifecycle.incarnationId) return;
     this.#joined = true;
     // From here on a crash is a crash: before, nothing of what this node holds was touched.
@@ -330,7 +330,7 @@ export class Broker {
     this.#topicsChanged(this.image.topicsById.values());
   }
 
-  #forget({ id, partitions }: TopicImage): void {
+  #deleteLogs({ id, partitions }: TopicImage): void {
     for (const index of partitions.keys()) this.#options.disk.deleteLog(id, index);
   }
 
@@ -340,7 +340,7 @@ export class Broker {
     }
   }
 
-  #apply(change: MetadataChange): void {
+  #applyChange(change: MetadataChange): void {
     switch (change.type) {
       case 'partition':
         this.replicas.partitionChanged(change.topic, change.partition);
@@ -356,9 +356,9 @@ export class Broker {
       case 'config': {
         const { resourceType, resourceName } = change;
         const topic = this.image.topicsByName.get(resourceName);
-        const isOurs = resourceName === '' || resourceName === String(this.nodeId);
+        const appliesToThisBroker = resourceName === '' || resourceName === String(this.nodeId);
         if (resourceType === topicResource && topic !== undefined) this.replicas.topicConfigChanged(topic);
-        if (resourceType === brokerResource && isOurs) this.replicas.brokerConfigChanged();
+        if (resourceType === brokerResource && appliesToThisBroker) this.replicas.brokerConfigChanged();
         break;
       }
       case 'broker':

@@ -160,7 +160,7 @@ export class Cluster {
    */
   connectionWaitMs(nodeId: number, { host }: ConnectedClient): number {
     const { broker } = this.#node(nodeId);
-    return broker?.quotaUse.connects(host.replace('/', ''), this.#now) ?? 0;
+    return broker?.quotaManager.connects(host.replace('/', ''), this.#now) ?? 0;
   }
 
   #newAuthenticator({ image }: Broker): Authenticator | undefined {

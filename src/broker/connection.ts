@@ -340,9 +340,9 @@ export class Connection {
    */
   #use(api: Api, context: RequestContext, askedBytes: number): number {
     if (api === fetchApi) return 0;
-    const { quotaUse, timers } = this.#host.broker;
-    const forBytes = api === produceApi ? quotaUse.produced(context, askedBytes, timers.now) : 0;
-    return Math.max(forBytes, quotaUse.worked(context, context.workMs(), timers.now));
+    const { quotaManager, timers } = this.#host.broker;
+    const forBytes = api === produceApi ? quotaManager.produced(context, askedBytes, timers.now) : 0;
+    return Math.max(forBytes, quotaManager.worked(context, context.workMs(), timers.now));
   }
 
   /** The answer goes out at once, and says how long the client is not served; then it is not (KIP-219). */

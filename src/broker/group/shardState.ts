@@ -3,7 +3,7 @@
  * One shard exists for each partition of `__consumer_offsets` that the broker leads.
  */
 
-import type { ShapedTopic } from '../autoTopicCreation.ts';
+import type { AutoCreatedTopic } from '../autoTopicCreation.ts';
 import type { Rights } from '../security/rights.ts';
 import type { ShareStateStarts } from '../share/shareStateClient.ts';
 import type { ConsumerGroup } from './consumer/group.ts';
@@ -27,7 +27,7 @@ export interface TopicDirectory {
 }
 
 export type CreateTopics = (
-  topics: readonly ShapedTopic[],
+  topics: readonly AutoCreatedTopic[],
   clientId: string,
   retryAfterMs: number,
 ) => ReadonlyMap<string, string>;

@@ -40,7 +40,7 @@ export const fetch = handler({
     }
     const { session } = opened;
     const { epoch } = session;
-    const most = broker.quotaUse.mostBytesAtOnce(context);
+    const most = broker.quotaManager.mostBytesAtOnce(context);
     const maxBytes = Math.min(request.maxBytes, most);
     const bounded = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
     const read = new FetchRead(broker, bounded, session, {
@@ -92,9 +92,9 @@ function throttled(
 }
 
 /** For how long the client is not to be served. */
-function waitMs({ quotaUse, timers }: Broker, context: RequestContext, bytes: number): number {
-  const forWork = quotaUse.worked(context, context.workMs(), timers.now);
-  return forWork > 0 ? forWork : quotaUse.fetches(context, bytes, timers.now);
+function waitMs({ quotaManager, timers }: Broker, context: RequestContext, bytes: number): number {
+  const forWork = quotaManager.worked(context, context.workMs(), timers.now);
+  return forWork > 0 ? forWork : quotaManager.fetches(context, bytes, timers.now);
 }
 
 /**

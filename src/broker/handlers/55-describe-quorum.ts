@@ -17,7 +17,7 @@ export const describeQuorum = handler({
   api: describeQuorumApi,
   needs: { whole: () => [onCluster('describe')] },
   handle(broker, request, context, respond) {
-    const { quorum, controllers, timers } = broker;
+    const { quorum, controllerChannel, timers } = broker;
     if (quorum.isLeader) {
       respond({
         ...common(broker, context.apiVersion),
@@ -28,7 +28,7 @@ export const describeQuorum = handler({
     } else {
       // Only the leader knows the others' progress, so the request is passed on, as Kafka's brokers do.
       const deadline = timers.now + 10_000;
-      controllers.askUntil(describeQuorumApi, context.apiVersion, request, deadline, (response) =>
+      controllerChannel.askUntil(describeQuorumApi, context.apiVersion, request, deadline, (response) =>
         respond(
           response ?? {
             ...common(broker, context.apiVersion),

@@ -125,7 +125,7 @@ function take(
     done([], 0);
     return;
   }
-  const most = broker.quotaUse.mostBytesAtOnce(context);
+  const most = broker.quotaManager.mostBytesAtOnce(context);
   const maxBytes = Math.min(request.maxBytes, most);
   const { groupId, memberId } = session;
   const minBytes = Math.min(request.minBytes, maxBytes);
@@ -144,7 +144,7 @@ function take(
   const order = [...partitions.slice(first), ...partitions.slice(0, first)];
   const read = new ShareRead(broker, bounded, order, context.rights);
   const finish = (): void => {
-    const throttleTimeMs = broker.quotaUse.fetches(context, read.bytes, broker.timers.now);
+    const throttleTimeMs = broker.quotaManager.fetches(context, read.bytes, broker.timers.now);
     done(throttleTimeMs > 0 ? [] : read.take(), throttleTimeMs);
   };
   const operation = {

@@ -55,7 +55,7 @@ export function controllerHandler<A extends Api>(declared: ControllerApi<A>): Ha
         const deadline = broker.timers.now + patienceMs;
         const answer = (response: Encodable<A['response']> | undefined): void =>
           respond(response ?? fail(errorCodes.REQUEST_TIMED_OUT));
-        broker.controllers.askUntil(api, context.apiVersion, request, deadline, answer, context);
+        broker.controllerChannel.askUntil(api, context.apiVersion, request, deadline, answer, context);
       }
     },
     failed: failed as Handler['failed'],

@@ -2,7 +2,7 @@
  * An application of Kafka Streams without its records: topics that come into being when the coordinator asks
  * for them, and its threads.
  */
-import type { ShapedTopic } from '../../../../src/broker/autoTopicCreation.ts';
+import type { AutoCreatedTopic } from '../../../../src/broker/autoTopicCreation.ts';
 import type { TopicDirectory } from '../../../../src/broker/group/shardState.ts';
 import type {
   StreamsHeartbeat,
@@ -18,7 +18,7 @@ type Subtopology = Topology['subtopologies'][number];
 export class Topics {
   readonly counts: Map<string, number>;
   /** What the coordinator has asked for. */
-  readonly created: ShapedTopic[] = [];
+  readonly created: AutoCreatedTopic[] = [];
 
   constructor(counts: Readonly<Record<string, number>>) {
     this.counts = new Map(Object.entries(counts));
@@ -35,7 +35,7 @@ export class Topics {
     };
   }
 
-  readonly create = (topics: readonly ShapedTopic[]): ReadonlyMap<string, string> => {
+  readonly create = (topics: readonly AutoCreatedTopic[]): ReadonlyMap<string, string> => {
     this.created.push(...topics);
     for (const { name, numPartitions } of topics) this.counts.set(name, numPartitions);
     return new Map();
