@@ -1,6 +1,6 @@
 /**
- * Creates topics that a client needs and nobody has made: auto.create.topics.enable, the internal ones, and
- * what applications of Kafka Streams keep for themselves.
+ * Creates missing topics on demand: topics covered by `auto.create.topics.enable`, Kafka's internal topics,
+ * and the internal topics of Kafka Streams applications.
  */
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import { createTopicsApi } from '../protocol/messages/createTopics.ts';
@@ -26,7 +26,7 @@ export interface AutoTopicCreationHost {
   readonly timers: Timers;
 }
 
-/** What a topic is made with; -1: as many as topics have by default. */
+/** The settings of a new topic. A value of -1 selects the broker's default. */
 interface TopicSettings {
   readonly numPartitions: number;
   readonly replicationFactor: number;
@@ -45,28 +45,33 @@ interface CreationFailure {
 export class AutoTopicCreation {
   readonly #host: AutoTopicCreationHost;
   readonly #inFlight = new Set<string>();
-  /** Of topics that are asked for again and again: why they were refused. */
+  /**
+   * Recent creation failures, by topic name. They limit the retries for topics that are requested repeatedly.
+   */
   readonly #failures = new Map<string, CreationFailure>();
 
   constructor(host: AutoTopicCreationHost) {
     this.#host = host;
   }
 
-  /** Whether a client that asks for this name may bring it into being. */
+  /** Returns true if a client's request may auto-create a topic with this name. */
   allows(name: string): boolean {
     return (
       this.#host.configs.boolean('auto.create.topics.enable') && illegalTopicNameReason(name) === undefined
     );
   }
 
-  /** Asks the controller for the topic, once at a time; the client is told to try again meanwhile. */
+  /**
+   * Sends a CreateTopics request to the controller, unless one is in flight for this topic. Meanwhile the
+   * client gets a retriable error.
+   */
   create(name: string, clientId: string): void {
     this.#sendCreateRequest({ name, ...this.#settingsFor(name) }, clientId);
   }
 
   /**
-   * Asks for topics of a given shape. One that was refused is asked for again only after some time.
-   * @returns why topics were refused lately, by their names
+   * Creates topics with the given settings. A rejected topic is requested again only after `retryAfterMs`.
+   * @returns the reasons for recent rejections, by topic name
    */
   createShaped(
     topics: readonly AutoCreatedTopic[],
@@ -134,7 +139,7 @@ export class AutoTopicCreation {
     }
   }
 
-  /** @param configNames of the configs that say what it is made with */
+  /** @param configNames the names of the broker configs that hold the topic's settings */
   #stateTopicSettings(
     topicConfigs: TopicSettings['configs'],
     configNames: { readonly partitions: string; readonly replicas: string; readonly minIsr: string },

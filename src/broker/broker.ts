@@ -1,7 +1,7 @@
 /**
- * One running node: broker and controller in one (Kafka's combined mode). It makes its parts, feeds them the
- * committed metadata, and lets handlers reach them; what each part does stands in the part.
- * A node that was killed is not revived: a new Broker starts from the same disk.
+ * A running node that is both broker and controller (Kafka's combined mode). This class creates the
+ * components, passes committed metadata to them, and exposes them to the request handlers. A killed node is
+ * never reused: a restart creates a new `Broker` on the same disk.
  */
 import type { brokerRegistrationApi } from '../protocol/messages/brokerRegistration.ts';
 import type { Api, Decoded } from '../protocol/schema.ts';
@@ -56,10 +56,10 @@ export interface BrokerOptions {
   readonly configs: BrokerConfigs;
   readonly disk: Disk;
   readonly peers: Peers;
-  /** Shared by all nodes of the process. */
+  /** Shared by all nodes in the process. */
   readonly memoryLimit: MemoryLimit;
   readonly createTopicPolicy: CreateTopicPolicy;
-  /** Everybody may do everything when left out. */
+  /** If omitted, all operations are allowed. */
   readonly authorizer?: AuthorizerOptions | undefined;
   readonly scramHashes?: ScramHashes | undefined;
   readonly now: number;
@@ -68,7 +68,10 @@ export interface BrokerOptions {
   readonly observer: ClusterObserver;
 }
 
-/** Of requests that are passed on to the controller, and of those about partitions and producer ids. */
+/**
+ * The timeout for requests to the controller: forwarded requests, partition changes and producer ID
+ * allocations.
+ */
 const controllerTimeoutMs = 2_000;
 
 export class Broker {
@@ -77,10 +80,10 @@ export class Broker {
   readonly configs: BrokerConfigs;
   readonly timers: Timers;
   readonly image = new MetadataImage();
-  /** undefined where nobody's rights are looked at. */
+  /** Undefined if authorization is disabled. */
   readonly authorizer: Authorizer | undefined;
   readonly quotaManager: QuotaUse;
-  /** Of clients that this node changes topics for, while it is the active controller. */
+  /** Tracks the controller mutation quotas of clients while this node is the active controller. */
   readonly mutationQuotas: MutationQuotas;
   readonly purgatory: Purgatory;
   readonly memoryLimit: MemoryLimit;
@@ -96,7 +99,7 @@ export class Broker {
   readonly autoTopics: AutoTopicCreation;
   readonly fetchSessions: FetchSessions;
   readonly clientMetrics: ClientMetrics;
-  /** Of its logger (`config/logLevel.ts`). */
+  /** The level of this node's logger (see `config/logLevel.ts`). */
   logLevel = 'INFO';
   readonly #options: BrokerOptions;
   readonly #lifecycle: BrokerLifecycle;
@@ -146,7 +149,8 @@ export class Broker {
       image: this.image,
       purgatory: this.purgatory,
       memoryLimit,
-      // Replicas act on metadata, which may tell of the registration before its answer does.
+      // Read the epoch from the metadata, which replicas act on. It can contain the registration before the
+      // registration response arrives.
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
       askController: (api, version, body, reply) => this.controllerChannel.ask(api, version, body, reply),
@@ -158,12 +162,12 @@ export class Broker {
     });
   }
 
-  /** The controller, when this node is the active one. */
+  /** The controller, if this node is the active controller. */
   get controller(): Controller | undefined {
     return this.#controller;
   }
 
-  /** Kafka's `log.dirs`, of which a node has one. */
+  /** Kafka's `log.dirs`. A node has exactly one log directory. */
   get logDir(): string {
     return this.#options.disk.path ?? `/memory/broker-${this.nodeId}`;
   }
@@ -178,7 +182,7 @@ export class Broker {
     this.#lifecycle.start();
   }
 
-  /** A crash: nothing more is sent, and what only memory held is gone. */
+  /** Simulates a crash. The node sends nothing more and loses all state that is not on its disk. */
   kill(): void {
     this.quorum.close();
     this.shareGroups.partitions.close();
@@ -186,7 +190,10 @@ export class Broker {
     this.#controller = undefined;
   }
 
-  /** A controlled shutdown: leaders move away first. Calls back when the node may go. */
+  /**
+   * Starts a controlled shutdown, which moves leaderships to other brokers first. Calls `done` when the node
+   * can stop.
+   */
   shutdown(done: () => void): void {
     this.#lifecycle.leave(() => {
       this.leaveInOrder();
@@ -195,13 +202,16 @@ export class Broker {
     });
   }
 
-  /** What a stop writes down that a crash does not. */
+  /** Writes the checkpoints and the clean shutdown marker. A crash skips this step. */
   leaveInOrder(): void {
     this.replicas.checkpointAll();
     if (this.brokerEpoch !== -1) this.#options.disk.saveCleanShutdown(this.brokerEpoch);
   }
 
-  /** Answers a request of another node. @param client whom that node asks for; itself when left out */
+  /**
+   * Handles a request from another node.
+   * @param client the original client, if the request is forwarded
+   */
   receive<A extends Api>(
     api: A,
     version: number,
@@ -271,8 +281,8 @@ export class Broker {
     };
     return new BrokerLifecycle({
       registration,
-      // As in Kafka (KAFKA-14392): a controller that falls silent must not cost a broker its session with the
-      // next.
+      // As in Kafka (KAFKA-14392), time out after half a session. An unresponsive controller then cannot
+      // cause the session with its successor to expire.
       controllers: this.#createControllerChannel(configs.number('broker.session.timeout.ms') / 2),
       timers: this.timers,
       heartbeatIntervalMs: configs.number('broker.heartbeat.interval.ms'),
@@ -294,7 +304,7 @@ export class Broker {
     this.#snapshots.committed(batches, this.image);
   }
 
-  /** A whole image instead of the changes that led to it: what differs from the one before is acted on. */
+  /** Replaces the metadata image with a snapshot, and applies the differences from the previous image. */
   #loadSnapshot(snapshot: Snapshot): void {
     const before = this.image.clone();
     this.image.load(decodeSnapshot(snapshot).records.map(decodeMetadataRecord), snapshot.offset - 1);
@@ -306,7 +316,7 @@ export class Broker {
     this.purgatory.together(() => {
       if (this.#joined) for (const change of changes) this.#applyChange(change);
       else {
-        // What is deleted never comes back, so that this much of history can be acted on.
+        // Topic deletions are permanent, so it is safe to apply them before the node has joined.
         for (const change of changes) if (change.type === 'topicRemoved') this.#deleteLogs(change.topic);
         this.#joinIfRegistered();
       }
@@ -316,14 +326,15 @@ export class Broker {
   }
 
   /**
-   * What was before this start's own registration is history: to act on it would be to lead in epochs long
-   * gone. The registration took every leadership of an earlier start away, so that from here on the image is
-   * the present.
+   * Starts to act on metadata once the image contains this incarnation's registration. Earlier records are
+   * outdated, and applying them would make the node a leader in old epochs. The registration removes all
+   * leaderships of earlier incarnations, so the image is current from that record on.
    */
   #joinIfRegistered(): void {
     if (this.image.brokers.get(this.nodeId)?.incarnationId !== this.#lifecycle.incarnationId) return;
     this.#joined = true;
-    // From here on a crash is a crash: before, nothing of what this node holds was touched.
+    // Remove the clean shutdown marker only now. A crash before this point has not modified any of the node's
+    // data.
     this.#options.disk.saveCleanShutdown(undefined);
     const strays = this.replicas.setStraysAside();
     if (strays.length > 0) this.observer.straysFound?.(this.nodeId, strays);
@@ -376,7 +387,7 @@ export class Broker {
     this.#controller = new Controller({
       image,
       quorum: this.quorum,
-      // What the controller has decided holds for it at once, before it is committed.
+      // The controller reads its own image, so its config changes apply to it before they are committed.
       configs: configs.under(dynamicConfigs(image, this.nodeId)),
       timers: this.timers,
       createTopicPolicy,
