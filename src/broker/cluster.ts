@@ -334,10 +334,10 @@ export class Cluster {
         client?: QuotaClient,
       ): void => {
         const asker = from.broker;
-        let answered = false;
+        let isComplete = false;
         const answer: Reply<A> = (response) => {
-          if (answered) return;
-          answered = true;
+          if (isComplete) return;
+          isComplete = true;
           timer.cancel();
           // An answer for a broker that has died since belongs to nobody.
           if (from.broker === asker) reply(response);
@@ -356,10 +356,10 @@ export class Cluster {
             return;
           }
           unanswered.add(lose);
-          const answered: Reply<A> = (response) => {
+          const respond: Reply<A> = (response) => {
             if (unanswered.delete(lose)) send(response);
           };
-          broker.receive(api, version, sent, answered, client);
+          broker.receive(api, version, sent, respond, client);
         });
       },
     };

@@ -17,7 +17,7 @@ import type { ShareStateStarts } from './share/shareStateClient.ts';
 export interface GroupCoordinatorHost extends CoordinatedTopicHost {
   readonly configs: BrokerConfigs;
   readonly observer: ClusterObserver;
-  readonly autoTopics: Pick<AutoTopicCreation, 'createShaped'>;
+  readonly autoTopics: Pick<AutoTopicCreation, 'createWithSettings'>;
 }
 
 export class GroupCoordinator extends CoordinatedTopic<GroupCoordinatorShard> {
