@@ -7,7 +7,7 @@ import { createTopicsApi } from '../protocol/messages/createTopics.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';
 import { illegalTopicNameReason } from './controller/topicName.ts';
-import type { ControllerLink } from './controllerLink.ts';
+import type { ControllerChannel } from './controllerLink.ts';
 import { offsetsTopicConfigs, offsetsTopicName } from './group/coordinatorPartition.ts';
 import {
   shareStateTopicConfigs,
@@ -21,7 +21,7 @@ import type { Timers } from './timers.ts';
 export interface AutoTopicCreationHost {
   readonly configs: BrokerConfigs;
   readonly image: MetadataImage;
-  readonly controllers: ControllerLink;
+  readonly controllerChannel: ControllerChannel;
   readonly observer: ClusterObserver;
   readonly timers: Timers;
 }
@@ -98,17 +98,17 @@ export class AutoTopicCreation {
     clientId: string,
     onRejected: (reason: string) => void = () => {},
   ): void {
-    const { controllers, image, observer } = this.#host;
+    const { controllerChannel, image, observer } = this.#host;
     const { name } = topic;
     if (this.#inFlight.has(name) || image.topicsByName.has(name)) return;
     this.#inFlight.add(name);
-    observer.topicAskedFor?.(name, clientId);
+    observer.topicAutoCreated?.(name, clientId);
     const body = { topics: [{ ...topic, assignments: [] }], timeoutMs: 30_000, validateOnly: false };
-    controllers.ask(createTopicsApi, createTopicsApi.maxVersion, body, (response) => {
+    controllerChannel.ask(createTopicsApi, createTopicsApi.maxVersion, body, (response) => {
       this.#inFlight.delete(name);
       const [result] = response?.topics ?? [];
       if (result?.errorCode === errorCodes.NONE) return;
-      observer.topicAskedFor?.(name, undefined);
+      observer.topicAutoCreated?.(name, undefined);
       if (result !== undefined) onRejected(result.errorMessage ?? errorByCode(result.errorCode).message);
     });
   }

@@ -20,7 +20,7 @@ import {
   topicResource,
 } from './controller/metadataImage.ts';
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
-import { ControllerLink } from './controllerLink.ts';
+import { ControllerChannel } from './controllerLink.ts';
 import type { Disk } from './disk.ts';
 import { FetchSessions } from './fetch/fetchSessions.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
@@ -30,12 +30,12 @@ import { BrokerLifecycle } from './lifecycle.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
 import type { ClusterObserver } from './observer.ts';
 import type { Peers, Reply } from './peers.ts';
-import { ProducerIds } from './producerIds.ts';
+import { ProducerIdManager } from './producerIds.ts';
 import { Purgatory } from './purgatory.ts';
 import { type CommittedBatch, QuorumNode } from './quorum/quorumNode.ts';
 import { decodeSnapshot, type Snapshot } from './quorum/snapshot.ts';
 import { quorumTimeouts } from './quorum/timeouts.ts';
-import { quorumSend } from './quorumLink.ts';
+import { createQuorumSender } from './quorumLink.ts';
 import { ReplicaManager } from './replica/replicaManager.ts';
 import type { ScramHashes } from './sasl/scram.ts';
 import { Authorizer, type AuthorizerOptions } from './security/authorizer.ts';
@@ -89,13 +89,13 @@ export class Broker {
   readonly memoryLimit: MemoryLimit;
   readonly observer: ClusterObserver;
   readonly quorum: QuorumNode;
-  readonly controllerChannel: ControllerLink;
+  readonly controllerChannel: ControllerChannel;
   readonly replicas: ReplicaManager;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly transactionalWrites: TransactionalWrites;
   readonly shareGroups: ShareGroups;
-  readonly producerIds: ProducerIds;
+  readonly producerIds: ProducerIdManager;
   readonly autoTopics: AutoTopicCreation;
   readonly fetchSessions: FetchSessions;
   readonly clientMetrics: ClientMetrics;
@@ -133,7 +133,7 @@ export class Broker {
     });
     this.#lifecycle = this.#createLifecycle();
     this.clientMetrics = new ClientMetrics(this.image, configs, options.newUuid);
-    this.producerIds = new ProducerIds(this);
+    this.producerIds = new ProducerIdManager(this);
     this.autoTopics = new AutoTopicCreation(this);
     this.fetchSessions = new FetchSessions(this.purgatory, configs, options.random);
     this.shareGroups = new ShareGroups(this, peers);
@@ -195,7 +195,7 @@ export class Broker {
    * can stop.
    */
   shutdown(done: () => void): void {
-    this.#lifecycle.leave(() => {
+    this.#lifecycle.beginControlledShutdown(() => {
       this.leaveInOrder();
       this.quorum.shutdown();
       done();
@@ -255,7 +255,7 @@ export class Broker {
       ),
       random,
       now: () => this.timers.now,
-      send: quorumSend(peers, configs.number('controller.quorum.fetch.timeout.ms')),
+      send: createQuorumSender(peers, configs.number('controller.quorum.fetch.timeout.ms')),
       listener: {
         handleCommit: (batches) => this.#replay(batches),
         handleLoadSnapshot: (snapshot) => this.#loadSnapshot(snapshot),
@@ -283,17 +283,17 @@ export class Broker {
       registration,
       // As in Kafka (KAFKA-14392), time out after half a session. An unresponsive controller then cannot
       // cause the session with its successor to expire.
-      controllers: this.#createControllerChannel(configs.number('broker.session.timeout.ms') / 2),
+      controllerChannel: this.#createControllerChannel(configs.number('broker.session.timeout.ms') / 2),
       timers: this.timers,
       heartbeatIntervalMs: configs.number('broker.heartbeat.interval.ms'),
       metadataOffset: () => this.image.offset,
     });
   }
 
-  #createControllerChannel(requestTimeoutMs: number): ControllerLink {
+  #createControllerChannel(requestTimeoutMs: number): ControllerChannel {
     const { peers } = this.#options;
     const leaderId = (): number => this.quorum.leaderId;
-    return new ControllerLink({ peers, timers: this.timers, leaderId, requestTimeoutMs });
+    return new ControllerChannel({ peers, timers: this.timers, leaderId, requestTimeoutMs });
   }
 
   #replay(batches: readonly CommittedBatch[]): void {
@@ -301,7 +301,7 @@ export class Broker {
       records.map((record, index) => this.image.replay(decodeMetadataRecord(record), baseOffset + index)),
     );
     this.#applyChanges(changes);
-    this.#snapshots.committed(batches, this.image);
+    this.#snapshots.handleCommit(batches, this.image);
   }
 
   /** Replaces the metadata image with a snapshot, and applies the differences from the previous image. */

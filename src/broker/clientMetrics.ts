@@ -23,26 +23,26 @@ interface Subscription {
 }
 
 /** A client that has asked. */
-interface Instance {
+interface ClientInstance {
   readonly subscription: Subscription;
-  askedAt: number;
-  pushedAt: number;
+  lastGetRequestMs: number;
+  lastPushMs: number;
   isTerminating: boolean;
   lastError: number;
 }
 
 /** In the order in which Kafka likes them: zstd, lz4, gzip, snappy. */
 const compressionTypes = [4, 3, 1, 2];
-const none = 0;
-const mostInstances = 16_384;
-const shortestMemoryMs = 60_000;
+const noCompression = 0;
+const maxInstances = 16_384;
+const minInstanceExpiryMs = 60_000;
 
 export class ClientMetrics {
   readonly #image: MetadataImage;
   readonly #configs: BrokerConfigs;
   readonly #newUuid: () => string;
   /** By their ids, the longest unheard first. */
-  readonly #instances = new Map<string, Instance>();
+  readonly #instances = new Map<string, ClientInstance>();
 
   constructor(image: MetadataImage, configs: BrokerConfigs, newUuid: () => string) {
     this.#image = image;
@@ -57,14 +57,14 @@ export class ClientMetrics {
     now: number,
   ): Encodable<typeof getTelemetrySubscriptionsApi.response> {
     const clientInstanceId = instanceId === zeroUuid ? this.#newUuid() : instanceId;
-    const instance = this.#instance(clientInstanceId, client, now);
-    const { subscription, askedAt, pushedAt, lastError } = instance;
-    const isEarly = now - Math.max(askedAt, pushedAt) < subscription.intervalMs;
-    const mayAskAgain =
+    const instance = this.#getOrCreateInstance(clientInstanceId, client, now);
+    const { subscription, lastGetRequestMs, lastPushMs, lastError } = instance;
+    const isEarly = now - Math.max(lastGetRequestMs, lastPushMs) < subscription.intervalMs;
+    const mayRetryEarly =
       lastError === errorCodes.UNKNOWN_SUBSCRIPTION_ID ||
       lastError === errorCodes.UNSUPPORTED_COMPRESSION_TYPE;
-    if (isEarly && !mayAskAgain) throw tooEarly();
-    if (!isEarly) instance.askedAt = now;
+    if (isEarly && !mayRetryEarly) throw throttledError();
+    if (!isEarly) instance.lastGetRequestMs = now;
     instance.lastError = errorCodes.NONE;
     return {
       throttleTimeMs: 0,
@@ -84,7 +84,7 @@ export class ClientMetrics {
     if (request.clientInstanceId === zeroUuid) {
       throw new Refusal(errorCodes.INVALID_REQUEST, 'The client has no instance id.');
     }
-    const instance = this.#instance(request.clientInstanceId, client, now);
+    const instance = this.#getOrCreateInstance(request.clientInstanceId, client, now);
     try {
       this.#checkPush(request, instance, now);
       instance.lastError = errorCodes.NONE;
@@ -98,18 +98,18 @@ export class ClientMetrics {
 
   #checkPush(
     { subscriptionId, terminating, compressionType, metrics }: Decoded<typeof pushTelemetryApi.request>,
-    instance: Instance,
+    instance: ClientInstance,
     now: number,
   ): void {
-    const { subscription, askedAt, pushedAt } = instance;
+    const { subscription, lastGetRequestMs, lastPushMs } = instance;
     if (instance.isTerminating) throw new Refusal(errorCodes.INVALID_REQUEST, 'The client has said goodbye.');
-    const isDue = askedAt > pushedAt || now - pushedAt >= subscription.intervalMs;
-    if (isDue) instance.pushedAt = now;
-    else if (!terminating) throw tooEarly();
+    const isDue = lastGetRequestMs > lastPushMs || now - lastPushMs >= subscription.intervalMs;
+    if (isDue) instance.lastPushMs = now;
+    else if (!terminating) throw throttledError();
     if (subscriptionId !== subscription.id) {
       throw new Refusal(errorCodes.UNKNOWN_SUBSCRIPTION_ID, 'The subscription has changed.');
     }
-    if (compressionType !== none && !compressionTypes.includes(compressionType)) {
+    if (compressionType !== noCompression && !compressionTypes.includes(compressionType)) {
       throw new Refusal(
         errorCodes.UNSUPPORTED_COMPRESSION_TYPE,
         `There is no compression ${compressionType}.`,
@@ -121,43 +121,48 @@ export class ClientMetrics {
   }
 
   /** A client whose subscription has changed begins anew. */
-  #instance(id: string, client: ClientFacts, now: number): Instance {
-    this.#forgetSilent(now);
-    const subscription = this.#subscriptionOf(id, { ...client, client_instance_id: id });
-    const known = this.#instances.get(id);
+  #getOrCreateInstance(id: string, client: ClientFacts, now: number): ClientInstance {
+    this.#evictIdleInstances(now);
+    const subscription = this.#mergeSubscriptions(id, { ...client, client_instance_id: id });
+    const existing = this.#instances.get(id);
     const instance =
-      known?.subscription.id === subscription.id
-        ? known
+      existing?.subscription.id === subscription.id
+        ? existing
         : { subscription, askedAt: 0, pushedAt: 0, isTerminating: false, lastError: errorCodes.NONE };
     this.#instances.delete(id);
     this.#instances.set(id, instance);
     return instance;
   }
 
-  #forgetSilent(now: number): void {
-    for (const [id, { subscription, askedAt, pushedAt }] of this.#instances) {
-      const memoryMs = Math.max(shortestMemoryMs, 3 * subscription.intervalMs);
-      if (this.#instances.size < mostInstances && now - Math.max(askedAt, pushedAt) < memoryMs) return;
+  #evictIdleInstances(now: number): void {
+    for (const [id, { subscription, lastGetRequestMs, lastPushMs }] of this.#instances) {
+      const expiryMs = Math.max(minInstanceExpiryMs, 3 * subscription.intervalMs);
+      if (this.#instances.size < maxInstances && now - Math.max(lastGetRequestMs, lastPushMs) < expiryMs)
+        return;
       this.#instances.delete(id);
     }
   }
 
   /** All that match the client, in one. */
-  #subscriptionOf(id: string, client: ClientFacts): Subscription {
+  #mergeSubscriptions(id: string, client: ClientFacts): Subscription {
     const matching = [...this.#image.allConfigs()]
       .filter(({ resourceType }) => resourceType === clientMetricsResource)
       .map(({ values }) => values)
-      .filter((set) => splitList(set.get('match') ?? '').every((pattern) => matchesClient(pattern, client)));
-    const wanted = [...new Set(matching.flatMap((set) => splitList(set.get('metrics') ?? '')))].sort();
-    const metrics = wanted.includes('*') ? ['*'] : wanted;
-    const byDefault = clientMetricsConfigs.get('interval.ms')?.default;
-    const intervals = matching.map((set) => Number(set.get('interval.ms') ?? byDefault));
-    const intervalMs = Math.min(Number(byDefault), ...intervals);
+      .filter((configs) =>
+        splitList(configs.get('match') ?? '').every((pattern) => matchesClient(pattern, client)),
+      );
+    const requested = [
+      ...new Set(matching.flatMap((configs) => splitList(configs.get('metrics') ?? ''))),
+    ].sort();
+    const metrics = requested.includes('*') ? ['*'] : requested;
+    const defaultIntervalMs = clientMetricsConfigs.get('interval.ms')?.default;
+    const intervals = matching.map((configs) => Number(configs.get('interval.ms') ?? defaultIntervalMs));
+    const intervalMs = Math.min(Number(defaultIntervalMs), ...intervals);
     return { id: crc32c(Buffer.from(JSON.stringify([metrics, intervalMs, id]))) | 0, metrics, intervalMs };
   }
 }
 
-function tooEarly(): Refusal {
+function throttledError(): Refusal {
   return new Refusal(
     errorCodes.THROTTLING_QUOTA_EXCEEDED,
     'The client comes before its push interval is over.',

@@ -10,11 +10,11 @@ import type { ClusterOptions } from './clusterOptions.ts';
 import { type ConnectedClient, Connection, type ConnectionHost } from './connection.ts';
 import type { Endpoint } from './controller/metadataImage.ts';
 import { Disk } from './disk.ts';
-import { Faults } from './faults.ts';
+import { RequestFaults } from './faults.ts';
 import { clientHandlers } from './handlers/table.ts';
 import { LogMemory } from './log/logMemory.ts';
 import { MemoryLimit } from './memoryLimit.ts';
-import { inMemory, type Peers, type Reply } from './peers.ts';
+import { inMemoryCarrier, type Peers, type Reply } from './peers.ts';
 import { randomUuid } from './randomUuid.ts';
 import { Authenticator } from './sasl/authenticator.ts';
 import type { QuotaClient } from './security/quotas.ts';
@@ -30,10 +30,10 @@ const localClient: ConnectedClient = { host: '/127.0.0.1' };
 /**
  * How late the host may be for all to be lived through, each deadline at its hour; what is more is skipped.
  */
-const longestCatchUpMs = 500;
+const maxCatchUpMs = 500;
 
 /** A leap over a week looks at what expires every five minutes, as often as Kafka looks at retention. */
-const mostStepsOfLeap = 2_000;
+const maxLeapSteps = 2_000;
 
 interface Node {
   readonly id: number;
@@ -43,10 +43,10 @@ interface Node {
   broker: Broker | undefined;
   readonly connections: Set<Connection>;
   /** For each request of another node that it has not answered: tells that node that its connection broke. */
-  readonly unanswered: Set<() => void>;
-  readonly faults: Faults;
+  readonly pendingPeerRequests: Set<() => void>;
+  readonly faults: RequestFaults;
   /** Of clients, since the cluster is there. */
-  requests: number;
+  requestCount: number;
 }
 
 export class Cluster {
@@ -59,7 +59,7 @@ export class Cluster {
   readonly #timers: Timers;
   #now: number;
   /** Connections whose next request may begin. */
-  #woken: (() => void)[] = [];
+  #deferred: (() => void)[] = [];
   /** Told when a node's state changed by itself: a controlled stop has ended. */
   onNodeStopped: (nodeId: number) => void = () => {};
 
@@ -78,13 +78,13 @@ export class Cluster {
       options.endpoints.map((endpoint, index) => {
         const id = index + 1;
         const disk = new Disk({ compression: options.compression, memory, random: options.random });
-        const empty = {
+        const initialState = {
           connections: new Set<Connection>(),
           unanswered: new Set<() => void>(),
-          faults: new Faults(),
+          faults: new RequestFaults(),
           requests: 0,
         };
-        return [id, { id, endpoint, disk, state: 'stopped', broker: undefined, ...empty }];
+        return [id, { id, endpoint, disk, state: 'stopped', broker: undefined, ...initialState }];
       }),
     );
   }
@@ -108,13 +108,13 @@ export class Cluster {
   }
 
   /** What a node's clients suffer at the moment. */
-  faults(id: number): Faults {
+  faults(id: number): RequestFaults {
     return this.#node(id).faults;
   }
 
   /** How many requests of clients a node has taken, ever. */
-  requests(id: number): number {
-    return this.#node(id).requests;
+  requestCount(id: number): number {
+    return this.#node(id).requestCount;
   }
 
   /** Whether every node that runs is registered since it started, unfenced, and knows it. */
@@ -136,14 +136,14 @@ export class Cluster {
       handlers: clientHandlers,
       broker: node.broker,
       maxRequestBytes: this.#options.configs.number('socket.request.max.bytes'),
-      authenticator: this.#newAuthenticator(node.broker),
+      authenticator: this.#createAuthenticator(node.broker),
       processorMs: this.#options.processorMs,
       requestArrived: (api) => {
-        node.requests += 1;
+        node.requestCount += 1;
         return node.faults.take(api);
       },
       write: (parts) => link.write(parts),
-      wake: (run) => this.#woken.push(run),
+      defer: (run) => this.#deferred.push(run),
       close: (reason) => {
         node.connections.delete(connection);
         link.close(reason);
@@ -163,7 +163,7 @@ export class Cluster {
     return broker?.quotaManager.connects(host.replace('/', ''), this.#now) ?? 0;
   }
 
-  #newAuthenticator({ image }: Broker): Authenticator | undefined {
+  #createAuthenticator({ image }: Broker): Authenticator | undefined {
     const { saslMechanisms = [], configs } = this.#options;
     if (saslMechanisms.length === 0) return undefined;
     return new Authenticator({
@@ -176,14 +176,14 @@ export class Cluster {
   /** Bytes of a client. */
   receive(connection: Connection, chunk: Buffer): void {
     connection.receive(chunk);
-    this.#settle();
+    this.#runUntilIdle();
   }
 
   /** The client closed its connection. */
   disconnect(nodeId: number, connection: Connection): void {
     connection.close();
     this.#node(nodeId).connections.delete(connection);
-    this.#settle();
+    this.#runUntilIdle();
   }
 
   startNode(id: number): void {
@@ -198,7 +198,7 @@ export class Cluster {
       endpoint: node.endpoint,
       configs: this.#options.configs,
       disk: node.disk,
-      peers: this.#peersOf(node),
+      peers: this.#createPeers(node),
       memoryLimit: this.memoryLimit,
       createTopicPolicy: this.#options.createTopicPolicy ?? (() => undefined),
       authorizer: this.#options.authorizer,
@@ -209,7 +209,7 @@ export class Cluster {
       observer: this.#options.observer ?? {},
     });
     node.broker.start();
-    this.#settle();
+    this.#runUntilIdle();
   }
 
   /** A controlled stop: leaders move first. `onNodeStopped` tells when it has ended. */
@@ -223,7 +223,7 @@ export class Cluster {
       this.#takeDown(node, 'stopped');
       this.onNodeStopped(id);
     });
-    this.#settle();
+    this.#runUntilIdle();
   }
 
   /** A crash: connections are cut, and what was only in memory is gone. */
@@ -231,7 +231,7 @@ export class Cluster {
     const node = this.#node(id);
     if (node.broker === undefined) return;
     this.#takeDown(node, 'killed');
-    this.#settle();
+    this.#runUntilIdle();
   }
 
   /** The process ends as it should: every node that runs stops at once, and leaves its disk in order. */
@@ -251,13 +251,13 @@ export class Cluster {
    */
   advanceTo(now: number): void {
     const due = Math.max(this.#now, this.nextDeadline() ?? now);
-    this.#skip(now - due - longestCatchUpMs);
+    this.#skip(now - due - maxCatchUpMs);
     for (let next = this.nextDeadline(); next !== undefined && next < now; next = this.nextDeadline()) {
       this.#now = Math.max(this.#now, Math.ceil(next));
-      this.#settle();
+      this.#runUntilIdle();
     }
     this.#now = Math.max(this.#now, now);
-    this.#settle();
+    this.#runUntilIdle();
   }
 
   /**
@@ -267,15 +267,15 @@ export class Cluster {
    */
   leap(ms: number): void {
     const end = this.#now + ms;
-    const leastStep = Math.ceil(ms / mostStepsOfLeap);
+    const minStepMs = Math.ceil(ms / maxLeapSteps);
     while (this.#now < end) {
       const expiries = [...this.#nodes.values()].map(({ broker }) => broker?.timers.nextExpiry() ?? end);
-      const next = Math.min(end, Math.max(Math.ceil(Math.min(...expiries)), this.#now + leastStep));
+      const next = Math.min(end, Math.max(Math.ceil(Math.min(...expiries)), this.#now + minStepMs));
       const step = next - this.#now;
       this.#now = next;
       this.#timers.leap(step);
       for (const { broker } of this.#nodes.values()) broker?.timers.leap(step);
-      this.#settle();
+      this.#runUntilIdle();
     }
   }
 
@@ -293,22 +293,22 @@ export class Cluster {
   nextDeadline(): number | undefined {
     const deadlines = [this.#timers.nextDeadline(), this.#options.network.nextArrival()];
     for (const node of this.#nodes.values()) deadlines.push(node.broker?.timers.nextDeadline());
-    const known = deadlines.filter((deadline) => deadline !== undefined);
-    return known.length === 0 ? undefined : Math.min(...known);
+    const scheduled = deadlines.filter((deadline) => deadline !== undefined);
+    return scheduled.length === 0 ? undefined : Math.min(...scheduled);
   }
 
   /** Lets messages arrive and deadlines pass until nothing more is due now. */
-  #settle(): void {
+  #runUntilIdle(): void {
     const { network } = this.#options;
     // A message that has just arrived is answered at the hour of its arrival, not at that of the last
     // deadline.
-    for (const node of this.#nodes.values()) node.broker?.timers.tell(this.#now);
+    for (const node of this.#nodes.values()) node.broker?.timers.setTime(this.#now);
     do {
       network.advanceTo(this.#now);
       this.#timers.advanceTo(this.#now);
       for (const node of this.#nodes.values()) node.broker?.timers.advanceTo(this.#now);
-      for (const run of this.#woken.splice(0)) run();
-    } while (this.#woken.length > 0 || (network.nextArrival() ?? Number.POSITIVE_INFINITY) <= this.#now);
+      for (const run of this.#deferred.splice(0)) run();
+    } while (this.#deferred.length > 0 || (network.nextArrival() ?? Number.POSITIVE_INFINITY) <= this.#now);
   }
 
   #takeDown(node: Node, state: NodeState): void {
@@ -317,12 +317,12 @@ export class Cluster {
     node.state = state;
     for (const connection of node.connections) connection.close();
     node.connections.clear();
-    for (const lose of node.unanswered) lose();
-    node.unanswered.clear();
+    for (const failRequest of node.pendingPeerRequests) failRequest();
+    node.pendingPeerRequests.clear();
   }
 
-  #peersOf(from: Node): Peers {
-    const { network, carrier = inMemory } = this.#options;
+  #createPeers(from: Node): Peers {
+    const { network, carrier = inMemoryCarrier } = this.#options;
     return {
       send: <A extends Api>(
         to: number,
@@ -333,31 +333,31 @@ export class Cluster {
         reply: Reply<A>,
         client?: QuotaClient,
       ): void => {
-        const asker = from.broker;
+        const sender = from.broker;
         let isComplete = false;
-        const answer: Reply<A> = (response) => {
+        const complete: Reply<A> = (response) => {
           if (isComplete) return;
           isComplete = true;
           timer.cancel();
           // An answer for a broker that has died since belongs to nobody.
-          if (from.broker === asker) reply(response);
+          if (from.broker === sender) reply(response);
         };
-        const timer = this.#timers.schedule(this.#now + timeoutMs, () => answer(undefined));
+        const timer = this.#timers.schedule(this.#now + timeoutMs, () => complete(undefined));
         const sent = carrier.request(api, version, body);
         const send: Reply<A> = (response) => {
-          const carried = response === undefined ? undefined : carrier.response(api, version, response);
-          network.deliver(to, from.id, () => answer(carried));
+          const received = response === undefined ? undefined : carrier.response(api, version, response);
+          network.deliver(to, from.id, () => complete(received));
         };
         network.deliver(from.id, to, () => {
-          const { broker, unanswered } = this.#node(to);
-          const lose = (): void => send(undefined);
+          const { broker, pendingPeerRequests } = this.#node(to);
+          const failRequest = (): void => send(undefined);
           if (broker === undefined) {
-            lose();
+            failRequest();
             return;
           }
-          unanswered.add(lose);
+          pendingPeerRequests.add(failRequest);
           const respond: Reply<A> = (response) => {
-            if (unanswered.delete(lose)) send(response);
+            if (pendingPeerRequests.delete(failRequest)) send(response);
           };
           broker.receive(api, version, sent, respond, client);
         });

@@ -7,7 +7,7 @@ import type { Disk } from './disk.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { Network } from './network.ts';
 import type { ClusterObserver } from './observer.ts';
-import type { Carrier } from './peers.ts';
+import type { MessageCarrier } from './peers.ts';
 import type { SaslMechanism } from './sasl/mechanism.ts';
 import type { ScramHashes } from './sasl/scram.ts';
 import type { AuthorizerOptions } from './security/authorizer.ts';
@@ -51,5 +51,5 @@ export interface ClusterOptions {
    */
   readonly createTopicPolicy?: CreateTopicPolicy;
   /** A simulation takes messages through their bytes, so that nodes which share objects are found out. */
-  readonly carrier?: Carrier;
+  readonly carrier?: MessageCarrier;
 }

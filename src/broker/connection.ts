@@ -23,7 +23,7 @@ import type { Handler, RequestContext } from './handlers/handler.ts';
 import type { Authenticator } from './sasl/authenticator.ts';
 import { handleWithRights } from './security/handleWithRights.ts';
 import { everyRight, type Rights } from './security/rights.ts';
-import { type Turn, Turns } from './turns.ts';
+import { ResponseQueue, type ResponseSlot } from './turns.ts';
 
 export interface ConnectionHost {
   /** The handlers clients may call, by API key. */
@@ -42,7 +42,7 @@ export interface ConnectionHost {
    * Calls back when what is under way now is done with: an answer may come from the middle of a change of
    * state.
    */
-  wake(run: () => void): void;
+  defer(run: () => void): void;
   /** Cuts the connection. `reason` is for the log. */
   close(reason: string): void;
   /** The backlog is empty again: a host that stopped reading may go on. */
@@ -64,23 +64,23 @@ export class Connection {
   readonly #frames: FrameReader;
   readonly #client: ConnectedClient;
   readonly #backlog: Buffer[] = [];
-  readonly #turns: Turns;
+  readonly #responses: ResponseQueue;
   #backlogBytes = 0;
-  #looping = false;
+  #isProcessing = false;
   #clientId = '';
   /** What it is made with, as its ApiVersions request says (KIP-511). */
   #software = { clientSoftwareName: '', clientSoftwareVersion: '' };
   #closed = false;
   /** Who wants to know when the client is gone. */
-  readonly #watchers = new Set<() => void>();
+  readonly #closeListeners = new Set<() => void>();
   /** Until then no further request begins: the client has used more than its quota. */
-  #mutedUntil = 0;
+  #mutedUntilMs = 0;
 
   constructor(host: ConnectionHost, client: ConnectedClient) {
     this.#host = host;
     this.#client = client;
     this.#frames = new FrameReader(host.maxRequestBytes);
-    this.#turns = new Turns(host.write);
+    this.#responses = new ResponseQueue(host.write);
   }
 
   /**
@@ -111,53 +111,53 @@ export class Connection {
       this.#fail(error);
       return;
     }
-    this.#next();
+    this.#processBacklog();
   }
 
   /** The client is gone: what it waits for is forgotten. */
   close(): void {
     this.#closed = true;
-    this.#turns.forget();
+    this.#responses.cancelAll();
     this.#backlog.length = 0;
     this.#backlogBytes = 0;
-    for (const gone of [...this.#watchers]) gone();
-    this.#watchers.clear();
+    for (const listener of [...this.#closeListeners]) listener();
+    this.#closeListeners.clear();
   }
 
   /** A loop rather than a call from each answer, so that many small requests do not grow the stack. */
-  #next(): void {
-    if (this.#looping) return;
-    this.#looping = true;
-    while (this.#mayBegin()) {
+  #processBacklog(): void {
+    if (this.#isProcessing) return;
+    this.#isProcessing = true;
+    while (this.#canStartRequest()) {
       // Whoever waits for records hears once of those of all requests; that may answer them, and then more
       // may begin.
       this.#host.broker.purgatory.together(() => {
-        while (this.#mayBegin()) this.#begin(this.#backlog.shift() as Buffer);
+        while (this.#canStartRequest()) this.#startRequest(this.#backlog.shift() as Buffer);
       });
     }
-    this.#looping = false;
+    this.#isProcessing = false;
     if (!this.#closed && this.#backlog.length === 0) this.#host.drained();
   }
 
-  #mayBegin(): boolean {
+  #canStartRequest(): boolean {
     const next = this.#backlog[0];
-    const isMuted = this.#mutedUntil > 0 && this.#host.broker.timers.now < this.#mutedUntil;
-    return next !== undefined && !isMuted && this.#turns.mayBegin(isProduce(next));
+    const isMuted = this.#mutedUntilMs > 0 && this.#host.broker.timers.now < this.#mutedUntilMs;
+    return next !== undefined && !isMuted && this.#responses.canStart(isProduce(next));
   }
 
-  #begin(frame: Buffer): void {
+  #startRequest(frame: Buffer): void {
     this.#backlogBytes -= frame.length;
     try {
-      this.#handle(frame, this.#turns.begin(frame.length));
+      this.#handle(frame, this.#responses.enqueue(frame.length));
     } catch (error) {
       this.#fail(error);
     }
   }
 
-  #handle(frame: Buffer, turn: Turn): void {
+  #handle(frame: Buffer, slot: ResponseSlot): void {
     const { authenticator, broker } = this.#host;
     if (authenticator?.takesBareTokens === true) {
-      this.#takeToken(authenticator, frame, turn);
+      this.#handleRawSaslToken(authenticator, frame, slot);
       return;
     }
     const reader = new Reader(frame);
@@ -169,104 +169,106 @@ export class Connection {
       throw new ProtocolError(`${api.name} is not answered before a login`);
     }
     if (header.apiVersion < api.minVersion || header.apiVersion > api.maxVersion) {
-      this.#refuseVersion(header, turn);
+      this.#rejectVersion(header, slot);
       return;
     }
-    const work = this.#stopwatch();
+    const stopwatch = this.#startStopwatch();
     const request = api.request.read(header.apiVersion, reader);
     if (api === apiVersionsApi) this.#software = request as Decoded<typeof apiVersionsApi.request>;
-    const answered = this.#trace(header, api.name);
+    const recordTrace = this.#startTrace(header, api.name);
     const respond: Respond = (response) => {
-      answered?.(response);
+      recordTrace?.(response);
       if (this.#closed) return;
       const { apiVersion, correlationId } = header;
-      const told = throttleTimeIn(response);
-      const throttleTimeMs = Math.max(told, this.#use(api, context, frame.length));
+      const handlerThrottleMs = getThrottleTimeMs(response);
+      const throttleTimeMs = Math.max(handlerThrottleMs, this.#recordQuotaUsage(api, context, frame.length));
       if (throttleTimeMs > 0) this.#mute(throttleTimeMs);
-      if (response === undefined) this.#answer(turn);
+      if (response === undefined) this.#sendResponse(slot);
       else {
-        const answer = throttleTimeMs === told ? response : { ...response, throttleTimeMs };
-        this.#answer(turn, encodeResponseFrame(api, apiVersion, correlationId, answer));
+        const throttled = throttleTimeMs === handlerThrottleMs ? response : { ...response, throttleTimeMs };
+        this.#sendResponse(slot, encodeResponseFrame(api, apiVersion, correlationId, throttled));
       }
     };
-    const context = this.#context(header, turn, work.elapsedMs);
-    const carryOut = (tell: Respond): void => handleWithRights(handler, broker, request, context, tell);
+    const context = this.#createContext(header, slot, stopwatch.elapsedMs);
+    const execute = (onResponse: Respond): void =>
+      handleWithRights(handler, broker, request, context, onResponse);
     const fault = this.#host.requestArrived?.(api.name);
     if (fault === undefined) {
-      turn.mayShare = api === produceApi;
-      carryOut(respond);
+      slot.canPipeline = api === produceApi;
+      execute(respond);
     } else if (fault.kind !== 'error') {
-      this.#suffer(fault, api.name, turn, carryOut, respond);
+      this.#applyFault(fault, api.name, slot, execute, respond);
     } else {
-      const refusal = handler.failed(request, errorCodes[fault.error], header.apiVersion);
-      if (refusal === undefined) this.#cut(`a fault refuses ${api.name}`);
-      else respond(refusal);
+      const errorResponse = handler.failed(request, errorCodes[fault.error], header.apiVersion);
+      if (errorResponse === undefined) this.#disconnect(`a fault refuses ${api.name}`);
+      else respond(errorResponse);
     }
-    work.stop();
+    stopwatch.stop();
   }
 
   /** Measures the work on a request until all is done that does not wait. */
-  #stopwatch(): { elapsedMs(): number; stop(): void } {
+  #startStopwatch(): { elapsedMs(): number; stop(): void } {
     const { processorMs = () => 0 } = this.#host;
-    const since = processorMs();
-    let total: number | undefined;
-    const elapsedMs = (): number => total ?? processorMs() - since;
+    const startMs = processorMs();
+    let totalMs: number | undefined;
+    const elapsedMs = (): number => totalMs ?? processorMs() - startMs;
     return {
       elapsedMs,
       stop: () => {
-        total = elapsedMs();
+        totalMs = elapsedMs();
       },
     };
   }
 
   /** What a fault that somebody has injected does to a request. */
-  #suffer(
+  #applyFault(
     fault: Exclude<FaultEffect, { readonly kind: 'error' }>,
     api: string,
-    turn: Turn,
-    carryOut: (respond: Respond) => void,
+    slot: ResponseSlot,
+    execute: (respond: Respond) => void,
     respond: Respond,
   ): void {
     const { timers } = this.#host.broker;
-    if (fault.kind === 'cut') this.#cut(`a fault cuts ${api}`);
-    else if (fault.kind === 'lostAnswer') carryOut(() => this.#cut(`a fault loses the answer to ${api}`));
+    if (fault.kind === 'cut') this.#disconnect(`a fault cuts ${api}`);
+    else if (fault.kind === 'lostAnswer')
+      execute(() => this.#disconnect(`a fault loses the answer to ${api}`));
     else {
-      const timer = timers.schedule(timers.now + fault.delayMs, () => carryOut(respond));
-      turn.forget = () => timer.cancel();
+      const timer = timers.schedule(timers.now + fault.delayMs, () => execute(respond));
+      slot.cancel = () => timer.cancel();
     }
   }
 
   /** After SaslHandshake v0 tokens come as bare frames, and are answered as such. */
-  #takeToken(authenticator: Authenticator, frame: Buffer, turn: Turn): void {
+  #handleRawSaslToken(authenticator: Authenticator, frame: Buffer, slot: ResponseSlot): void {
     const { timers, configs } = this.#host.broker;
-    const answer = authenticator.authenticate(frame, timers.now);
-    if (answer.errorCode !== errorCodes.NONE) {
-      const reason = answer.reason ?? 'the login was refused';
+    const result = authenticator.authenticate(frame, timers.now);
+    if (result.errorCode !== errorCodes.NONE) {
+      const reason = result.reason ?? 'the login was refused';
       const delayMs = configs.number('connection.failed.authentication.delay.ms');
-      timers.schedule(timers.now + delayMs, () => this.#cut(reason));
+      timers.schedule(timers.now + delayMs, () => this.#disconnect(reason));
       return;
     }
     const length = Buffer.alloc(4);
-    length.writeInt32BE(answer.authBytes.length);
-    this.#answer(turn, [length, answer.authBytes]);
+    length.writeInt32BE(result.authBytes.length);
+    this.#sendResponse(slot, [length, result.authBytes]);
   }
 
   /** undefined while nobody wants to know. */
-  #trace(header: RequestHeader, api: string): Respond | undefined {
+  #startTrace(header: RequestHeader, api: string): Respond | undefined {
     const { broker } = this.#host;
-    const tell = broker.observer.requestAnswered;
-    if (tell === undefined) return undefined;
-    const at = broker.timers.now;
+    const report = broker.observer.requestCompleted;
+    if (report === undefined) return undefined;
+    const receivedAtMs = broker.timers.now;
     return (response) =>
-      tell({
-        at,
+      report({
+        at: receivedAtMs,
         nodeId: broker.nodeId,
         api,
         version: header.apiVersion,
         clientId: header.clientId ?? '',
         clientHost: this.#client.host,
-        waitedMs: broker.timers.now - at,
-        error: errorByCode(errorCodeIn(response)).name,
+        waitedMs: broker.timers.now - receivedAtMs,
+        error: errorByCode(findFirstErrorCode(response)).name,
       });
   }
 
@@ -274,7 +276,7 @@ export class Connection {
    * An unknown version of ApiVersions is answered in version 0, so that any client learns what to use
    * (KIP-511).
    */
-  #refuseVersion(header: RequestHeader, turn: Turn): void {
+  #rejectVersion(header: RequestHeader, slot: ResponseSlot): void {
     if (header.apiKey !== apiVersionsApi.key) {
       throw new ProtocolError(`version ${header.apiVersion} of API ${header.apiKey} is not served`);
     }
@@ -284,38 +286,38 @@ export class Connection {
       apiKeys: [{ apiKey: apiVersionsApi.key, minVersion, maxVersion }],
       throttleTimeMs: 0,
     };
-    this.#answer(turn, encodeResponseFrame(apiVersionsApi, 0, header.correlationId, body));
+    this.#sendResponse(slot, encodeResponseFrame(apiVersionsApi, 0, header.correlationId, body));
   }
 
   /** @param parts undefined where the client expects no answer */
-  #answer(turn: Turn, parts: readonly Buffer[] = []): void {
-    this.#turns.answer(turn, parts);
-    if (!this.#looping && this.#backlog.length > 0) this.#host.wake(() => this.#next());
+  #sendResponse(slot: ResponseSlot, parts: readonly Buffer[] = []): void {
+    this.#responses.complete(slot, parts);
+    if (!this.#isProcessing && this.#backlog.length > 0) this.#host.defer(() => this.#processBacklog());
   }
 
-  #context(header: RequestHeader, turn: Turn, workMs: () => number): RequestContext {
+  #createContext(header: RequestHeader, slot: ResponseSlot, workMs: () => number): RequestContext {
     return {
       apiVersion: header.apiVersion,
       askedBy: 'client',
       clientId: header.clientId ?? '',
       clientHost: this.#client.host,
-      clientFacts: () => this.#facts(header),
+      clientFacts: () => this.#clientAttributes(header),
       authenticator: this.#host.authenticator,
-      rights: this.#rights(),
+      rights: this.#permissions(),
       user: this.#user,
       workMs,
-      onClose: (forget) => {
-        turn.forget = forget;
+      onClose: (cancel) => {
+        slot.cancel = cancel;
       },
-      watchConnection: (gone) => {
-        this.#watchers.add(gone);
-        return () => this.#watchers.delete(gone);
+      watchConnection: (listener) => {
+        this.#closeListeners.add(listener);
+        return () => this.#closeListeners.delete(listener);
       },
-      closeConnection: (reason = 'the request failed and wants no answer') => this.#cut(reason),
+      closeConnection: (reason = 'the request failed and wants no answer') => this.#disconnect(reason),
     };
   }
 
-  #facts({ clientId }: RequestHeader): ClientFacts {
+  #clientAttributes({ clientId }: RequestHeader): ClientFacts {
     const { host, port } = this.#client;
     return {
       client_id: clientId ?? '',
@@ -330,7 +332,7 @@ export class Connection {
     return this.#host.authenticator?.principal ?? this.#client.certificateName ?? 'ANONYMOUS';
   }
 
-  #rights(): Rights {
+  #permissions(): Rights {
     const { authorizer } = this.#host.broker;
     return authorizer?.rightsOf(`User:${this.#user}`, this.#client.host.slice(1)) ?? everyRight;
   }
@@ -338,27 +340,28 @@ export class Connection {
   /**
    * @returns for how long the client is not to be served; a fetch has been looked at before it was answered
    */
-  #use(api: Api, context: RequestContext, askedBytes: number): number {
+  #recordQuotaUsage(api: Api, context: RequestContext, requestBytes: number): number {
     if (api === fetchApi) return 0;
     const { quotaManager, timers } = this.#host.broker;
-    const forBytes = api === produceApi ? quotaManager.produced(context, askedBytes, timers.now) : 0;
-    return Math.max(forBytes, quotaManager.worked(context, context.workMs(), timers.now));
+    const bandwidthThrottleMs =
+      api === produceApi ? quotaManager.produced(context, requestBytes, timers.now) : 0;
+    return Math.max(bandwidthThrottleMs, quotaManager.worked(context, context.workMs(), timers.now));
   }
 
   /** The answer goes out at once, and says how long the client is not served; then it is not (KIP-219). */
   #mute(throttleTimeMs: number): void {
     const { timers } = this.#host.broker;
-    this.#mutedUntil = Math.max(this.#mutedUntil, timers.now + throttleTimeMs);
-    timers.schedule(this.#mutedUntil, () => this.#host.wake(() => this.#next()));
+    this.#mutedUntilMs = Math.max(this.#mutedUntilMs, timers.now + throttleTimeMs);
+    timers.schedule(this.#mutedUntilMs, () => this.#host.defer(() => this.#processBacklog()));
   }
 
   /** Malformed requests end their connection; a bug of ours must not hide as one. */
   #fail(error: unknown): void {
     if (!(error instanceof ProtocolError)) throw error;
-    this.#cut(error.message);
+    this.#disconnect(error.message);
   }
 
-  #cut(reason: string): void {
+  #disconnect(reason: string): void {
     if (this.#closed) return;
     this.close();
     this.#host.close(reason);
@@ -366,7 +369,7 @@ export class Connection {
 }
 
 /** What a quota has said before: the controller's, for instance. */
-function throttleTimeIn(response: Parameters<Respond>[0]): number {
+function getThrottleTimeMs(response: Parameters<Respond>[0]): number {
   const { throttleTimeMs = 0 } = (response ?? {}) as { readonly throttleTimeMs?: number };
   return throttleTimeMs;
 }
@@ -376,11 +379,11 @@ function isProduce(frame: Buffer): boolean {
 }
 
 /** The first error that an answer tells: of the whole, or of any part of it. */
-function errorCodeIn(response: unknown): number {
+function findFirstErrorCode(response: unknown): number {
   if (typeof response !== 'object' || response === null || ArrayBuffer.isView(response))
     return errorCodes.NONE;
   for (const [name, value] of Object.entries(response)) {
-    const code = name === 'errorCode' && typeof value === 'number' ? value : errorCodeIn(value);
+    const code = name === 'errorCode' && typeof value === 'number' ? value : findFirstErrorCode(value);
     if (code !== errorCodes.NONE) return code;
   }
   return errorCodes.NONE;

@@ -4,7 +4,7 @@ import type { Peers, Reply } from './peers.ts';
 import type { QuotaClient } from './security/quotas.ts';
 import type { Timers } from './timers.ts';
 
-export interface ControllerLinkOptions {
+export interface ControllerChannelOptions {
   readonly peers: Peers;
   readonly timers: Timers;
   /** -1 while no controller is known. */
@@ -13,12 +13,12 @@ export interface ControllerLinkOptions {
   readonly requestTimeoutMs: number;
 }
 
-const retryMs = 30;
+const retryBackoffMs = 30;
 
-export class ControllerLink {
-  readonly #options: ControllerLinkOptions;
+export class ControllerChannel {
+  readonly #options: ControllerChannelOptions;
 
-  constructor(options: ControllerLinkOptions) {
+  constructor(options: ControllerChannelOptions) {
     this.#options = options;
   }
 
@@ -49,11 +49,11 @@ export class ControllerLink {
     client?: QuotaClient,
   ): void {
     const { timers } = this.#options;
-    const again = (): void => this.askUntil(api, version, body, deadline, reply, client);
-    const heard = (response: Encodable<A['response']> | undefined): void => {
+    const retry = (): void => this.askUntil(api, version, body, deadline, reply, client);
+    const onResponse = (response: Encodable<A['response']> | undefined): void => {
       if (response !== undefined || timers.now >= deadline) reply(response);
-      else timers.schedule(timers.now + retryMs, again);
+      else timers.schedule(timers.now + retryBackoffMs, retry);
     };
-    this.ask(api, version, body, heard, client);
+    this.ask(api, version, body, onResponse, client);
   }
 }

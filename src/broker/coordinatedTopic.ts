@@ -15,7 +15,7 @@ import type { Partition } from './replica/partition.ts';
 import type { Timers } from './timers.ts';
 import { whenReplicated } from './whenReplicated.ts';
 
-export interface CoordinatedTopicHost {
+export interface CoordinatorRuntimeHost {
   readonly image: MetadataImage;
   readonly timers: Timers;
   readonly purgatory: Purgatory;
@@ -35,19 +35,19 @@ export interface CoordinatorShard {
   onUnloaded(): void;
 }
 
-export interface CoordinatedTopicOptions<Shard> {
+export interface CoordinatorRuntimeOptions<Shard> {
   readonly topic: string;
   /** Milliseconds that a write waits for its replicas before it is answered with an error. */
   readonly commitTimeoutMs: number;
   open(partition: Partition, append: Append): Shard;
 }
 
-export type Found<Shard> =
+export type ShardLookup<Shard> =
   | { readonly shard: Shard; readonly error?: undefined }
   | { readonly shard: undefined; readonly error: number };
 
 /** One partition that this node leads. */
-interface Entry<Shard> {
+interface ShardState<Shard> {
   readonly leaderEpoch: number;
   /** Undefined until what the partition holds is committed and read. */
   shard: Shard | undefined;
@@ -56,25 +56,25 @@ interface Entry<Shard> {
 
 const loadChunkBytes = 1024 * 1024;
 
-export class CoordinatedTopic<Shard extends CoordinatorShard> {
-  readonly #host: CoordinatedTopicHost;
-  readonly #options: CoordinatedTopicOptions<Shard>;
-  readonly #entries = new Map<number, Entry<Shard>>();
+export class CoordinatorRuntime<Shard extends CoordinatorShard> {
+  readonly #host: CoordinatorRuntimeHost;
+  readonly #options: CoordinatorRuntimeOptions<Shard>;
+  readonly #entries = new Map<number, ShardState<Shard>>();
 
-  constructor(host: CoordinatedTopicHost, options: CoordinatedTopicOptions<Shard>) {
+  constructor(host: CoordinatorRuntimeHost, options: CoordinatorRuntimeOptions<Shard>) {
     this.#host = host;
     this.#options = options;
   }
 
   /** The shard that coordinates a group or a transactional id, when that is this node's task. */
-  find(key: string): Found<Shard> {
+  find(key: string): ShardLookup<Shard> {
     const topic = this.#host.image.topicsByName.get(this.#options.topic);
     if (topic === undefined) return { shard: undefined, error: errorCodes.NOT_COORDINATOR };
-    return this.at(coordinatorPartition(key, topic.partitions.length));
+    return this.findByPartition(coordinatorPartition(key, topic.partitions.length));
   }
 
   /** The shard of a partition, when this node leads it. */
-  at(partition: number): Found<Shard> {
+  findByPartition(partition: number): ShardLookup<Shard> {
     const entry = this.#entries.get(partition);
     if (entry === undefined) return { shard: undefined, error: errorCodes.NOT_COORDINATOR };
     return entry.shard === undefined
@@ -94,13 +94,13 @@ export class CoordinatedTopic<Shard extends CoordinatorShard> {
   /** A replica of this node began or ceased to lead, or is gone. */
   partitionChanged(partition: Partition, removed: boolean): void {
     if (partition.topic.name !== this.#options.topic) return;
-    const leads = partition.role === 'leader' && !removed;
+    const isLeader = partition.role === 'leader' && !removed;
     const entry = this.#entries.get(partition.index);
-    if (leads && entry?.leaderEpoch === partition.leaderEpoch) return;
+    if (isLeader && entry?.leaderEpoch === partition.leaderEpoch) return;
     this.#entries.delete(partition.index);
     entry?.stopWaiting();
     entry?.shard?.onUnloaded();
-    if (leads) this.#loadWhenCommitted(partition);
+    if (isLeader) this.#loadWhenCommitted(partition);
   }
 
   /**
@@ -111,7 +111,7 @@ export class CoordinatedTopic<Shard extends CoordinatorShard> {
     const { purgatory } = this.#host;
     const { leaderEpoch } = partition;
     const { logEndOffset } = partition.log;
-    const entry: Entry<Shard> = { leaderEpoch, shard: undefined, stopWaiting: () => {} };
+    const entry: ShardState<Shard> = { leaderEpoch, shard: undefined, stopWaiting: () => {} };
     this.#entries.set(partition.index, entry);
     const operation = {
       tryComplete: () => {
@@ -170,20 +170,22 @@ function replayLog({ log }: Partition, shard: CoordinatorShard): void {
   for (let offset = log.logStartOffset; offset < log.logEndOffset; ) {
     const read = log.read(offset, loadChunkBytes, log.logEndOffset, true);
     for (const buffer of read.records) {
-      for (let at = 0; at < buffer.length; at += readBatchSize(buffer, at)) replayBatch(buffer, at, shard);
+      for (let position = 0; position < buffer.length; position += readBatchSize(buffer, position))
+        replayBatch(buffer, position, shard);
     }
     offset = read.nextOffset;
   }
 }
 
-function replayBatch(buffer: Buffer, at: number, shard: CoordinatorShard): void {
-  if (isControl(buffer, at)) {
-    const marker = readEndTransactionMarker(buffer, at);
-    if (marker !== undefined) shard.replayMarker?.(readProducerId(buffer, at), marker.type === 'commit');
+function replayBatch(buffer: Buffer, position: number, shard: CoordinatorShard): void {
+  if (isControl(buffer, position)) {
+    const marker = readEndTransactionMarker(buffer, position);
+    if (marker !== undefined)
+      shard.replayMarker?.(readProducerId(buffer, position), marker.type === 'commit');
     return;
   }
-  const producerId = isTransactional(buffer, at) ? readProducerId(buffer, at) : -1;
-  for (const { key, value } of decodeRecords(buffer.subarray(at))) {
+  const producerId = isTransactional(buffer, position) ? readProducerId(buffer, position) : -1;
+  for (const { key, value } of decodeRecords(buffer.subarray(position))) {
     if (key !== null) shard.replay(key, value, producerId);
   }
 }

@@ -16,27 +16,27 @@ export interface Deadline extends Timer {
 }
 
 /** Cancelled entries stay until they surface or are most of the heap. */
-export class Deadlines {
+export class DeadlineHeap {
   /** Milliseconds since the epoch, and later by all that deadlines were put off since. */
-  #since: number;
-  #cancelled = 0;
+  #originMs: number;
+  #cancelledCount = 0;
   #heap: Deadline[] = [];
 
   constructor(now: number) {
-    this.#since = now;
+    this.#originMs = now;
   }
 
   /** @param at milliseconds since the epoch, like all times here */
   add(at: number, sequence: number, run: (now: number) => void): Timer {
     const entry: Deadline = {
-      at: at - this.#since,
+      at: at - this.#originMs,
       sequence,
       run,
       cancel: () => {
         if (entry.run === undefined) return;
         entry.run = undefined;
-        this.#cancelled += 1;
-        if (this.#cancelled > 64 && this.#cancelled > this.#heap.length / 2) this.#compact();
+        this.#cancelledCount += 1;
+        if (this.#cancelledCount > 64 && this.#cancelledCount > this.#heap.length / 2) this.#compact();
       },
     };
     this.#heap.push(entry);
@@ -45,21 +45,21 @@ export class Deadlines {
   }
 
   /** When the earliest is due; undefined when nothing waits. */
-  next(): number | undefined {
-    const first = this.first();
-    return first === undefined ? undefined : first.at + this.#since;
+  nextDeadline(): number | undefined {
+    const first = this.peek();
+    return first === undefined ? undefined : first.at + this.#originMs;
   }
 
-  first(): Deadline | undefined {
+  peek(): Deadline | undefined {
     while (this.#heap[0] !== undefined && this.#heap[0].run === undefined) {
-      this.take();
-      this.#cancelled -= 1;
+      this.pop();
+      this.#cancelledCount -= 1;
     }
     return this.#heap[0];
   }
 
   /** The earliest, which is here no more. */
-  take(): Deadline | undefined {
+  pop(): Deadline | undefined {
     const top = this.#heap[0];
     const last = this.#heap.pop();
     if (last !== undefined && last !== top) {
@@ -71,13 +71,13 @@ export class Deadlines {
 
   /** All come `ms` later. */
   putOff(ms: number): void {
-    this.#since += ms;
+    this.#originMs += ms;
   }
 
   #compact(): void {
     const live = this.#heap.filter((entry) => entry.run !== undefined);
     this.#heap = live;
-    this.#cancelled = 0;
+    this.#cancelledCount = 0;
     for (let index = (live.length >> 1) - 1; index >= 0; index--) this.#siftDown(index);
   }
 
@@ -85,7 +85,7 @@ export class Deadlines {
     let index = from;
     while (index > 0) {
       const parent = (index - 1) >> 1;
-      if (!this.#before(index, parent)) return;
+      if (!this.#isBefore(index, parent)) return;
       this.#swap(index, parent);
       index = parent;
     }
@@ -97,14 +97,14 @@ export class Deadlines {
       const left = 2 * index + 1;
       if (left >= this.#heap.length) return;
       const right = left + 1;
-      const child = right < this.#heap.length && this.#before(right, left) ? right : left;
-      if (!this.#before(child, index)) return;
+      const child = right < this.#heap.length && this.#isBefore(right, left) ? right : left;
+      if (!this.#isBefore(child, index)) return;
       this.#swap(child, index);
       index = child;
     }
   }
 
-  #before(a: number, b: number): boolean {
+  #isBefore(a: number, b: number): boolean {
     const left = this.#heap[a] as Deadline;
     const right = this.#heap[b] as Deadline;
     return left.at < right.at || (left.at === right.at && left.sequence < right.sequence);

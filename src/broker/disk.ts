@@ -95,7 +95,7 @@ export class Disk {
   /** Takes in a log that files had. */
   restoreLog({ topic, topicId, partition, log, highWatermark }: RecoveredPartition): void {
     const name = { topic, topicId, partition };
-    this.#keep(name, this.#directory?.openPartition(name, log.emptySegment), log, highWatermark);
+    this.#addLog(name, this.#directory?.openPartition(name, log.emptySegment), log, highWatermark);
   }
 
   /** Where the logs lie, as the system names it; undefined in memory. */
@@ -133,18 +133,18 @@ export class Disk {
     configs: LogConfig,
   ): Readonly<StoredLog> {
     const name = { topic: topic.name, topicId: topic.id, partition };
-    const known = this.#logs.get(keyOf(name));
-    known?.log.updateConfigs(configs);
-    return known ?? this.#keep(name, this.#directory?.createPartition(name), undefined, 0, configs);
+    const existing = this.#logs.get(toLogKey(name));
+    existing?.log.updateConfigs(configs);
+    return existing ?? this.#addLog(name, this.#directory?.createPartition(name), undefined, 0, configs);
   }
 
   /** The log of a partition, if this node holds one, whether the node runs or not. */
   log(topicId: string, partition: number): Log | undefined {
-    return this.#logs.get(keyOf({ topicId, partition }))?.log;
+    return this.#logs.get(toLogKey({ topicId, partition }))?.log;
   }
 
   deleteLog(topicId: string, partition: number): void {
-    const key = keyOf({ topicId, partition });
+    const key = toLogKey({ topicId, partition });
     const stored = this.#logs.get(key);
     if (stored === undefined) return;
     this.#logs.delete(key);
@@ -157,15 +157,15 @@ export class Disk {
    * name: that nobody knows a topic is no proof that it was deleted.
    * @returns the directories that were put aside
    */
-  setStraysAside(isHeld: (name: PartitionName) => boolean): readonly string[] {
-    const aside: string[] = [];
+  setStraysAside(isAssigned: (name: PartitionName) => boolean): readonly string[] {
+    const directories: string[] = [];
     for (const [key, stored] of [...this.#logs]) {
-      if (isHeld(stored)) continue;
+      if (isAssigned(stored)) continue;
       this.#logs.delete(key);
       stored.log.delete();
-      if (this.#directory !== undefined) aside.push(this.#directory.setAside(stored));
+      if (this.#directory !== undefined) directories.push(this.#directory.setAside(stored));
     }
-    return aside;
+    return directories;
   }
 
   /**
@@ -173,7 +173,7 @@ export class Disk {
    * files.
    */
   saveHighWatermark(topicId: string, partition: number, highWatermark: number): void {
-    const stored = this.#logs.get(keyOf({ topicId, partition }));
+    const stored = this.#logs.get(toLogKey({ topicId, partition }));
     if (stored !== undefined) stored.highWatermark = highWatermark;
   }
 
@@ -210,7 +210,7 @@ export class Disk {
     return this.#logs.values();
   }
 
-  #keep(
+  #addLog(
     name: PartitionName,
     files: LogFiles | undefined,
     recovered: LogRecovery | undefined,
@@ -222,7 +222,7 @@ export class Disk {
     // Written out: an object that is spread from another keeps room beside itself, for each of thousands of
     // logs.
     const stored = { topic, topicId, partition, log, files, highWatermark };
-    this.#logs.set(keyOf(name), stored);
+    this.#logs.set(toLogKey(name), stored);
     return stored;
   }
 
@@ -236,6 +236,6 @@ export class Disk {
   }
 }
 
-function keyOf({ topicId, partition }: Pick<PartitionName, 'topicId' | 'partition'>): string {
+function toLogKey({ topicId, partition }: Pick<PartitionName, 'topicId' | 'partition'>): string {
   return partitionKey(topicId, partition);
 }

@@ -7,25 +7,25 @@ import { FifoNetwork, type Network } from './network.ts';
 import { type Timer, Timers } from './timers.ts';
 
 /** What the network does to a node. A message between two slow nodes takes as long as both together. */
-export type Drill =
+export type NetworkFault =
   /** Nothing arrives from or at the other nodes; what was under way is lost. */
   | { readonly kind: 'isolated' }
   /** Every message arrives after `delayMs` milliseconds, in the order of sending. */
   | { readonly kind: 'slow'; readonly delayMs: number };
 
-interface Held {
+interface DelayedMessage {
   readonly from: number;
   readonly to: number;
   readonly message: () => void;
   readonly timer: Timer;
 }
 
-export class DrillNetwork implements Network {
+export class FaultInjectingNetwork implements Network {
   readonly #fifo = new FifoNetwork();
-  readonly #drills = new Map<number, Drill>();
+  readonly #faults = new Map<number, NetworkFault>();
   readonly #timers: Timers;
   /** In the order of sending. */
-  readonly #held = new Set<Held>();
+  readonly #delayed = new Set<DelayedMessage>();
 
   /** @param now milliseconds since the epoch */
   constructor(now: number) {
@@ -33,29 +33,29 @@ export class DrillNetwork implements Network {
   }
 
   /** undefined when the network treats the node as any other. */
-  drill(nodeId: number): Drill | undefined {
-    return this.#drills.get(nodeId);
+  getFault(nodeId: number): NetworkFault | undefined {
+    return this.#faults.get(nodeId);
   }
 
   /** A node has one drill at a time: the last one counts. */
-  begin(nodeId: number, drill: Drill): void {
-    this.#drills.set(nodeId, drill);
-    const underWay = this.#take(nodeId);
+  injectFault(nodeId: number, fault: NetworkFault): void {
+    this.#faults.set(nodeId, fault);
+    const inFlight = this.#removeDelayed(nodeId);
     // A connection keeps its order: under a shorter delay, what is sent now would overtake what was sent
     // before.
-    if (drill.kind === 'slow') this.#release(underWay);
+    if (fault.kind === 'slow') this.#release(inFlight);
   }
 
   /** What was held up arrives at once. */
-  end(nodeId: number): void {
-    this.#drills.delete(nodeId);
-    this.#release(this.#take(nodeId));
+  clearFault(nodeId: number): void {
+    this.#faults.delete(nodeId);
+    this.#release(this.#removeDelayed(nodeId));
   }
 
   deliver(from: number, to: number, message: () => void): void {
-    const delayMs = this.#drills.size === 0 || from === to ? 0 : this.#delay(from) + this.#delay(to);
+    const delayMs = this.#faults.size === 0 || from === to ? 0 : this.#delayMs(from) + this.#delayMs(to);
     if (delayMs === 0) this.#fifo.deliver(from, to, message);
-    else if (delayMs < Number.POSITIVE_INFINITY) this.#hold(from, to, message, delayMs);
+    else if (delayMs < Number.POSITIVE_INFINITY) this.#deliverLater(from, to, message, delayMs);
   }
 
   nextArrival(): number | undefined {
@@ -69,32 +69,32 @@ export class DrillNetwork implements Network {
     this.#fifo.advanceTo();
   }
 
-  #delay(nodeId: number): number {
-    const drill = this.#drills.get(nodeId);
-    if (drill === undefined) return 0;
-    return drill.kind === 'isolated' ? Number.POSITIVE_INFINITY : drill.delayMs;
+  #delayMs(nodeId: number): number {
+    const fault = this.#faults.get(nodeId);
+    if (fault === undefined) return 0;
+    return fault.kind === 'isolated' ? Number.POSITIVE_INFINITY : fault.delayMs;
   }
 
-  #hold(from: number, to: number, message: () => void, delayMs: number): void {
+  #deliverLater(from: number, to: number, message: () => void, delayMs: number): void {
     const timer = this.#timers.schedule(this.#timers.now + delayMs, () => {
-      this.#held.delete(held);
+      this.#delayed.delete(delayed);
       message();
     });
-    const held: Held = { from, to, message, timer };
-    this.#held.add(held);
+    const delayed: DelayedMessage = { from, to, message, timer };
+    this.#delayed.add(delayed);
   }
 
-  #release(messages: readonly Held[]): void {
+  #release(messages: readonly DelayedMessage[]): void {
     for (const { from, to, message } of messages) this.#fifo.deliver(from, to, message);
   }
 
   /** Messages held up on their way to or from a node, which are then under way no more. */
-  #take(nodeId: number): readonly Held[] {
-    const taken = [...this.#held].filter(({ from, to }) => from === nodeId || to === nodeId);
-    for (const held of taken) {
-      held.timer.cancel();
-      this.#held.delete(held);
+  #removeDelayed(nodeId: number): readonly DelayedMessage[] {
+    const removed = [...this.#delayed].filter(({ from, to }) => from === nodeId || to === nodeId);
+    for (const delayed of removed) {
+      delayed.timer.cancel();
+      this.#delayed.delete(delayed);
     }
-    return taken;
+    return removed;
   }
 }

@@ -6,7 +6,7 @@
 import type { ErrorName } from '../protocol/errors.ts';
 
 /** The requests that a fault can be put on, by Kafka's names. */
-export const faultyApis = [
+export const faultableApis = [
   'Produce',
   'Fetch',
   'ListOffsets',
@@ -22,13 +22,13 @@ export const faultyApis = [
   'DeleteTopics',
 ] as const;
 
-export type FaultyApi = (typeof faultyApis)[number];
+export type FaultableApi = (typeof faultableApis)[number];
 
 /**
  * Whether an error can be injected into an API's answers at all. Not into Metadata's: what can fail there is
  * a topic, and a client that learns of no broker has nobody to ask again.
  */
-export function canAnswerWithError(api: FaultyApi): boolean {
+export function supportsErrorFault(api: FaultableApi): boolean {
   return api !== 'Metadata';
 }
 
@@ -43,7 +43,7 @@ export type FaultEffect =
   | { readonly kind: 'delay'; readonly delayMs: number };
 
 export interface Fault {
-  readonly api: FaultyApi;
+  readonly api: FaultableApi;
   readonly effect: FaultEffect;
   /** How many requests it hits before it is over; until it is ended when left out. */
   readonly times?: number;
@@ -53,7 +53,7 @@ export interface Fault {
  * Of one node: one fault for each API at most, the last one counts. They outlast the node's crashes and
  * starts.
  */
-export class Faults {
+export class RequestFaults {
   readonly #faults = new Map<string, Fault>();
 
   get list(): readonly Fault[] {
@@ -64,7 +64,7 @@ export class Faults {
     this.#faults.set(fault.api, fault);
   }
 
-  end(): void {
+  clear(): void {
     this.#faults.clear();
   }
 

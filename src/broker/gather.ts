@@ -3,19 +3,19 @@
  */
 
 /** Asks for each item, and hands on the answers in the order of the items once all are there. */
-export function gather<Item, Answer>(
+export function gather<Item, Result>(
   items: readonly Item[],
-  ask: (item: Item, done: (answer: Answer) => void) => void,
-  done: (answers: readonly Answer[]) => void,
+  run: (item: Item, done: (result: Result) => void) => void,
+  done: (results: readonly Result[]) => void,
 ): void {
-  const answers: Answer[] = new Array(items.length);
-  let missing = items.length;
-  if (missing === 0) done(answers);
+  const results: Result[] = new Array(items.length);
+  let remaining = items.length;
+  if (remaining === 0) done(results);
   items.forEach((item, index) => {
-    ask(item, (answer) => {
-      answers[index] = answer;
-      missing -= 1;
-      if (missing === 0) done(answers);
+    run(item, (result) => {
+      results[index] = result;
+      remaining -= 1;
+      if (remaining === 0) done(results);
     });
   });
 }

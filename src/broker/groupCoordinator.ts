@@ -6,7 +6,7 @@ import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import { configOfGroup } from './config/configOfGroup.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { MetadataImage, TopicImage } from './controller/metadataImage.ts';
-import { CoordinatedTopic, type CoordinatedTopicHost } from './coordinatedTopic.ts';
+import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
 import { offsetsTopicName } from './group/coordinatorPartition.ts';
 import { defaultGroupConfigs, type GroupConfigs } from './group/groupConfigs.ts';
 import { GroupCoordinatorShard } from './group/shard.ts';
@@ -14,22 +14,22 @@ import type { TopicDirectory } from './group/shardState.ts';
 import type { ClusterObserver } from './observer.ts';
 import type { ShareStateStarts } from './share/shareStateClient.ts';
 
-export interface GroupCoordinatorHost extends CoordinatedTopicHost {
+export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
   readonly observer: ClusterObserver;
   readonly autoTopics: Pick<AutoTopicCreation, 'createWithSettings'>;
 }
 
-export class GroupCoordinator extends CoordinatedTopic<GroupCoordinatorShard> {
+export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> {
   constructor(host: GroupCoordinatorHost, shareStates: ShareStateStarts, newUuid: () => string) {
     super(host, {
       topic: offsetsTopicName,
       commitTimeoutMs: host.configs.number('offsets.commit.timeout.ms'),
       open: (_partition, append) =>
         new GroupCoordinatorShard({
-          configs: groupConfigs(host.configs, host.image),
+          configs: readGroupConfigs(host.configs, host.image),
           timers: host.timers,
-          topics: topicDirectory(host.image),
+          topics: createTopicDirectory(host.image),
           append,
           shareStates,
           newMemberId: (prefix) => `${prefix}-${newUuid()}`,
@@ -46,7 +46,7 @@ export class GroupCoordinator extends CoordinatedTopic<GroupCoordinatorShard> {
   }
 }
 
-function topicDirectory(image: MetadataImage): TopicDirectory {
+function createTopicDirectory(image: MetadataImage): TopicDirectory {
   return {
     topicName: (topicId) => image.topicsById.get(topicId)?.name,
     topicId: (name) => image.topicsByName.get(name)?.id,
@@ -56,7 +56,7 @@ function topicDirectory(image: MetadataImage): TopicDirectory {
   };
 }
 
-function groupConfigs(configs: BrokerConfigs, image: MetadataImage): GroupConfigs {
+function readGroupConfigs(configs: BrokerConfigs, image: MetadataImage): GroupConfigs {
   return {
     ...defaultGroupConfigs,
     initialRebalanceDelayMs: configs.number('group.initial.rebalance.delay.ms'),

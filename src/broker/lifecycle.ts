@@ -6,12 +6,12 @@ import { errorCodes } from '../protocol/errors.ts';
 import { brokerHeartbeatApi } from '../protocol/messages/brokerHeartbeat.ts';
 import { brokerRegistrationApi } from '../protocol/messages/brokerRegistration.ts';
 import type { Decoded } from '../protocol/schema.ts';
-import type { ControllerLink } from './controllerLink.ts';
+import type { ControllerChannel } from './controllerLink.ts';
 import type { Timer, Timers } from './timers.ts';
 
-export interface LifecycleOptions {
+export interface BrokerLifecycleOptions {
   readonly registration: Decoded<typeof brokerRegistrationApi.request>;
-  readonly controllers: ControllerLink;
+  readonly controllerChannel: ControllerChannel;
   readonly timers: Timers;
   /** `broker.heartbeat.interval.ms` */
   readonly heartbeatIntervalMs: number;
@@ -19,23 +19,23 @@ export interface LifecycleOptions {
   metadataOffset(): number;
 }
 
-const retryMs = 50;
+const retryBackoffMs = 50;
 /** Kafka waits five minutes; here somebody watches who has pressed Stop. */
-const longestLeaveMs = 10_000;
+const controlledShutdownTimeoutMs = 10_000;
 /** The controller has no such start of this broker: it was replaced, or its records were lost with it. */
-const notRegistered: ReadonlySet<number> = new Set([
+const notRegisteredErrors: ReadonlySet<number> = new Set([
   errorCodes.STALE_BROKER_EPOCH,
   errorCodes.BROKER_ID_NOT_REGISTERED,
 ]);
 
 export class BrokerLifecycle {
-  readonly #options: LifecycleOptions;
+  readonly #options: BrokerLifecycleOptions;
   #brokerEpoch = -1;
   #timer: Timer | undefined;
-  #leave: (() => void) | undefined;
-  #gone = false;
+  #onShutdown: (() => void) | undefined;
+  #isShutDown = false;
 
-  constructor(options: LifecycleOptions) {
+  constructor(options: BrokerLifecycleOptions) {
     this.#options = options;
   }
 
@@ -57,62 +57,68 @@ export class BrokerLifecycle {
    * Asks the controller to move the leaders away, and calls back when the broker may go; without its leave
    * when it does not answer for long, as when too few nodes are left for a quorum.
    */
-  leave(done: () => void): void {
+  beginControlledShutdown(done: () => void): void {
     const { timers } = this.#options;
-    this.#leave = done;
+    this.#onShutdown = done;
     this.#timer?.cancel();
-    timers.schedule(timers.now + longestLeaveMs, () => this.#go());
-    if (this.#brokerEpoch === -1) this.#go();
-    else this.#beat();
+    timers.schedule(timers.now + controlledShutdownTimeoutMs, () => this.#finishShutdown());
+    if (this.#brokerEpoch === -1) this.#finishShutdown();
+    else this.#sendHeartbeat();
   }
 
-  #go(): void {
-    if (this.#gone) return;
-    this.#gone = true;
+  #finishShutdown(): void {
+    if (this.#isShutDown) return;
+    this.#isShutDown = true;
     this.#timer?.cancel();
-    this.#leave?.();
+    this.#onShutdown?.();
   }
 
   #register(): void {
-    const { controllers, registration } = this.#options;
-    controllers.ask(brokerRegistrationApi, brokerRegistrationApi.maxVersion, registration, (response) => {
-      if (response !== undefined && response.errorCode === errorCodes.NONE) {
-        this.#brokerEpoch = response.brokerEpoch ?? -1;
-        this.#beat();
-      } else {
-        this.#after(retryMs, () => this.#register());
-      }
-    });
+    const { controllerChannel, registration } = this.#options;
+    controllerChannel.ask(
+      brokerRegistrationApi,
+      brokerRegistrationApi.maxVersion,
+      registration,
+      (response) => {
+        if (response !== undefined && response.errorCode === errorCodes.NONE) {
+          this.#brokerEpoch = response.brokerEpoch ?? -1;
+          this.#sendHeartbeat();
+        } else {
+          this.#scheduleNext(retryBackoffMs, () => this.#register());
+        }
+      },
+    );
   }
 
-  #beat(): void {
-    if (this.#gone) return;
-    const { controllers, registration, heartbeatIntervalMs } = this.#options;
-    const leaving = this.#leave !== undefined;
+  #sendHeartbeat(): void {
+    if (this.#isShutDown) return;
+    const { controllerChannel, registration, heartbeatIntervalMs } = this.#options;
+    const isShuttingDown = this.#onShutdown !== undefined;
     const body: Decoded<typeof brokerHeartbeatApi.request> = {
       brokerId: registration.brokerId,
       brokerEpoch: this.#brokerEpoch,
       currentMetadataOffset: this.#options.metadataOffset(),
       wantFence: false,
-      wantShutDown: leaving,
+      wantShutDown: isShuttingDown,
       offlineLogDirs: [],
       cordonedLogDirs: null,
     };
-    controllers.ask(brokerHeartbeatApi, brokerHeartbeatApi.maxVersion, body, (response) => {
+    controllerChannel.ask(brokerHeartbeatApi, brokerHeartbeatApi.maxVersion, body, (response) => {
       if (response?.shouldShutDown === true) {
-        this.#go();
+        this.#finishShutdown();
         return;
       }
-      if (response !== undefined && notRegistered.has(response.errorCode)) {
+      if (response !== undefined && notRegisteredErrors.has(response.errorCode)) {
         this.#register();
         return;
       }
-      const settled = response?.errorCode === errorCodes.NONE && response.isFenced === false && !leaving;
-      this.#after(settled ? heartbeatIntervalMs : retryMs, () => this.#beat());
+      const isSteady =
+        response?.errorCode === errorCodes.NONE && response.isFenced === false && !isShuttingDown;
+      this.#scheduleNext(isSteady ? heartbeatIntervalMs : retryBackoffMs, () => this.#sendHeartbeat());
     });
   }
 
-  #after(delayMs: number, run: () => void): void {
+  #scheduleNext(delayMs: number, run: () => void): void {
     const { timers } = this.#options;
     this.#timer?.cancel();
     this.#timer = timers.schedule(timers.now + delayMs, run);

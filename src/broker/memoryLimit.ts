@@ -13,7 +13,7 @@ import type { Partition } from './replica/partition.ts';
 import type { ReplicaManager } from './replica/replicaManager.ts';
 
 /** One node of the process: what it has stored, and its replicas while it runs. */
-export interface MemoryHolder {
+export interface MemoryLimitNode {
   readonly disk: Disk;
   readonly broker: { readonly replicas: ReplicaManager } | undefined;
 }
@@ -22,11 +22,11 @@ export interface MemoryLimitOptions {
   /** Infinity for none. */
   readonly limitBytes: number;
   readonly memory: LogMemory;
-  nodes(): Iterable<MemoryHolder>;
+  nodes(): Iterable<MemoryLimitNode>;
 }
 
 /** What a user is told. */
-export interface MemoryUse {
+export interface MemoryUsage {
   readonly limitBytes: number;
   readonly heldBytes: number;
   /** Of records that went for the cap's sake, counted once for all replicas. */
@@ -36,7 +36,7 @@ export interface MemoryUse {
 }
 
 /** A whole segment that may go, with all before it. */
-interface Candidate {
+interface EvictionCandidate {
   readonly leader: Partition;
   readonly endOffset: number;
   /** Newest record of the segment, or of one before it, in milliseconds since the epoch. */
@@ -44,33 +44,33 @@ interface Candidate {
 }
 
 /** Parts of the limit. The gap up to it is for what followers have not copied yet, which must not go. */
-const dropAbove = 15 / 16;
-const dropDownTo = 14 / 16;
+const evictionThreshold = 15 / 16;
+const evictionTarget = 14 / 16;
 /**
  * Coordinators go on beyond the limit, up to here: a group must not stand still because producers filled the
  * memory.
  */
-const coordinatorsUpTo = 5 / 4;
+const coordinatorLimitRatio = 5 / 4;
 /** After a search that found nothing, the next one waits: with many partitions it is not free. */
 const searchPauseMs = 10;
 
 export class MemoryLimit {
   readonly #options: MemoryLimitOptions;
   #droppedBytes = 0;
-  #refusing = false;
-  #nextSearch = Number.NEGATIVE_INFINITY;
+  #isRejecting = false;
+  #nextSearchMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: MemoryLimitOptions) {
     this.#options = options;
   }
 
-  get use(): MemoryUse {
+  get usage(): MemoryUsage {
     const { limitBytes, memory } = this.#options;
     return {
       limitBytes,
       heldBytes: memory.heldBytes,
       droppedBytes: this.#droppedBytes,
-      refusing: this.#refusing && memory.heldBytes > limitBytes * dropAbove,
+      refusing: this.#isRejecting && memory.heldBytes > limitBytes * evictionThreshold,
     };
   }
 
@@ -81,31 +81,31 @@ export class MemoryLimit {
   admit(bytes: number, origin: AppendOrigin, now: number): Rejection | undefined {
     const { limitBytes, memory } = this.#options;
     // What would not fit into an empty memory is not worth emptying it.
-    const mayFit = bytes <= limitBytes * dropDownTo;
-    if (mayFit && memory.heldBytes + bytes > limitBytes * dropAbove && now >= this.#nextSearch) {
-      this.#dropOldest(limitBytes * dropDownTo - bytes);
-      if (memory.heldBytes + bytes > limitBytes * dropAbove) this.#nextSearch = now + searchPauseMs;
+    const mayFit = bytes <= limitBytes * evictionTarget;
+    if (mayFit && memory.heldBytes + bytes > limitBytes * evictionThreshold && now >= this.#nextSearchMs) {
+      this.#evictOldest(limitBytes * evictionTarget - bytes);
+      if (memory.heldBytes + bytes > limitBytes * evictionThreshold) this.#nextSearchMs = now + searchPauseMs;
     }
-    const bound = origin === 'client' ? limitBytes : limitBytes * coordinatorsUpTo;
+    const bound = origin === 'client' ? limitBytes : limitBytes * coordinatorLimitRatio;
     const isFull = memory.heldBytes + bytes > bound;
-    if (origin === 'client') this.#refusing = isFull;
-    return isFull ? fullRejection(origin, limitBytes) : undefined;
+    if (origin === 'client') this.#isRejecting = isFull;
+    return isFull ? memoryFullRejection(origin, limitBytes) : undefined;
   }
 
   /**
    * Drops segments, the oldest of all topics first, until no more than `targetBytes` are held or nothing may
    * go.
    */
-  #dropOldest(targetBytes: number): void {
+  #evictOldest(targetBytes: number): void {
     const { memory } = this.#options;
     const candidates = [...this.#candidates()].sort((left, right) => left.newestTime - right.newestTime);
     for (const candidate of candidates) {
       if (memory.heldBytes <= targetBytes) return;
-      this.#drop(candidate);
+      this.#evict(candidate);
     }
   }
 
-  *#candidates(): IterableIterator<Candidate> {
+  *#candidates(): IterableIterator<EvictionCandidate> {
     for (const { broker } of this.#options.nodes()) {
       for (const leader of broker?.replicas.all() ?? []) {
         if (leader.role !== 'leader' || !isDeletable(leader)) continue;
@@ -123,11 +123,11 @@ export class MemoryLimit {
    * The leader first, then each replica as its own retention would. A node that is down, too: its log lies in
    * the same memory, and on its return it would begin where its leader begins.
    */
-  #drop({ leader, endOffset }: Candidate): void {
+  #evict({ leader, endOffset }: EvictionCandidate): void {
     const { topic, index, log } = leader;
-    const before = log.sizeBytes;
+    const sizeBefore = log.sizeBytes;
     leader.dropBefore(endOffset);
-    this.#droppedBytes += before - log.sizeBytes;
+    this.#droppedBytes += sizeBefore - log.sizeBytes;
     for (const { disk, broker } of this.#options.nodes()) {
       const replica = broker?.replicas.find(topic.id, index);
       if (replica !== undefined) replica.dropBefore(endOffset);
@@ -149,7 +149,7 @@ function isDeletable({ topic, log }: Partition): boolean {
  * tell of a timeout. Coordinators turn the latter into NOT_COORDINATOR, with which group members come back
  * later.
  */
-function fullRejection(origin: AppendOrigin, limitBytes: number): Rejection {
+function memoryFullRejection(origin: AppendOrigin, limitBytes: number): Rejection {
   const mebibytes = Math.floor(limitBytes / (1024 * 1024));
   return {
     error: origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR,

@@ -32,7 +32,7 @@ export interface ClusterObserver {
    * The cluster creates a topic because a client has asked for it; `clientId` undefined = it could not be
    * created.
    */
-  topicAskedFor?(name: string, clientId: string | undefined): void;
+  topicAutoCreated?(name: string, clientId: string | undefined): void;
   /** Costs a little for each request: set only while somebody looks. */
-  requestAnswered?: ((trace: RequestTrace) => void) | undefined;
+  requestCompleted?: ((trace: RequestTrace) => void) | undefined;
 }

@@ -27,7 +27,7 @@ export interface Peers {
 }
 
 /** What becomes of a message on its way between nodes, other than delay and loss. */
-export interface Carrier {
+export interface MessageCarrier {
   request<A extends Api>(api: A, version: number, body: Decoded<A['request']>): Decoded<A['request']>;
   response<A extends Api>(
     api: A,
@@ -37,7 +37,7 @@ export interface Carrier {
 }
 
 /** Objects arrive as they were sent, and replicas share the bytes of the records in them. */
-export const inMemory: Carrier = {
+export const inMemoryCarrier: MessageCarrier = {
   request: (_api, _version, body) => body,
   response: (_api, _version, response) => response,
 };

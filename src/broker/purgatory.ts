@@ -13,32 +13,32 @@ export interface DelayedOperation {
 }
 
 /** Hears of each touch of a key, at once and whether or not a request waits; it only takes note. */
-export interface Listener {
+export interface PurgatoryListener {
   touched(): void;
 }
 
 /** What is waited for: the key of a partition, or an object that stands for itself. */
-type Key = string | object;
+type WatchKey = string | object;
 
-interface Waiting {
+interface WatchedOperation {
   readonly operation: DelayedOperation;
-  readonly keys: readonly Key[];
+  readonly keys: readonly WatchKey[];
   timer: Timer | undefined;
-  done: boolean;
+  isDone: boolean;
   /** Being tried now: an answer may touch the same key again, and must not be given twice. */
-  trying: boolean;
+  isTrying: boolean;
 }
 
 export class Purgatory {
   readonly #timers: Timers;
-  readonly #watchers = new Map<Key, Set<Waiting>>();
+  readonly #watchers = new Map<WatchKey, Set<WatchedOperation>>();
   /**
    * Lists, since most have one or two members and thousands of sets are large. They are replaced, never
    * changed.
    */
-  readonly #listeners = new Map<string, readonly Listener[]>();
+  readonly #listeners = new Map<string, readonly PurgatoryListener[]>();
   /** While something runs `together`: the keys it has touched. */
-  #touched: Set<Key> | undefined;
+  #touched: Set<WatchKey> | undefined;
 
   constructor(timers: Timers) {
     this.#timers = timers;
@@ -55,42 +55,42 @@ export class Purgatory {
    * @param deadline milliseconds since the epoch; Infinity for an operation that waits as long as it takes
    * @returns forgets the operation without an answer (its client is gone)
    */
-  tryCompleteElseWatch(operation: DelayedOperation, keys: readonly Key[], deadline: number): () => void {
+  tryCompleteElseWatch(operation: DelayedOperation, keys: readonly WatchKey[], deadline: number): () => void {
     if (operation.tryComplete()) return () => {};
-    const waiting: Waiting = { operation, keys, timer: undefined, done: false, trying: false };
+    const watched: WatchedOperation = { operation, keys, timer: undefined, isDone: false, isTrying: false };
     for (const key of keys) {
       let watchers = this.#watchers.get(key);
       if (watchers === undefined) {
         watchers = new Set();
         this.#watchers.set(key, watchers);
       }
-      watchers.add(waiting);
+      watchers.add(watched);
     }
     if (deadline < Number.POSITIVE_INFINITY) {
-      waiting.timer = this.#timers.schedule(deadline, () => {
-        this.#forget(waiting);
+      watched.timer = this.#timers.schedule(deadline, () => {
+        this.#remove(watched);
         operation.expire();
       });
     }
-    return () => this.#forget(waiting);
+    return () => this.#remove(watched);
   }
 
-  listen(key: string, listener: Listener): void {
+  listen(key: string, listener: PurgatoryListener): void {
     const others = this.#listeners.get(key);
     this.#listeners.set(key, others === undefined ? [listener] : others.concat(listener));
   }
 
-  unlisten(key: string, listener: Listener): void {
-    const others = this.#listeners.get(key)?.filter((each) => each !== listener);
+  unlisten(key: string, listener: PurgatoryListener): void {
+    const others = this.#listeners.get(key)?.filter((other) => other !== listener);
     if (others === undefined || others.length === 0) this.#listeners.delete(key);
     else this.#listeners.set(key, others);
   }
 
   /** Something about `key` changed: whoever waits for it is tried again, in the order of arrival. */
-  touch(key: Key): void {
+  touch(key: WatchKey): void {
     if (typeof key === 'string') for (const listener of this.#listeners.get(key) ?? []) listener.touched();
     if (this.#touched !== undefined) this.#touched.add(key);
-    else this.#tryAgain([...(this.#watchers.get(key) ?? [])]);
+    else this.#retry([...(this.#watchers.get(key) ?? [])]);
   }
 
   /**
@@ -102,32 +102,32 @@ export class Purgatory {
       run();
       return;
     }
-    const touched = new Set<Key>();
+    const touched = new Set<WatchKey>();
     this.#touched = touched;
     try {
       run();
     } finally {
       this.#touched = undefined;
     }
-    this.#tryAgain(new Set([...touched].flatMap((key) => [...(this.#watchers.get(key) ?? [])])));
+    this.#retry(new Set([...touched].flatMap((key) => [...(this.#watchers.get(key) ?? [])])));
   }
 
-  #tryAgain(operations: Iterable<Waiting>): void {
-    for (const waiting of operations) {
-      if (waiting.done || waiting.trying) continue;
-      waiting.trying = true;
-      if (waiting.operation.tryComplete()) this.#forget(waiting);
-      waiting.trying = false;
+  #retry(operations: Iterable<WatchedOperation>): void {
+    for (const watched of operations) {
+      if (watched.isDone || watched.isTrying) continue;
+      watched.isTrying = true;
+      if (watched.operation.tryComplete()) this.#remove(watched);
+      watched.isTrying = false;
     }
   }
 
-  #forget(waiting: Waiting): void {
-    if (waiting.done) return;
-    waiting.done = true;
-    waiting.timer?.cancel();
-    for (const key of waiting.keys) {
+  #remove(watched: WatchedOperation): void {
+    if (watched.isDone) return;
+    watched.isDone = true;
+    watched.timer?.cancel();
+    for (const key of watched.keys) {
       const watchers = this.#watchers.get(key);
-      watchers?.delete(waiting);
+      watchers?.delete(watched);
       if (watchers?.size === 0) this.#watchers.delete(key);
     }
   }

@@ -9,7 +9,7 @@ import type { QuorumRequest } from './quorum/messages.ts';
 import type { Send } from './quorum/requests.ts';
 
 /** @param timeoutMs after which an answer no longer matters */
-export function quorumSend(peers: Peers, timeoutMs: number): Send {
+export function createQuorumSender(peers: Peers, timeoutMs: number): Send {
   const send = (to: number, request: QuorumRequest, reply: (response: never) => void): void => {
     const api = quorumApis[request.api];
     peers.send(to, api, api.maxVersion, request.body as never, timeoutMs, reply as never);

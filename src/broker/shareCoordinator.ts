@@ -1,15 +1,15 @@
 /** The share coordinators of one node: a shard for each partition of __share_group_state that it leads. */
 import { errorCodes } from '../protocol/errors.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
-import { CoordinatedTopic, type CoordinatedTopicHost } from './coordinatedTopic.ts';
+import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
 import { shareStateTopicName } from './internalTopics.ts';
 import { ShareStateShard } from './share/state/shard.ts';
 
 /** `share.coordinator.write.timeout.ms` */
 const commitTimeoutMs = 5_000;
 
-export class ShareCoordinator extends CoordinatedTopic<ShareStateShard> {
-  constructor(host: CoordinatedTopicHost) {
+export class ShareCoordinator extends CoordinatorRuntime<ShareStateShard> {
+  constructor(host: CoordinatorRuntimeHost) {
     const { image, timers } = host;
     super(host, {
       topic: shareStateTopicName,

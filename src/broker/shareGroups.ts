@@ -4,7 +4,7 @@
  */
 import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
-import type { CoordinatedTopicHost } from './coordinatedTopic.ts';
+import type { CoordinatorRuntimeHost } from './coordinatedTopic.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
 import { ShareOffsets } from './share/shareOffsets.ts';
@@ -12,7 +12,7 @@ import { SharePartitions } from './share/sharePartitions.ts';
 import { ShareStateClient, type ShareStateClientHost } from './share/shareStateClient.ts';
 import { ShareCoordinator } from './shareCoordinator.ts';
 
-interface ShareGroupsHost extends CoordinatedTopicHost, ShareStateClientHost {
+interface ShareGroupsHost extends CoordinatorRuntimeHost, ShareStateClientHost {
   readonly configs: BrokerConfigs;
 }
 

@@ -19,28 +19,30 @@ export interface SnapshotGeneratorOptions {
 export class SnapshotGenerator {
   readonly #options: SnapshotGeneratorOptions;
   readonly #quorum: Pick<QuorumNode, 'createSnapshot'>;
-  #bytes = 0;
-  #last: number;
+  #bytesSinceSnapshot = 0;
+  #lastSnapshotMs: number;
 
   constructor(quorum: Pick<QuorumNode, 'createSnapshot'>, options: SnapshotGeneratorOptions) {
     this.#quorum = quorum;
     this.#options = options;
-    this.#last = options.now();
+    this.#lastSnapshotMs = options.now();
   }
 
   /** A snapshot has just been loaded: the counts begin anew. */
   reset(): void {
-    this.#bytes = 0;
-    this.#last = this.#options.now();
+    this.#bytesSinceSnapshot = 0;
+    this.#lastSnapshotMs = this.#options.now();
   }
 
   /** @param image with the last of the batches replayed */
-  committed(batches: readonly CommittedBatch[], image: MetadataImage): void {
+  handleCommit(batches: readonly CommittedBatch[], image: MetadataImage): void {
     const last = batches.at(-1);
     if (last === undefined) return;
-    this.#bytes += batches.reduce((sum, { sizeInBytes }) => sum + sizeInBytes, 0);
+    this.#bytesSinceSnapshot += batches.reduce((sum, { sizeInBytes }) => sum + sizeInBytes, 0);
     const { maxBytes, maxIntervalMs, now } = this.#options;
-    const isDue = this.#bytes >= maxBytes || (maxIntervalMs > 0 && now() - this.#last >= maxIntervalMs);
+    const isDue =
+      this.#bytesSinceSnapshot >= maxBytes ||
+      (maxIntervalMs > 0 && now() - this.#lastSnapshotMs >= maxIntervalMs);
     if (!isDue) return;
     this.reset();
     const id = { offset: image.offset + 1, epoch: last.epoch };

@@ -4,23 +4,23 @@
  * or the thread was held up, is skipped: every deadline then comes as much later. A leap is skipped by what
  * nodes expect of each other, and brings nearer what expires: sessions of clients, transactions, stored data.
  */
-import { type Deadline, Deadlines, type Timer } from './deadlines.ts';
+import { type Deadline, DeadlineHeap, type Timer } from './deadlines.ts';
 
 export type { Timer } from './deadlines.ts';
 
 export class Timers {
   #now: number;
   /** The time of day at which lived time began, and later by all that was skipped since. */
-  #livedSince: number;
+  #activeOriginMs: number;
   #sequence = 0;
-  readonly #waits: Deadlines;
-  readonly #expiries: Deadlines;
+  readonly #timeouts: DeadlineHeap;
+  readonly #expiries: DeadlineHeap;
 
   constructor(now: number) {
     this.#now = now;
-    this.#livedSince = now;
-    this.#waits = new Deadlines(now);
-    this.#expiries = new Deadlines(now);
+    this.#activeOriginMs = now;
+    this.#timeouts = new DeadlineHeap(now);
+    this.#expiries = new DeadlineHeap(now);
   }
 
   /** Milliseconds since the epoch, as last told; never goes back. */
@@ -32,13 +32,13 @@ export class Timers {
    * Begins at 0 and grows as `now` does, but not by what was skipped: how long somebody has been silent is a
    * difference of this.
    */
-  get lived(): number {
-    return this.#now - this.#livedSince;
+  get activeMs(): number {
+    return this.#now - this.#activeOriginMs;
   }
 
   /** Runs `run` once the time is `at`; a deadline in the past runs at the next `advanceTo`. */
   schedule(at: number, run: (now: number) => void): Timer {
-    return this.#waits.add(at, this.#sequence++, run);
+    return this.#timeouts.add(at, this.#sequence++, run);
   }
 
   /** The same for what a client or stored data has a certain time for: a leap brings it nearer. */
@@ -48,11 +48,11 @@ export class Timers {
 
   /** The earliest deadline, or undefined when nothing waits. */
   nextDeadline(): number | undefined {
-    return this.#next().next();
+    return this.#earliestHeap().nextDeadline();
   }
 
   nextExpiry(): number | undefined {
-    return this.#expiries.next();
+    return this.#expiries.nextDeadline();
   }
 
   /** It is `ms` later, and nobody was there meanwhile. */
@@ -64,20 +64,24 @@ export class Timers {
   /** It is `ms` later for what expires, and for nothing else. */
   leap(ms: number): void {
     this.#now += ms;
-    this.#livedSince += ms;
-    this.#waits.putOff(ms);
+    this.#activeOriginMs += ms;
+    this.#timeouts.putOff(ms);
   }
 
   /** Tells the time and runs nothing yet: what is scheduled next counts from it. */
-  tell(now: number): void {
+  setTime(now: number): void {
     if (now > this.#now) this.#now = now;
   }
 
   /** Tells the time and runs everything due, including what that schedules for a time already past. */
   advanceTo(now: number): void {
-    this.tell(now);
-    for (let next = this.#next(); (next.next() ?? Infinity) <= this.#now; next = this.#next()) {
-      const entry: Deadline | undefined = next.take();
+    this.setTime(now);
+    for (
+      let heap = this.#earliestHeap();
+      (heap.nextDeadline() ?? Infinity) <= this.#now;
+      heap = this.#earliestHeap()
+    ) {
+      const entry: Deadline | undefined = heap.pop();
       const run = entry?.run;
       if (entry !== undefined) entry.run = undefined;
       run?.(this.#now);
@@ -85,11 +89,14 @@ export class Timers {
   }
 
   /** Those of which the earliest deadline is one. */
-  #next(): Deadlines {
-    const [wait, expiry] = [this.#waits.next() ?? Infinity, this.#expiries.next() ?? Infinity];
-    if (wait !== expiry) return wait < expiry ? this.#waits : this.#expiries;
+  #earliestHeap(): DeadlineHeap {
+    const [timeout, expiry] = [
+      this.#timeouts.nextDeadline() ?? Infinity,
+      this.#expiries.nextDeadline() ?? Infinity,
+    ];
+    if (timeout !== expiry) return timeout < expiry ? this.#timeouts : this.#expiries;
     const isExpiry =
-      (this.#expiries.first()?.sequence ?? Infinity) < (this.#waits.first()?.sequence ?? Infinity);
-    return isExpiry ? this.#expiries : this.#waits;
+      (this.#expiries.peek()?.sequence ?? Infinity) < (this.#timeouts.peek()?.sequence ?? Infinity);
+    return isExpiry ? this.#expiries : this.#timeouts;
   }
 }

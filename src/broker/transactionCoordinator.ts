@@ -2,16 +2,16 @@
  * The transaction coordinators of one node: a shard for each partition of __transaction_state that it leads.
  */
 import type { BrokerConfigs } from './config/configs.ts';
-import { CoordinatedTopic, type CoordinatedTopicHost } from './coordinatedTopic.ts';
+import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
 import { transactionTopicName } from './internalTopics.ts';
 import type { Peers } from './peers.ts';
-import type { ProducerIds } from './producerIds.ts';
+import type { ProducerIdManager } from './producerIds.ts';
 import { MarkerSender } from './transaction/markerSender.ts';
 import { TransactionShard } from './transaction/transactionShard.ts';
 
-export interface TransactionCoordinatorHost extends CoordinatedTopicHost {
+export interface TransactionCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
-  readonly producerIds: ProducerIds;
+  readonly producerIds: ProducerIdManager;
 }
 
 /**
@@ -20,7 +20,7 @@ export interface TransactionCoordinatorHost extends CoordinatedTopicHost {
  */
 const commitTimeoutMs = Number.POSITIVE_INFINITY;
 
-export class TransactionCoordinator extends CoordinatedTopic<TransactionShard> {
+export class TransactionCoordinator extends CoordinatorRuntime<TransactionShard> {
   constructor(host: TransactionCoordinatorHost, peers: Peers) {
     const { image, timers, configs } = host;
     super(host, {

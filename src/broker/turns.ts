@@ -4,54 +4,54 @@
  */
 
 /** One request under way. */
-export interface Turn {
-  readonly bytes: number;
+export interface ResponseSlot {
+  readonly requestBytes: number;
   /** Whether another that may share can begin before this one is answered. */
-  mayShare: boolean;
+  canPipeline: boolean;
   /** Gives up what it waits for, without an answer. */
-  forget: (() => void) | undefined;
+  cancel: (() => void) | undefined;
   /** Undefined until it is answered; empty where the client expects none. */
-  answer: readonly Buffer[] | undefined;
+  response: readonly Buffer[] | undefined;
 }
 
 /**
  * So many bytes of requests may wait together for their replicas: what they carry is held twice until then.
  */
-const mostSharedBytes = 1024 * 1024;
+const maxPipelinedBytes = 1024 * 1024;
 
-export class Turns {
+export class ResponseQueue {
   readonly #write: (parts: readonly Buffer[]) => void;
-  readonly #underWay: Turn[] = [];
-  #bytes = 0;
+  readonly #inFlight: ResponseSlot[] = [];
+  #inFlightBytes = 0;
 
   constructor(write: (parts: readonly Buffer[]) => void) {
     this.#write = write;
   }
 
-  mayBegin(mayShare: boolean): boolean {
-    const last = this.#underWay.at(-1);
-    return last === undefined || (mayShare && last.mayShare && this.#bytes < mostSharedBytes);
+  canStart(canPipeline: boolean): boolean {
+    const last = this.#inFlight.at(-1);
+    return last === undefined || (canPipeline && last.canPipeline && this.#inFlightBytes < maxPipelinedBytes);
   }
 
-  begin(bytes: number): Turn {
-    const turn: Turn = { bytes, mayShare: false, forget: undefined, answer: undefined };
-    this.#underWay.push(turn);
-    this.#bytes += bytes;
-    return turn;
+  enqueue(requestBytes: number): ResponseSlot {
+    const slot: ResponseSlot = { requestBytes, canPipeline: false, cancel: undefined, response: undefined };
+    this.#inFlight.push(slot);
+    this.#inFlightBytes += requestBytes;
+    return slot;
   }
 
-  answer(turn: Turn, parts: readonly Buffer[]): void {
-    turn.answer = parts;
-    for (let first = this.#underWay[0]; first?.answer !== undefined; first = this.#underWay[0]) {
-      this.#underWay.shift();
-      this.#bytes -= first.bytes;
-      if (first.answer.length > 0) this.#write(first.answer);
+  complete(slot: ResponseSlot, parts: readonly Buffer[]): void {
+    slot.response = parts;
+    for (let first = this.#inFlight[0]; first?.response !== undefined; first = this.#inFlight[0]) {
+      this.#inFlight.shift();
+      this.#inFlightBytes -= first.requestBytes;
+      if (first.response.length > 0) this.#write(first.response);
     }
   }
 
   /** The client is gone. */
-  forget(): void {
-    for (const turn of this.#underWay.splice(0)) turn.forget?.();
-    this.#bytes = 0;
+  cancelAll(): void {
+    for (const slot of this.#inFlight.splice(0)) slot.cancel?.();
+    this.#inFlightBytes = 0;
   }
 }

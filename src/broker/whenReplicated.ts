@@ -4,17 +4,17 @@ import type { Purgatory } from './purgatory.ts';
 import type { Partition } from './replica/partition.ts';
 import type { Timers } from './timers.ts';
 
-interface Waits {
+interface ReplicationWaitHost {
   readonly timers: Timers;
   readonly purgatory: Purgatory;
 }
 
 /** @param done gets REQUEST_TIMED_OUT when the replicas take longer than `patienceMs` */
 export function whenReplicated(
-  { timers, purgatory }: Waits,
+  { timers, purgatory }: ReplicationWaitHost,
   partition: Partition,
   { leaderEpoch, lastOffset }: { readonly leaderEpoch: number; readonly lastOffset: number },
-  patienceMs: number,
+  timeoutMs: number,
   done: (errorCode: number) => void,
 ): void {
   const operation = {
@@ -25,5 +25,5 @@ export function whenReplicated(
     },
     expire: () => done(errorCodes.REQUEST_TIMED_OUT),
   };
-  purgatory.tryCompleteElseWatch(operation, [partition.key], timers.now + patienceMs);
+  purgatory.tryCompleteElseWatch(operation, [partition.key], timers.now + timeoutMs);
 }

@@ -4,14 +4,14 @@
  * `ui/` may import these types, and nothing else of `server/`.
  */
 import type { JsonWebKey } from 'node:crypto';
-import type { Drill } from '../broker/drillNetwork.ts';
+import type { NetworkFault } from '../broker/drillNetwork.ts';
 import type { Fault } from '../broker/faults.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
 import type { RequestTrace } from '../broker/observer.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
 import type { NamingPolicy } from '../naming/policy.ts';
 
-export type { Fault, FaultEffect, FaultyApi } from '../broker/faults.ts';
+export type { Fault, FaultableApi as FaultyApi, FaultEffect } from '../broker/faults.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
 export type { RequestTrace } from '../broker/observer.ts';
 export type { ErrorName } from '../protocol/errors.ts';
@@ -134,7 +134,7 @@ export interface NodeStatus {
   readonly port: number;
   readonly state: NodeState;
   /** What the network does to the node at the moment; it outlasts the node's crashes and starts. */
-  readonly drill?: Drill;
+  readonly drill?: NetworkFault;
   /** What its clients suffer at the moment; they outlast crashes and starts as well. */
   readonly faults?: readonly Fault[];
 }

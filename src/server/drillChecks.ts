@@ -1,7 +1,7 @@
 /**
  * What a drill may be: it may come from a webview or a command line, so nothing of it is taken for granted.
  */
-import { canAnswerWithError, type Fault, faultyApis } from '../broker/faults.ts';
+import { type Fault, faultableApis, supportsErrorFault } from '../broker/faults.ts';
 import { errorCodes } from '../protocol/errors.ts';
 
 /** A request between nodes is given up within seconds: longer delays only look like isolation. */
@@ -17,15 +17,15 @@ export function checkDelay(delayMs: number): void {
 
 /** @throws RangeError for a fault that cannot be injected, with what can be */
 export function checkFault({ api, effect, times }: Fault): void {
-  if (!faultyApis.includes(api)) {
-    throw new RangeError(`Faults are not supported for ${api}. Use one of: ${faultyApis.join(', ')}.`);
+  if (!faultableApis.includes(api)) {
+    throw new RangeError(`Faults are not supported for ${api}. Use one of: ${faultableApis.join(', ')}.`);
   }
   if (times !== undefined && (!Number.isInteger(times) || times < 1 || times > mostTimes)) {
     throw new RangeError(`The number of requests must be from 1 to ${mostTimes}.`);
   }
   if (effect.kind === 'delay') checkDelay(effect.delayMs);
   if (effect.kind !== 'error') return;
-  if (!canAnswerWithError(api)) {
+  if (!supportsErrorFault(api)) {
     throw new RangeError(`${api} responses cannot return an error. Use cut, lost-answer, or delay.`);
   }
   if (effect.error === 'NONE' || !Object.hasOwn(errorCodes, effect.error)) {

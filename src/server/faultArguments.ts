@@ -1,6 +1,6 @@
 /** A fault in the words of the command line: `Produce NOT_ENOUGH_REPLICAS 3`, `Fetch delay=500`. */
 import { errorMessage } from '../base/errors.ts';
-import { type Fault, type FaultEffect, type FaultyApi, faultyApis } from '../broker/faults.ts';
+import { type Fault, type FaultableApi, type FaultEffect, faultableApis } from '../broker/faults.ts';
 import { type ErrorName, errorCodes } from '../protocol/errors.ts';
 import { checkFault } from './drillChecks.ts';
 import { UsageError } from './usageError.ts';
@@ -9,8 +9,8 @@ const expected = 'an error name, cut, lost-answer, or delay=MS';
 
 /** @throws UsageError when the words are not understood: the message says what was expected */
 export function parseFault([apiWord, effectWord, times]: readonly string[]): Fault {
-  const api = faultyApis.find((one) => one.toLowerCase() === apiWord?.toLowerCase());
-  if (api === undefined) throw new UsageError(`missing API. Use one of: ${faultyApis.join(', ')}`);
+  const api = faultableApis.find((one) => one.toLowerCase() === apiWord?.toLowerCase());
+  if (api === undefined) throw new UsageError(`missing API. Use one of: ${faultableApis.join(', ')}`);
   if (effectWord === undefined) throw new UsageError(`missing fault for ${api}. Use ${expected}`);
   return checked(api, parseEffect(effectWord), times);
 }
@@ -47,7 +47,7 @@ function effectInWords(effect: FaultEffect): string {
   }
 }
 
-function checked(api: FaultyApi, effect: FaultEffect, times: string | undefined): Fault {
+function checked(api: FaultableApi, effect: FaultEffect, times: string | undefined): Fault {
   const fault: Fault = { api, effect, ...(times === undefined ? {} : { times: Number(times) }) };
   try {
     checkFault(fault);

@@ -2,7 +2,7 @@
  * What there is to tell of the cluster's memory: now and then the figures, and one line when something begins
  * or ends that a user wants to know of. Reads no clock and tells nobody itself.
  */
-import type { MemoryUse } from '../broker/memoryLimit.ts';
+import type { MemoryUsage } from '../broker/memoryLimit.ts';
 
 const mebibyte = 1024 * 1024;
 /** Figures are told no more often than this, and only when they differ by a mebibyte. */
@@ -14,11 +14,11 @@ interface MemoryNews {
 }
 
 export class MemoryWatch {
-  #told: MemoryUse | undefined;
+  #told: MemoryUsage | undefined;
   #nextAt = Number.NEGATIVE_INFINITY;
 
   /** @returns undefined when nothing is new, or when it is too soon to say so */
-  look(use: MemoryUse, now: number): MemoryNews | undefined {
+  look(use: MemoryUsage, now: number): MemoryNews | undefined {
     const told = this.#told;
     if (now < this.#nextAt || (told !== undefined && isAsTold(use, told))) return undefined;
     this.#nextAt = now + intervalMs;
@@ -38,7 +38,7 @@ export class MemoryWatch {
   }
 }
 
-function isAsTold(use: MemoryUse, told: MemoryUse): boolean {
+function isAsTold(use: MemoryUsage, told: MemoryUsage): boolean {
   return (
     use.refusing === told.refusing &&
     use.droppedBytes > 0 === told.droppedBytes > 0 &&

@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { Cluster } from '../broker/cluster.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
 import type { Connection } from '../broker/connection.ts';
-import { DrillNetwork } from '../broker/drillNetwork.ts';
+import { FaultInjectingNetwork } from '../broker/drillNetwork.ts';
 import type { ClusterObserver } from '../broker/observer.ts';
 import { codecs } from '../compression/codecs.ts';
 import { Alarm } from './alarm.ts';
@@ -33,7 +33,7 @@ const maxUnsentBytes = 4 * 1024 * 1024;
 export class KafkaServer {
   readonly #host: ServerHost;
   readonly #clock = new Clock();
-  readonly #network = new DrillNetwork(this.#clock.now());
+  readonly #network = new FaultInjectingNetwork(this.#clock.now());
   readonly #cluster: Cluster;
   readonly #log: ClusterLog;
   readonly #persistence: Persistence | undefined;
@@ -43,7 +43,7 @@ export class KafkaServer {
   readonly #memoryWatch = new MemoryWatch();
   readonly #observer: ClusterObserver = {
     groupEvent: (event) => this.#host.event?.({ type: 'group', at: event.at, event }),
-    topicAskedFor: (name, clientId) => this.#log.topicAskedFor(name, clientId),
+    topicAutoCreated: (name, clientId) => this.#log.topicAskedFor(name, clientId),
     straysFound: (nodeId, names) => this.#host.log(straysInWords(nodeId, names), 'aside'),
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
@@ -164,7 +164,7 @@ export class KafkaServer {
 
   /** How many requests of clients each node has taken, ever. */
   get requests(): readonly number[] {
-    return this.#cluster.nodeIds.map((nodeId) => this.#cluster.requests(nodeId));
+    return this.#cluster.nodeIds.map((nodeId) => this.#cluster.requestCount(nodeId));
   }
 
   get clients(): readonly string[] {
@@ -177,7 +177,7 @@ export class KafkaServer {
 
   /** From now on every client's request is told, or none. */
   traceRequests(on: boolean): void {
-    this.#observer.requestAnswered = on ? (trace) => this.#host.requestAnswered?.(trace) : undefined;
+    this.#observer.requestCompleted = on ? (trace) => this.#host.requestAnswered?.(trace) : undefined;
   }
 
   /**
@@ -230,7 +230,7 @@ export class KafkaServer {
    */
   isolateNode(nodeId: number): void {
     this.#listener(nodeId);
-    this.#run(() => this.#network.begin(nodeId, { kind: 'isolated' }));
+    this.#run(() => this.#network.injectFault(nodeId, { kind: 'isolated' }));
   }
 
   /**
@@ -240,7 +240,7 @@ export class KafkaServer {
   slowNode(nodeId: number, delayMs: number): void {
     this.#listener(nodeId);
     checkDelay(delayMs);
-    this.#run(() => this.#network.begin(nodeId, { kind: 'slow', delayMs }));
+    this.#run(() => this.#network.injectFault(nodeId, { kind: 'slow', delayMs }));
   }
 
   /** Requests of its clients suffer this from now on. @throws RangeError for a fault there is not */
@@ -253,8 +253,8 @@ export class KafkaServer {
   /** Ends what the network does to the node, and what its clients suffer. */
   healNode(nodeId: number): void {
     this.#listener(nodeId);
-    this.#cluster.faults(nodeId).end();
-    this.#run(() => this.#network.end(nodeId));
+    this.#cluster.faults(nodeId).clear();
+    this.#run(() => this.#network.clearFault(nodeId));
   }
 
   /**
@@ -370,7 +370,7 @@ export class KafkaServer {
   }
 
   #tellMemory(): void {
-    const news = this.#memoryWatch.look(this.#cluster.memoryLimit.use, this.#clock.now());
+    const news = this.#memoryWatch.look(this.#cluster.memoryLimit.usage, this.#clock.now());
     if (news === undefined) return;
     for (const line of news.lines) this.#host.log(line);
     this.#host.memoryChanged(this.memory);

@@ -1,15 +1,15 @@
 /** How a cluster is, for whoever shows it: its nodes, and what they hold in memory. */
 import type { Cluster } from '../broker/cluster.ts';
-import type { DrillNetwork } from '../broker/drillNetwork.ts';
+import type { FaultInjectingNetwork } from '../broker/drillNetwork.ts';
 import type { Listening, MemoryStatus, NodeState, NodeStatus } from './control.ts';
 
 export function nodesOf(
   cluster: Cluster,
-  network: DrillNetwork,
+  network: FaultInjectingNetwork,
   listening: readonly Listening[],
 ): readonly NodeStatus[] {
   return listening.map(({ nodeId, port }) => {
-    const drill = network.drill(nodeId);
+    const drill = network.getFault(nodeId);
     const faults = cluster.faults(nodeId).list;
     return {
       nodeId,
@@ -40,5 +40,5 @@ export function memoryOf(cluster: Cluster): MemoryStatus {
   for (const nodeId of cluster.nodeIds) {
     for (const log of cluster.disk(nodeId).logs()) logBytes += log.sizeBytes;
   }
-  return { logBytes, residentBytes: process.memoryUsage.rss(), ...cluster.memoryLimit.use };
+  return { logBytes, residentBytes: process.memoryUsage.rss(), ...cluster.memoryLimit.usage };
 }

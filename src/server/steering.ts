@@ -1,5 +1,5 @@
 /** The lines that steer a running cluster from standard input: what each asks for, and what is answered. */
-import type { Drill } from '../broker/drillNetwork.ts';
+import type { NetworkFault } from '../broker/drillNetwork.ts';
 import type { NodeStatus } from './control.ts';
 import { faultInWords, parseFault } from './faultArguments.ts';
 import type { KafkaServer } from './server.ts';
@@ -130,6 +130,6 @@ function status(server: Steered): string {
   return `${[...nodes, memory.join(' ')].join('\n')}\n`;
 }
 
-function inWords(drill: Drill): string {
+function inWords(drill: NetworkFault): string {
   return drill.kind === 'isolated' ? 'isolated' : `slow=${drill.delayMs}`;
 }

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { Cluster } from '../../src/broker/cluster.ts';
 import { BrokerConfigs } from '../../src/broker/config/configs.ts';
 import { coordinatorPartition, offsetsTopicName } from '../../src/broker/group/coordinatorPartition.ts';
-import type { Carrier } from '../../src/broker/peers.ts';
+import type { MessageCarrier } from '../../src/broker/peers.ts';
 import { Timers } from '../../src/broker/timers.ts';
 import { fetchSnapshotApi } from '../../src/protocol/messages/fetchSnapshot.ts';
 import { ClusterEye } from './checkers/clusterEye.ts';
@@ -219,7 +219,7 @@ class ClusterSimulator {
       hash: createHash('sha256').update(this.trace.join('\n')).digest('hex'),
       trace: this.trace,
       acknowledgedRecords: this.#records.acknowledgedRecords,
-      droppedBytes: this.#cluster.memoryLimit.use.droppedBytes,
+      droppedBytes: this.#cluster.memoryLimit.usage.droppedBytes,
       deletions: this.#records.removals.acknowledgedDeletions,
       powerCuts: this.#eye.powerCuts.count,
       elections: this.#leadership.elections,
@@ -347,7 +347,7 @@ class ClusterSimulator {
     );
   }
 
-  #countingCarrier(): Carrier {
+  #countingCarrier(): MessageCarrier {
     return {
       ...overWire,
       request: (api, version, body) => {

@@ -29,7 +29,7 @@ describe('drills on a node', () => {
       const [heir, other] = nodes.filter((nodeId) => nodeId !== leader) as [number, number];
       test.createTopic('t', [[leader, heir, other]]);
       test.produce(leader, 't', ['by all']);
-      test.network.begin(leader, { kind: 'isolated' });
+      test.network.injectFault(leader, { kind: 'isolated' });
       assert.deepEqual(test.produce(leader, 't', ['alone'], 1)?.baseOffset, 1);
       assertError(test.produce(leader, 't', ['never'])?.errorCode, 'REQUEST_TIMED_OUT');
       test.until('another leader', () => test.replica(heir, 't').role === 'leader');
@@ -37,7 +37,7 @@ describe('drills on a node', () => {
       assert.deepEqual(leaderAndIsr(test, leader), [leader, nodes], 'it knows no better');
       assert.equal(test.produce(heir, 't', ['by the others'])?.baseOffset, 1);
 
-      test.network.end(leader);
+      test.network.clearFault(leader);
       test.until('all (ISR)', () => leaderAndIsr(test, heir)[1].length === 3);
       assertError(test.produce(leader, 't', ['again'])?.errorCode, 'NOT_LEADER_OR_FOLLOWER');
       for (const nodeId of nodes) assert.deepEqual(valuesOf(test, nodeId), ['0:by all', '1:by the others']);
@@ -49,7 +49,7 @@ describe('drills on a node', () => {
       const [heir, other] = nodes.filter((nodeId) => nodeId !== isolated) as [number, number];
       test.createTopic('t', [[isolated, heir, other]]);
       test.produce(isolated, 't', ['by all']);
-      test.network.begin(isolated, { kind: 'isolated' });
+      test.network.injectFault(isolated, { kind: 'isolated' });
       test.until('another controller', () =>
         [heir, other].some((nodeId) => test.cluster.broker(nodeId)?.controller !== undefined),
       );
@@ -57,7 +57,7 @@ describe('drills on a node', () => {
       test.until('another leader', () => test.replica(heir, 't').role === 'leader');
       assert.equal(test.produce(heir, 't', ['by the others'])?.baseOffset, 1);
 
-      test.network.end(isolated);
+      test.network.clearFault(isolated);
       test.until('all (ISR)', () => leaderAndIsr(test, heir)[1].length === 3);
       assert.equal(test.running.filter(({ controller }) => controller !== undefined).length, 1);
       assert.deepEqual(valuesOf(test, isolated), ['0:by all', '1:by the others']);
@@ -70,7 +70,7 @@ describe('drills on a node', () => {
       const controller = test.controllerId;
       const [leader] = nodes.filter((nodeId) => nodeId !== slow) as [number, number];
       test.createTopic('t', [nodes.toSorted((a, b) => Number(b === leader) - Number(a === leader))]);
-      test.network.begin(slow, { kind: 'slow', delayMs: usualDelayMs });
+      test.network.injectFault(slow, { kind: 'slow', delayMs: usualDelayMs });
       test.advance(60_000);
       const before = test.now;
       const pending = test.client(leader).begin(produceApi, produceBody('t', batchOf(['x'], test.now)), 12);
@@ -80,7 +80,7 @@ describe('drills on a node', () => {
       assert.deepEqual(leaderAndIsr(test, leader), [leader, nodes]);
       assert.equal(test.replica(leader, 't').leaderEpoch, 0);
 
-      test.network.end(slow);
+      test.network.clearFault(slow);
       test.advance(1_000);
       const after = test.now;
       test.produce(leader, 't', ['y']);

@@ -2,10 +2,10 @@
  * Takes messages between nodes through their bytes, so that no node gets at the objects or the records of
  * another.
  */
-import type { Carrier } from '../../src/broker/peers.ts';
+import type { MessageCarrier } from '../../src/broker/peers.ts';
 import { decodeRequest, decodeResponse, encodeRequest, encodeResponse } from '../../src/protocol/schema.ts';
 
-export const overWire: Carrier = {
+export const overWire: MessageCarrier = {
   request: (api, version, body) =>
     decodeRequest(api, version, whole(encodeRequest(api, version, body as never))) as never,
   response: (api, version, response) =>

@@ -83,11 +83,11 @@ export class Controller {
       scramHashes: options.scramHashes,
       random: options.random,
       newUuid: options.newUuid,
-      lived: () => timers.lived,
+      lived: () => timers.activeMs,
     };
     // A new controller has heard of nobody yet: every broker gets one session to show that it lives.
     for (const broker of image.brokers.values()) {
-      if (!broker.fenced) this.state.sessions.touch(broker.id, timers.lived);
+      if (!broker.fenced) this.state.sessions.touch(broker.id, timers.activeMs);
     }
     this.#watchSessions();
     if (configs.boolean('auto.leader.rebalance.enable')) {
@@ -162,7 +162,7 @@ export class Controller {
    */
   #watchSessions(): void {
     const { timers } = this.#options;
-    const next = timers.schedule(timers.now + this.state.sessions.untilExpiry(timers.lived), () => {
+    const next = timers.schedule(timers.now + this.state.sessions.untilExpiry(timers.activeMs), () => {
       this.#fenceSilentBrokers();
       this.#watchSessions();
     });

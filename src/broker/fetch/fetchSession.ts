@@ -7,7 +7,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import type { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { partitionKey } from '../partitionKey.ts';
-import type { Listener, Purgatory } from '../purgatory.ts';
+import type { Purgatory, PurgatoryListener } from '../purgatory.ts';
 
 export type FetchRequest = Decoded<typeof fetchApi.request>;
 export type PartitionRequest = FetchRequest['topics'][number]['partitions'][number];
@@ -15,7 +15,7 @@ export type PartitionRequest = FetchRequest['topics'][number]['partitions'][numb
 const largestInt32 = 0x7fffffff;
 
 /** A partition of a session: what is asked of it, and what the client knows of it. */
-export class FetchedPartition implements Listener {
+export class FetchedPartition implements PurgatoryListener {
   readonly topic: string;
   readonly topicId: string;
   request: PartitionRequest;

@@ -106,5 +106,6 @@ function endOffsets(
   producerId: number,
   isCommit: boolean,
 ): void {
-  if (topic.name === offsetsTopicName) broker.groups.at(index).shard?.replayMarker(producerId, isCommit);
+  if (topic.name === offsetsTopicName)
+    broker.groups.findByPartition(index).shard?.replayMarker(producerId, isCommit);
 }

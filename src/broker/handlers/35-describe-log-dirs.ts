@@ -31,7 +31,7 @@ export const describeLogDirs = handler({
 });
 
 function directory(broker: Broker, partitions: readonly Partition[]): Directory {
-  const { limitBytes, heldBytes } = broker.memoryLimit.use;
+  const { limitBytes, heldBytes } = broker.memoryLimit.usage;
   const isLimited = limitBytes < Number.POSITIVE_INFINITY;
   const byTopic = new Map<string, Partition[]>();
   for (const partition of partitions) {

@@ -18,13 +18,13 @@ export class Deadline {
 
   /** Milliseconds left; 0 when it has passed or is not set. */
   get remaining(): number {
-    return this.#timer === undefined ? 0 : Math.max(0, this.#at - this.#timers.lived);
+    return this.#timer === undefined ? 0 : Math.max(0, this.#at - this.#timers.activeMs);
   }
 
   /** Runs after `delay` milliseconds, instead of whenever it would have run. */
   setIn(delay: number): void {
     this.cancel();
-    this.#at = this.#timers.lived + delay;
+    this.#at = this.#timers.activeMs + delay;
     this.#timer = this.#timers.schedule(this.#timers.now + delay, () => {
       this.#timer = undefined;
       this.#run();

@@ -52,7 +52,7 @@ export class ReplicaManager {
     this.#partitionHost = {
       nodeId: host.nodeId,
       now: () => host.timers.now,
-      lived: () => host.timers.lived,
+      lived: () => host.timers.activeMs,
       replicaLagTimeMaxMs: host.configs.number('replica.lag.time.max.ms'),
       isEligible: (broker) => host.image.mayLead(broker),
       epochOf: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,
@@ -139,7 +139,7 @@ export class ReplicaManager {
 
   /** Another broker fetches from this one. */
   heardOf(brokerId: number): void {
-    this.#lastFetches.set(brokerId, this.#host.timers.lived);
+    this.#lastFetches.set(brokerId, this.#host.timers.activeMs);
   }
 
   /**

@@ -70,7 +70,7 @@ class Scripted {
       close: (reason) => {
         this.closed = reason;
       },
-      wake: (run) => this.woken.push(run),
+      defer: (run) => this.woken.push(run),
       drained: () => {
         this.drained += 1;
       },
@@ -334,7 +334,7 @@ function hostOf(test: Scripted): ConnectionHost {
     close: (reason) => {
       test.closed = reason;
     },
-    wake: () => {},
+    defer: () => {},
     drained: () => {},
   };
 }

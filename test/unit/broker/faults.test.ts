@@ -1,11 +1,11 @@
 /** Faults: how often they hit, and on what. */
 import assert from 'node:assert/strict';
-import { canAnswerWithError, Faults, faultyApis } from '../../../src/broker/faults.ts';
+import { faultableApis, RequestFaults, supportsErrorFault } from '../../../src/broker/faults.ts';
 import { clientHandlers } from '../../../src/broker/handlers/table.ts';
 
 describe('a fault', () => {
   it('hits as often as it is told to, or until it is ended', () => {
-    const faults = new Faults();
+    const faults = new RequestFaults();
     faults.inject({ api: 'Produce', effect: { kind: 'cut' }, times: 2 });
     faults.inject({ api: 'Fetch', effect: { kind: 'lostAnswer' } });
     assert.equal(faults.take('Metadata'), undefined);
@@ -19,18 +19,18 @@ describe('a fault', () => {
     );
     faults.inject({ api: 'Fetch', effect: { kind: 'cut' } });
     assert.equal(faults.take('Fetch')?.kind, 'cut', 'the last one counts');
-    faults.end();
+    faults.clear();
     assert.equal(faults.take('Fetch'), undefined);
   });
 
   it('is put on requests of clients, and tells an error of all but Metadata', () => {
     const ofClients = new Set([...clientHandlers.values()].map(({ api }) => api.name));
     assert.deepEqual(
-      faultyApis.filter((api) => !ofClients.has(api)),
+      faultableApis.filter((api) => !ofClients.has(api)),
       [],
     );
     assert.deepEqual(
-      faultyApis.filter((api) => !canAnswerWithError(api)),
+      faultableApis.filter((api) => !supportsErrorFault(api)),
       ['Metadata'],
     );
   });

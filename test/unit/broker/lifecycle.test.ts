@@ -1,6 +1,6 @@
 /** A broker's standing with the controller, whatever the controller answers or fails to. */
 import assert from 'node:assert/strict';
-import type { ControllerLink } from '../../../src/broker/controllerLink.ts';
+import type { ControllerChannel } from '../../../src/broker/controllerLink.ts';
 import { BrokerLifecycle } from '../../../src/broker/lifecycle.ts';
 import { Timers } from '../../../src/broker/timers.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
@@ -43,7 +43,7 @@ function started() {
       logDirs: [],
       previousBrokerEpoch: -1,
     },
-    controllers: controllers as unknown as ControllerLink,
+    controllerChannel: controllers as unknown as ControllerChannel,
     timers,
     heartbeatIntervalMs: 1_000,
     metadataOffset: () => 42,
@@ -114,7 +114,7 @@ describe('BrokerLifecycle', () => {
   it('asks to leave, again and again, and goes when it may', () => {
     const { controllers, lifecycle, advance } = registered();
     let gone = 0;
-    lifecycle.leave(() => {
+    lifecycle.beginControlledShutdown(() => {
       gone += 1;
     });
     const first = controllers.take('beat');
@@ -130,7 +130,7 @@ describe('BrokerLifecycle', () => {
   it('goes at once when it was never taken', () => {
     const { lifecycle } = started();
     let gone = false;
-    lifecycle.leave(() => {
+    lifecycle.beginControlledShutdown(() => {
       gone = true;
     });
     assert.ok(gone);
@@ -139,7 +139,7 @@ describe('BrokerLifecycle', () => {
   it('goes without leave when no controller answers: the last of a quorum must be able to stop', () => {
     const { controllers, lifecycle, advance } = registered();
     let gone = 0;
-    lifecycle.leave(() => {
+    lifecycle.beginControlledShutdown(() => {
       gone += 1;
     });
     for (let time = 0; time < 60_000; time += 100) {

@@ -39,7 +39,7 @@ describe('memory limit', () => {
   it('counts replicas once and drops nothing below the limit', () => {
     const test = started({ orders: {} });
     fill(test, 'orders', 30);
-    const { heldBytes, droppedBytes, refusing } = test.cluster.memoryLimit.use;
+    const { heldBytes, droppedBytes, refusing } = test.cluster.memoryLimit.usage;
     assert.ok(heldBytes > 6_000_000 && heldBytes < 7_000_000, `${heldBytes} bytes`);
     assert.deepEqual([droppedBytes, refusing], [0, false]);
     assert.deepEqual(starts(test, 'orders'), [0, 0, 0]);
@@ -48,7 +48,7 @@ describe('memory limit', () => {
   it('drops the oldest segments, on every replica, and goes on taking records', () => {
     const test = started({ orders: {} });
     assert.equal(fill(test, 'orders', 100)?.errorCode, 0);
-    const use = test.cluster.memoryLimit.use;
+    const use = test.cluster.memoryLimit.usage;
     assert.ok(use.heldBytes <= limit, `${use.heldBytes} bytes`);
     assert.ok(use.droppedBytes > 10_000_000 && !use.refusing);
     const [first = 0, ...others] = starts(test, 'orders');
@@ -82,16 +82,16 @@ describe('memory limit', () => {
     assertError(answered?.errorCode, 'POLICY_VIOLATION');
     assert.match(answered?.errorMessage ?? '', /memory limit of 8 MiB/);
     assert.deepEqual(starts(test, 'table'), [0, 0, 0]);
-    assert.equal(test.cluster.memoryLimit.use.refusing, true);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, true);
     assertError(fill(test, 'orders', 1)?.errorCode, 'POLICY_VIOLATION');
   });
 
   it('serves again once there is room', () => {
     const test = started({ table: { 'cleanup.policy': 'compact' } });
     fillTable(test);
-    assert.equal(test.cluster.memoryLimit.use.refusing, true);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, true);
     for (const node of [1, 2, 3]) test.replica(node, 'table').log.truncateFullyAndStartAt(0);
-    assert.equal(test.cluster.memoryLimit.use.refusing, false);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, false);
   });
 
   it('lets groups commit when producers are refused', () => {
@@ -99,7 +99,7 @@ describe('memory limit', () => {
     const { coordinator, commit } = groupOf(test);
     assert.equal(commit(), 0);
     fillTable(test);
-    assert.equal(test.cluster.memoryLimit.use.refusing, true);
+    assert.equal(test.cluster.memoryLimit.usage.refusing, true);
     assert.equal(commit(), 0);
     assert.ok(coordinator > 0);
   });
@@ -110,7 +110,7 @@ describe('memory limit', () => {
     test.cluster.killNode(3);
     test.until('it is out of the ISR', () => test.replica(1, 'orders').isr.length === 2);
     assert.equal(fill(test, 'orders', 60)?.errorCode, 0);
-    assert.ok(test.cluster.memoryLimit.use.heldBytes <= limit);
+    assert.ok(test.cluster.memoryLimit.usage.heldBytes <= limit);
     test.cluster.startNode(3);
     test.until('it is in sync again', () => test.replica(1, 'orders').isr.length === 3);
     const [first, , third] = starts(test, 'orders');

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { type ClientLink, Cluster } from '../../../src/broker/cluster.ts';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import type { Disk } from '../../../src/broker/disk.ts';
-import { DrillNetwork } from '../../../src/broker/drillNetwork.ts';
+import { FaultInjectingNetwork } from '../../../src/broker/drillNetwork.ts';
 import type { ClusterObserver } from '../../../src/broker/observer.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
 import type { AuthorizerOptions } from '../../../src/broker/security/authorizer.ts';
@@ -52,7 +52,7 @@ export interface Pending<Response> {
 }
 
 /** Lossless, but for what a test cuts in one direction, and for drills. */
-export class TestNetwork extends DrillNetwork {
+export class TestNetwork extends FaultInjectingNetwork {
   isCut: (from: number, to: number) => boolean = () => false;
 
   override deliver(from: number, to: number, message: () => void): void {

@@ -36,7 +36,7 @@ describe('Timers', () => {
     timers.schedule(10, (now) => ran.push(now));
     timers.advanceTo(4);
     timers.skip(1_000);
-    assert.deepEqual([timers.now, timers.lived, timers.nextDeadline()], [1_004, 4, 1_010]);
+    assert.deepEqual([timers.now, timers.activeMs, timers.nextDeadline()], [1_004, 4, 1_010]);
     timers.schedule(1_012, (now) => ran.push(now));
     timers.advanceTo(1_009);
     assert.deepEqual(ran, []);
@@ -52,7 +52,7 @@ describe('Timers', () => {
     timers.scheduleExpiry(1_000, () => ran.push('first to expire'));
     timers.scheduleExpiry(1_005, () => ran.push('next to expire'));
     timers.leap(1_000);
-    assert.deepEqual([timers.now, timers.lived, timers.nextExpiry()], [1_000, 0, 1_000]);
+    assert.deepEqual([timers.now, timers.activeMs, timers.nextExpiry()], [1_000, 0, 1_000]);
     timers.advanceTo(1_000);
     assert.deepEqual(ran, ['first to expire']);
     timers.advanceTo(1_010);

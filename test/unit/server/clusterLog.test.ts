@@ -10,7 +10,7 @@ import { TestCluster } from '../broker/testCluster.ts';
 
 function watched(configs: Readonly<Record<string, string>> = {}) {
   const observer: ClusterObserver = {
-    topicAskedFor: (name, clientId) => log.topicAskedFor(name, clientId),
+    topicAutoCreated: (name, clientId) => log.topicAskedFor(name, clientId),
   };
   const test = TestCluster.started({ configs, observer });
   const lines: string[] = [];
@@ -41,14 +41,14 @@ describe('ClusterLog', () => {
   it('says who lost leadership, who took over, and why', () => {
     const { test, look, second, third } = watched();
     look();
-    test.network.begin(second, { kind: 'isolated' });
+    test.network.injectFault(second, { kind: 'isolated' });
     test.until('it is fenced', () => test.replica(third, 't').role === 'leader');
     assert.deepEqual(look(), [
       `broker ${second} is fenced: it sent no heartbeat in time`,
       `t-0, t-1, t-2, t-3 and 2 more: new leader: broker ${third}; previous leader: broker ${second}, which sent no heartbeat in time`,
       `t-0, t-1, t-2, t-3 and 2 more: out of sync: broker ${second}`,
     ]);
-    test.network.end(second);
+    test.network.clearFault(second);
     test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
     const back = look();
     assert.equal(
@@ -95,7 +95,7 @@ describe('ClusterLog', () => {
     look();
     events.length = 0;
     test.createTopic('u', [[second, third]]);
-    test.network.begin(second, { kind: 'isolated' });
+    test.network.injectFault(second, { kind: 'isolated' });
     test.until('it is fenced', () => test.replica(third, 't').role === 'leader');
     look();
     const kinds = new Set(events.map(({ type }) => type));
@@ -103,7 +103,7 @@ describe('ClusterLog', () => {
     const moved = events.find((event) => event.type === 'leader');
     assert.ok(moved?.type === 'leader' && moved.leader === third && moved.before === second);
     assert.equal(moved.why, 'notHeard');
-    test.network.end(second);
+    test.network.clearFault(second);
     test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
     test.advance(2_000);
     look();

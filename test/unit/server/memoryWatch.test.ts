@@ -2,11 +2,11 @@
  * What a user is told of the memory: a line when something begins or ends, figures when they have changed.
  */
 import assert from 'node:assert/strict';
-import type { MemoryUse } from '../../../src/broker/memoryLimit.ts';
+import type { MemoryUsage } from '../../../src/broker/memoryLimit.ts';
 import { MemoryWatch } from '../../../src/server/memoryWatch.ts';
 
 const mebibyte = 1024 * 1024;
-const calm: MemoryUse = {
+const calm: MemoryUsage = {
   limitBytes: 64 * mebibyte,
   heldBytes: 10 * mebibyte,
   droppedBytes: 0,

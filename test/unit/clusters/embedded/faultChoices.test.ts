@@ -1,6 +1,6 @@
 /** Every fault that is offered is one that the cluster takes. */
 import assert from 'node:assert/strict';
-import { faultyApis } from '../../../../src/broker/faults.ts';
+import { faultableApis } from '../../../../src/broker/faults.ts';
 import {
   anyDelay,
   apiChoices,
@@ -16,7 +16,7 @@ describe('the faults that are offered', () => {
       apiChoices(words)
         .map(({ api }) => api)
         .toSorted(),
-      [...faultyApis].toSorted(),
+      [...faultableApis].toSorted(),
     );
   });
 
