@@ -1,7 +1,7 @@
 /**
- * Which metrics clients shall push, by the subscriptions that are configured (KIP-714). Nothing here takes
- * them, as in a Kafka without a plug-in that does: ApiVersions names neither API, so that clients do not ask.
- * Who asks all the same is answered by Kafka's rules (its ClientMetricsManager).
+ * Computes which metrics a client should push, based on the configured subscriptions (KIP-714). Eddy does not
+ * store the metrics. Like Kafka without a telemetry plugin, it omits both APIs from ApiVersions, so clients
+ * do not call them. A client that calls them anyway gets the responses of Kafka's ClientMetricsManager.
  */
 import { zeroUuid } from '../protocol/bytes.ts';
 import { crc32c } from '../protocol/crc32c.ts';
@@ -22,7 +22,7 @@ interface Subscription {
   readonly intervalMs: number;
 }
 
-/** A client that has asked. */
+/** The telemetry state of one client instance. */
 interface ClientInstance {
   readonly subscription: Subscription;
   lastGetRequestMs: number;
@@ -31,7 +31,7 @@ interface ClientInstance {
   lastError: number;
 }
 
-/** In the order in which Kafka likes them: zstd, lz4, gzip, snappy. */
+/** In Kafka's order of preference: zstd, lz4, gzip, snappy. */
 const compressionTypes = [4, 3, 1, 2];
 const noCompression = 0;
 const maxInstances = 16_384;
@@ -41,7 +41,7 @@ export class ClientMetrics {
   readonly #image: MetadataImage;
   readonly #configs: BrokerConfigs;
   readonly #newUuid: () => string;
-  /** By their ids, the longest unheard first. */
+  /** The client instances by ID, least recently used first. */
   readonly #instances = new Map<string, ClientInstance>();
 
   constructor(image: MetadataImage, configs: BrokerConfigs, newUuid: () => string) {
@@ -50,7 +50,7 @@ export class ClientMetrics {
     this.#newUuid = newUuid;
   }
 
-  /** @throws Refusal with THROTTLING_QUOTA_EXCEEDED when it asks again too soon */
+  /** @throws an error with THROTTLING_QUOTA_EXCEEDED if the client repeats the request too soon */
   ask(
     instanceId: string,
     client: ClientFacts,
@@ -79,7 +79,7 @@ export class ClientMetrics {
     };
   }
 
-  /** @throws Refusal unless the client pushes what it was asked for, when it was asked to */
+  /** @throws an error if the push does not match the client's subscription or push interval */
   push(request: Decoded<typeof pushTelemetryApi.request>, client: ClientFacts, now: number): void {
     if (request.clientInstanceId === zeroUuid) {
       throw new Refusal(errorCodes.INVALID_REQUEST, 'The client has no instance id.');
@@ -120,7 +120,7 @@ export class ClientMetrics {
     }
   }
 
-  /** A client whose subscription has changed begins anew. */
+  /** Returns the state of a client instance. The state is reset when its subscription has changed. */
   #getOrCreateInstance(id: string, client: ClientFacts, now: number): ClientInstance {
     this.#evictIdleInstances(now);
     const subscription = this.#mergeSubscriptions(id, { ...client, client_instance_id: id });
@@ -143,7 +143,7 @@ export class ClientMetrics {
     }
   }
 
-  /** All that match the client, in one. */
+  /** Merges all subscriptions that match the client. */
   #mergeSubscriptions(id: string, client: ClientFacts): Subscription {
     const matching = [...this.#image.allConfigs()]
       .filter(({ resourceType }) => resourceType === clientMetricsResource)

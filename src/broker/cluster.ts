@@ -1,7 +1,7 @@
 /**
- * The whole cluster as one state machine: nodes, the network between them, and time as an input. The host
- * hands in bytes and the hour, and gets bytes and the next deadline; nothing here waits, reads a clock or
- * draws a number of its own.
+ * The whole cluster as one state machine: the nodes and the network between them. The host passes in bytes
+ * and the current time, and gets back bytes and the next deadline. This code never waits, reads a clock or
+ * generates its own randomness.
  */
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { assert } from './assert.ts';
@@ -22,17 +22,18 @@ import { Timers } from './timers.ts';
 
 export type NodeState = 'running' | 'stopping' | 'stopped' | 'killed';
 
-/** What a client connection is given: how to answer, how to be cut off. */
+/** The callbacks through which a connection writes to and closes the client's socket. */
 export type ClientLink = Pick<ConnectionHost, 'write' | 'close' | 'drained'>;
 
 const localClient: ConnectedClient = { host: '/127.0.0.1' };
 
-/**
- * How late the host may be for all to be lived through, each deadline at its hour; what is more is skipped.
- */
+/** The longest delay of the host that is caught up deadline by deadline. Any additional delay is skipped. */
 const maxCatchUpMs = 500;
 
-/** A leap over a week looks at what expires every five minutes, as often as Kafka looks at retention. */
+/**
+ * With this limit, a leap of one week checks expirations every five minutes, which is Kafka's retention check
+ * interval.
+ */
 const maxLeapSteps = 2_000;
 
 interface Node {
@@ -42,25 +43,28 @@ interface Node {
   state: NodeState;
   broker: Broker | undefined;
   readonly connections: Set<Connection>;
-  /** For each request of another node that it has not answered: tells that node that its connection broke. */
+  /**
+   * One callback per pending request from another node. Calling it fails the request as if the connection had
+   * broken.
+   */
   readonly pendingPeerRequests: Set<() => void>;
   readonly faults: RequestFaults;
-  /** Of clients, since the cluster is there. */
+  /** The number of client requests since the cluster was created. */
   requestCount: number;
 }
 
 export class Cluster {
   readonly clusterId: string;
-  /** For the host's status. */
+  /** Exposed for the host's status report. */
   readonly memoryLimit: MemoryLimit;
   readonly #options: ClusterOptions;
   readonly #nodes: ReadonlyMap<number, Node>;
-  /** Time limits of requests between nodes; each node's own deadlines are the node's. */
+  /** The timeouts of requests between nodes. Each node has separate timers for its own deadlines. */
   readonly #timers: Timers;
   #now: number;
-  /** Connections whose next request may begin. */
+  /** Callbacks of connections that are ready to process their next request. */
   #deferred: (() => void)[] = [];
-  /** Told when a node's state changed by itself: a controlled stop has ended. */
+  /** Called when a controlled shutdown has finished. */
   onNodeStopped: (nodeId: number) => void = () => {};
 
   constructor(options: ClusterOptions) {
@@ -97,27 +101,30 @@ export class Cluster {
     return this.#node(id).state;
   }
 
-  /** The running broker of a node; for checkers and the host's status, not for clients. */
+  /** Returns the running broker of a node. Only for invariant checkers and the host's status report. */
   broker(id: number): Broker | undefined {
     return this.#node(id).broker;
   }
 
-  /** What a node has stored; for checkers and the host's status. */
+  /** Returns the disk of a node. Only for invariant checkers and the host's status report. */
   disk(id: number): Disk {
     return this.#node(id).disk;
   }
 
-  /** What a node's clients suffer at the moment. */
+  /** Returns the faults that are injected into a node's client requests. */
   faults(id: number): RequestFaults {
     return this.#node(id).faults;
   }
 
-  /** How many requests of clients a node has taken, ever. */
+  /** Returns the total number of client requests that a node has received. */
   requestCount(id: number): number {
     return this.#node(id).requestCount;
   }
 
-  /** Whether every node that runs is registered since it started, unfenced, and knows it. */
+  /**
+   * True if every running node is registered with its current epoch and unfenced, according to the metadata
+   * of all running nodes.
+   */
   get isReady(): boolean {
     const running = [...this.#nodes.values()].flatMap(({ broker }) => broker ?? []);
     return running.every(({ image }) =>
@@ -128,7 +135,7 @@ export class Cluster {
     );
   }
 
-  /** A client connects to a node, which must be running. */
+  /** Opens a client connection to a node, which must be running. */
   connect(nodeId: number, link: ClientLink, client: ConnectedClient = localClient): Connection {
     const node = this.#node(nodeId);
     assert(node.broker !== undefined, `node ${nodeId} is not running`);
@@ -156,7 +163,8 @@ export class Cluster {
   }
 
   /**
-   * For how long a new connection from an address is not to be served, and then be closed; 0 when it may be.
+   * Applies the connection rate quota. Returns how long to hold a new connection before closing it, or 0 to
+   * accept it.
    */
   connectionWaitMs(nodeId: number, { host }: ConnectedClient): number {
     const { broker } = this.#node(nodeId);
@@ -173,13 +181,13 @@ export class Cluster {
     });
   }
 
-  /** Bytes of a client. */
+  /** Processes bytes received from a client. */
   receive(connection: Connection, chunk: Buffer): void {
     connection.receive(chunk);
     this.#runUntilIdle();
   }
 
-  /** The client closed its connection. */
+  /** Cleans up after the client has closed its connection. */
   disconnect(nodeId: number, connection: Connection): void {
     connection.close();
     this.#node(nodeId).connections.delete(connection);
@@ -212,7 +220,10 @@ export class Cluster {
     this.#runUntilIdle();
   }
 
-  /** A controlled stop: leaders move first. `onNodeStopped` tells when it has ended. */
+  /**
+   * Starts a controlled shutdown, which moves leaderships first. `onNodeStopped` is called when it has
+   * finished.
+   */
   stopNode(id: number): void {
     const node = this.#node(id);
     const { broker } = node;
@@ -226,7 +237,7 @@ export class Cluster {
     this.#runUntilIdle();
   }
 
-  /** A crash: connections are cut, and what was only in memory is gone. */
+  /** Simulates a crash. Connections are closed, and all state that is not on the disk is lost. */
   killNode(id: number): void {
     const node = this.#node(id);
     if (node.broker === undefined) return;
@@ -234,7 +245,10 @@ export class Cluster {
     this.#runUntilIdle();
   }
 
-  /** The process ends as it should: every node that runs stops at once, and leaves its disk in order. */
+  /**
+   * Stops all running nodes immediately and closes their disks cleanly. Called when the process exits
+   * normally.
+   */
   close(): void {
     for (const node of this.#nodes.values()) {
       if (node.broker === undefined) continue;
@@ -245,9 +259,9 @@ export class Cluster {
   }
 
   /**
-   * Time passes: everything due by `now` happens, each thing at its hour. A machine that slept, a thread that
-   * was held up or a clock that was set makes it late; nobody could speak then, so that silence says nothing:
-   * most of it counts for no deadline, and no broker, leader or group member is taken for dead.
+   * Runs everything that is due by `now`, each at its scheduled time. The call can be very late if the
+   * machine slept, the thread was blocked or the clock was changed. No heartbeats could be sent during such a
+   * gap, so most of it is skipped and no broker, leader or group member times out.
    */
   advanceTo(now: number): void {
     const due = Math.max(this.#now, this.nextDeadline() ?? now);
@@ -261,9 +275,8 @@ export class Cluster {
   }
 
   /**
-   * It is `ms` later at once for whatever expires, each thing at its hour, but for a small part of the whole:
-   * sessions of clients, transactions, stored data. Nodes do not notice, and hold no silence against each
-   * other.
+   * Fast-forwards by `ms` for everything that expires: client sessions, transactions and stored data. Each
+   * expiration runs at its scheduled time, or at most one step late. Timeouts between nodes are not affected.
    */
   leap(ms: number): void {
     const end = this.#now + ms;
@@ -287,8 +300,8 @@ export class Cluster {
   }
 
   /**
-   * When the host must call `advanceTo` next, in milliseconds since the epoch; undefined when nothing is due
-   * ever.
+   * Returns when the host must next call `advanceTo`, in milliseconds since the epoch, or undefined if
+   * nothing is scheduled.
    */
   nextDeadline(): number | undefined {
     const deadlines = [this.#timers.nextDeadline(), this.#options.network.nextArrival()];
@@ -297,11 +310,11 @@ export class Cluster {
     return scheduled.length === 0 ? undefined : Math.min(...scheduled);
   }
 
-  /** Lets messages arrive and deadlines pass until nothing more is due now. */
+  /** Delivers messages and runs timers until nothing more is due at the current time. */
   #runUntilIdle(): void {
     const { network } = this.#options;
-    // A message that has just arrived is answered at the hour of its arrival, not at that of the last
-    // deadline.
+    // Update the clocks first, so that a new message is handled at its arrival time and not at the time of
+    // the last deadline.
     for (const node of this.#nodes.values()) node.broker?.timers.setTime(this.#now);
     do {
       network.advanceTo(this.#now);
@@ -339,7 +352,7 @@ export class Cluster {
           if (isComplete) return;
           isComplete = true;
           timer.cancel();
-          // An answer for a broker that has died since belongs to nobody.
+          // Drop the response if the sender has stopped or restarted in the meantime.
           if (from.broker === sender) reply(response);
         };
         const timer = this.#timers.schedule(this.#now + timeoutMs, () => complete(undefined));

@@ -1,4 +1,4 @@
-/** What a cluster is made of, and what its host lends it. */
+/** The configuration of a cluster, and the services that its host provides. */
 import type { Compression } from '../protocol/compression.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { CreateTopicPolicy } from './controller/controller.ts';
@@ -13,43 +13,47 @@ import type { ScramHashes } from './sasl/scram.ts';
 import type { AuthorizerOptions } from './security/authorizer.ts';
 
 export interface ClusterOptions {
-  /** Where clients reach each node; node ids are 1, 2, … in this order. */
+  /** The client endpoint of each node. Node IDs are assigned in this order, starting at 1. */
   readonly endpoints: readonly Endpoint[];
   readonly configs: BrokerConfigs;
-  /** Milliseconds since the epoch. */
+  /** The start time, in milliseconds since the epoch. */
   readonly now: number;
-  /** Evenly spread in [0, 1). */
+  /** Returns a uniformly distributed number in [0, 1). */
   random(): number;
   readonly network: Network;
-  /** Opens compressed batches where a topic's rules ask for it. */
+  /** Decompresses batches when a topic's configuration requires it. */
   readonly compression?: Compression;
-  /** What the logs of all nodes may hold in memory together; no limit when left out. */
+  /** The memory limit for the logs of all nodes together. Unlimited if omitted. */
   readonly memoryLimitBytes?: number;
-  /** Counts what the logs hold, those of `openDisk` as well. */
+  /** Tracks the memory used by the logs, including the logs from `openDisk`. */
   readonly memory?: LogMemory;
-  /** Kept from an earlier start; a new one when left out. */
+  /** The cluster ID from an earlier run. A new ID is generated if omitted. */
   readonly clusterId?: string;
   /**
-   * What a node starts from, asked at each start; in memory, and one for the life of the cluster, when left
-   * out.
+   * Opens a node's disk each time the node starts. If omitted, each node has one in-memory disk for the life
+   * of the cluster.
    */
   openDisk?(nodeId: number): Disk | undefined;
   readonly observer?: ClusterObserver;
-  /** How clients log in; without any, whoever connects is served. */
+  /** The enabled SASL mechanisms. If there are none, clients do not authenticate. */
   readonly saslMechanisms?: readonly SaslMechanism[];
-  /** Without them no user can be given a password for SCRAM. */
+  /** The hash functions for SCRAM. Without them, SCRAM credentials cannot be created. */
   readonly scramHashes?: ScramHashes;
-  /** Whose rights are looked at, and how; everybody may do everything when left out. */
+  /** The authorization settings. If omitted, all operations are allowed. */
   readonly authorizer?: AuthorizerOptions | undefined;
   /**
-   * A clock for how long work takes, in milliseconds; without it requests take no time, and no quota for that
-   * is used up.
+   * A clock that measures processing time, in milliseconds. Without it, requests take no time and use no
+   * request quota.
    */
   readonly processorMs?: (() => number) | undefined;
   /**
-   * Asked at each creation, so that it may change its mind; every legal name may be created when left out.
+   * Called for every topic creation, so the policy can change at runtime. If omitted, all legal names are
+   * allowed.
    */
   readonly createTopicPolicy?: CreateTopicPolicy;
-  /** A simulation takes messages through their bytes, so that nodes which share objects are found out. */
+  /**
+   * Simulations use this to serialize messages between nodes, which reveals objects that are accidentally
+   * shared.
+   */
   readonly carrier?: MessageCarrier;
 }

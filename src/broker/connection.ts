@@ -1,8 +1,8 @@
 /**
- * One client connection: bytes in, responses out, in the order of the requests. As Kafka mutes a channel, the
- * next request is looked at only when the one before is answered, so a long poll holds up what follows it.
- * Only Produce requests in a row are appended together and wait for their replicas together: that is one
- * round of replication for all.
+ * A client connection. It reads requests and writes the responses in request order. Like a muted channel in
+ * Kafka, it starts a request only after the previous one is complete, so a long poll delays the requests
+ * behind it. The exception is consecutive Produce requests, which are appended together and share one round
+ * of replication.
  */
 import { ProtocolError, Reader } from '../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
@@ -26,34 +26,34 @@ import { everyRight, type Rights } from './security/rights.ts';
 import { ResponseQueue, type ResponseSlot } from './turns.ts';
 
 export interface ConnectionHost {
-  /** The handlers clients may call, by API key. */
+  /** The handlers that clients may call, by API key. */
   readonly handlers: ReadonlyMap<number, Handler>;
   readonly broker: Broker;
   readonly maxRequestBytes: number;
-  /** Of a listener with logins: nothing else is answered before one is complete. */
+  /** Set if the listener uses SASL. Other requests are rejected until authentication is complete. */
   readonly authenticator?: Authenticator | undefined;
-  /** A clock for how long work takes, in milliseconds; without it requests take no time. */
+  /** A clock that measures processing time, in milliseconds. Without it, requests take no time. */
   readonly processorMs?: (() => number) | undefined;
-  /** A request of this API has arrived: what is to become of it, when that is not what becomes of others. */
+  /** Called for every request. Returns the injected fault to apply, if there is one. */
   requestArrived?(api: string): FaultEffect | undefined;
-  /** Sends bytes to the client; the parts must not change until they are sent. */
+  /** Sends bytes to the client. The buffers must not be modified until they are sent. */
   write(parts: readonly Buffer[]): void;
   /**
-   * Calls back when what is under way now is done with: an answer may come from the middle of a change of
-   * state.
+   * Runs the callback after the current work has finished. A response can be sent in the middle of a state
+   * change, when it is not safe to start the next request.
    */
   defer(run: () => void): void;
-  /** Cuts the connection. `reason` is for the log. */
+  /** Closes the connection. `reason` is logged. */
   close(reason: string): void;
-  /** The backlog is empty again: a host that stopped reading may go on. */
+  /** Called when the backlog is empty, so that a host that paused reading can resume. */
   drained(): void;
 }
 
 export interface ConnectedClient {
-  /** As Kafka prints it: `/127.0.0.1`. */
+  /** The address in Kafka's format, such as `/127.0.0.1`. */
   readonly host: string;
   readonly port?: number | undefined;
-  /** Whom its TLS certificate is made out to, where it has shown one: `CN=anna,O=Acme`. */
+  /** The subject of the client's TLS certificate, if it presented one, such as `CN=anna,O=Acme`. */
   readonly certificateName?: string | undefined;
 }
 
@@ -68,12 +68,11 @@ export class Connection {
   #backlogBytes = 0;
   #isProcessing = false;
   #clientId = '';
-  /** What it is made with, as its ApiVersions request says (KIP-511). */
+  /** The client library, as reported in the ApiVersions request (KIP-511). */
   #software = { clientSoftwareName: '', clientSoftwareVersion: '' };
   #closed = false;
-  /** Who wants to know when the client is gone. */
   readonly #closeListeners = new Set<() => void>();
-  /** Until then no further request begins: the client has used more than its quota. */
+  /** No request starts before this time, because the client has exceeded its quota. */
   #mutedUntilMs = 0;
 
   constructor(host: ConnectionHost, client: ConnectedClient) {
@@ -84,21 +83,21 @@ export class Connection {
   }
 
   /**
-   * Bytes of whole requests that wait for the one before; a host stops reading while this is large. A begun
-   * request does not count: only reading on completes it.
+   * The size of the complete requests that are waiting to start. The host pauses reading while this is large.
+   * A partially received request is not counted, because only further reading can complete it.
    */
   get backlogBytes(): number {
     return this.#backlogBytes;
   }
 
-  /** As its last request has it; empty when that has none. */
+  /** The client ID of the last request, or an empty string if it had none. */
   get clientId(): string {
     return this.#clientId;
   }
 
   /**
-   * Takes the next bytes of the client, of any length. Malformed ones end the connection.
-   * @param chunk is not written to, and must not be reused while `backlogBytes` is above zero
+   * Processes the next bytes from the client, in chunks of any size. Malformed input closes the connection.
+   * @param chunk is not modified, and must not be reused while `backlogBytes` is above zero
    */
   receive(chunk: Buffer): void {
     if (this.#closed) return;
@@ -114,7 +113,7 @@ export class Connection {
     this.#processBacklog();
   }
 
-  /** The client is gone: what it waits for is forgotten. */
+  /** Cancels all pending requests after the client has disconnected. */
   close(): void {
     this.#closed = true;
     this.#responses.cancelAll();
@@ -124,13 +123,16 @@ export class Connection {
     this.#closeListeners.clear();
   }
 
-  /** A loop rather than a call from each answer, so that many small requests do not grow the stack. */
+  /**
+   * Starts as many queued requests as possible. It loops instead of recursing from each response, so that
+   * many small requests do not overflow the stack.
+   */
   #processBacklog(): void {
     if (this.#isProcessing) return;
     this.#isProcessing = true;
     while (this.#canStartRequest()) {
-      // Whoever waits for records hears once of those of all requests; that may answer them, and then more
-      // may begin.
+      // Retry delayed operations once for all these requests. That may complete some of them, which lets more
+      // requests start.
       this.#host.broker.purgatory.together(() => {
         while (this.#canStartRequest()) this.#startRequest(this.#backlog.shift() as Buffer);
       });
@@ -206,7 +208,7 @@ export class Connection {
     stopwatch.stop();
   }
 
-  /** Measures the work on a request until all is done that does not wait. */
+  /** Measures the processing time of a request, excluding any time that it waits. */
   #startStopwatch(): { elapsedMs(): number; stop(): void } {
     const { processorMs = () => 0 } = this.#host;
     const startMs = processorMs();
@@ -220,7 +222,7 @@ export class Connection {
     };
   }
 
-  /** What a fault that somebody has injected does to a request. */
+  /** Applies an injected fault to a request. */
   #applyFault(
     fault: Exclude<FaultEffect, { readonly kind: 'error' }>,
     api: string,
@@ -238,7 +240,7 @@ export class Connection {
     }
   }
 
-  /** After SaslHandshake v0 tokens come as bare frames, and are answered as such. */
+  /** After SaslHandshake v0, SASL tokens are exchanged as raw frames without a request header. */
   #handleRawSaslToken(authenticator: Authenticator, frame: Buffer, slot: ResponseSlot): void {
     const { timers, configs } = this.#host.broker;
     const result = authenticator.authenticate(frame, timers.now);
@@ -253,7 +255,7 @@ export class Connection {
     this.#sendResponse(slot, [length, result.authBytes]);
   }
 
-  /** undefined while nobody wants to know. */
+  /** Returns a callback that reports the response to the observer, or undefined if tracing is off. */
   #startTrace(header: RequestHeader, api: string): Respond | undefined {
     const { broker } = this.#host;
     const report = broker.observer.requestCompleted;
@@ -273,8 +275,8 @@ export class Connection {
   }
 
   /**
-   * An unknown version of ApiVersions is answered in version 0, so that any client learns what to use
-   * (KIP-511).
+   * Responds to an unsupported version of ApiVersions in version 0, so that any client can read the supported
+   * range (KIP-511). For other APIs it throws.
    */
   #rejectVersion(header: RequestHeader, slot: ResponseSlot): void {
     if (header.apiKey !== apiVersionsApi.key) {
@@ -289,7 +291,7 @@ export class Connection {
     this.#sendResponse(slot, encodeResponseFrame(apiVersionsApi, 0, header.correlationId, body));
   }
 
-  /** @param parts undefined where the client expects no answer */
+  /** @param parts omitted if the client expects no response */
   #sendResponse(slot: ResponseSlot, parts: readonly Buffer[] = []): void {
     this.#responses.complete(slot, parts);
     if (!this.#isProcessing && this.#backlog.length > 0) this.#host.defer(() => this.#processBacklog());
@@ -338,7 +340,8 @@ export class Connection {
   }
 
   /**
-   * @returns for how long the client is not to be served; a fetch has been looked at before it was answered
+   * Records the request against the client's quotas and returns the throttle time. The Fetch handler applies
+   * its quotas itself.
    */
   #recordQuotaUsage(api: Api, context: RequestContext, requestBytes: number): number {
     if (api === fetchApi) return 0;
@@ -348,14 +351,17 @@ export class Connection {
     return Math.max(bandwidthThrottleMs, quotaManager.worked(context, context.workMs(), timers.now));
   }
 
-  /** The answer goes out at once, and says how long the client is not served; then it is not (KIP-219). */
+  /**
+   * Pauses request processing for the throttle time. The response that reports this time is sent immediately
+   * (KIP-219).
+   */
   #mute(throttleTimeMs: number): void {
     const { timers } = this.#host.broker;
     this.#mutedUntilMs = Math.max(this.#mutedUntilMs, timers.now + throttleTimeMs);
     timers.schedule(this.#mutedUntilMs, () => this.#host.defer(() => this.#processBacklog()));
   }
 
-  /** Malformed requests end their connection; a bug of ours must not hide as one. */
+  /** Closes the connection after a malformed request. Other errors are bugs and are rethrown. */
   #fail(error: unknown): void {
     if (!(error instanceof ProtocolError)) throw error;
     this.#disconnect(error.message);
@@ -368,7 +374,7 @@ export class Connection {
   }
 }
 
-/** What a quota has said before: the controller's, for instance. */
+/** Returns the throttle time that is already set in a response, for example by the controller. */
 function getThrottleTimeMs(response: Parameters<Respond>[0]): number {
   const { throttleTimeMs = 0 } = (response ?? {}) as { readonly throttleTimeMs?: number };
   return throttleTimeMs;
@@ -378,7 +384,7 @@ function isProduce(frame: Buffer): boolean {
   return frame.length >= 2 && frame.readInt16BE(0) === produceApi.key;
 }
 
-/** The first error that an answer tells: of the whole, or of any part of it. */
+/** Returns the first error code at any level of a response. */
 function findFirstErrorCode(response: unknown): number {
   if (typeof response !== 'object' || response === null || ArrayBuffer.isView(response))
     return errorCodes.NONE;

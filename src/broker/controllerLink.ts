@@ -1,4 +1,4 @@
-/** The way to the active controller, whichever node that is at the moment. */
+/** Sends requests to the node that is currently the active controller. */
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import type { Peers, Reply } from './peers.ts';
 import type { QuotaClient } from './security/quotas.ts';
@@ -7,9 +7,9 @@ import type { Timers } from './timers.ts';
 export interface ControllerChannelOptions {
   readonly peers: Peers;
   readonly timers: Timers;
-  /** -1 while no controller is known. */
+  /** Returns -1 if no controller is known. */
   leaderId(): number;
-  /** After which a controller that has not answered is not waited for: it may be one no longer. */
+  /** The timeout of each attempt. A node that does not respond may no longer be the controller. */
   readonly requestTimeoutMs: number;
 }
 
@@ -22,7 +22,10 @@ export class ControllerChannel {
     this.#options = options;
   }
 
-  /** Asks once; undefined when there is no controller, or it does not answer, or it is none any more. */
+  /**
+   * Sends a request once. The response is undefined if no controller is known, the request times out, or the
+   * node is no longer the controller.
+   */
   ask<A extends Api>(
     api: A,
     version: number,
@@ -37,8 +40,8 @@ export class ControllerChannel {
   }
 
   /**
-   * Asks until a controller answers, at most until `deadline`; undefined then.
-   * @param client who has asked it, when the request is passed on for a client
+   * Retries a request until a controller responds. The response is undefined if `deadline` passes first.
+   * @param client the original client, if the request is forwarded
    */
   askUntil<A extends Api>(
     api: A,

@@ -1,7 +1,7 @@
 /**
- * The coordinators that one node has of an internal topic: a shard for each partition that it leads, loaded
- * from the partition's log when the leadership begins and dropped when it ends. What a shard coordinates is
- * its own matter.
+ * Manages a node's coordinators for one internal topic, like Kafka's CoordinatorRuntime. There is one shard
+ * for each partition that the node leads. A shard is loaded from the partition's log when the node becomes
+ * the leader, and unloaded when it loses the leadership.
  */
 import { readEndTransactionMarker } from '../protocol/controlRecords.ts';
 import { errorCodes } from '../protocol/errors.ts';
@@ -23,21 +23,21 @@ export interface CoordinatorRuntimeHost {
 
 export interface CoordinatorShard {
   /**
-   * A record of the log, from the first on, before `onLoaded`; `producerId` is that of its transaction, -1
-   * outside of one.
+   * Called for every record in the log, in order, before `onLoaded`. `producerId` is -1 for a record outside
+   * a transaction.
    */
   replay(key: Buffer, value: Buffer | null, producerId: number): void;
-  /** A transaction ends in this partition's log. */
+  /** Called for a commit or abort marker in the partition's log. */
   replayMarker?(producerId: number, isCommit: boolean): void;
-  /** The log is read to its end. */
+  /** Called when the whole log has been replayed. */
   onLoaded(): void;
-  /** The leadership is lost or moved. */
+  /** Called when the node loses the leadership or the leader epoch changes. */
   onUnloaded(): void;
 }
 
 export interface CoordinatorRuntimeOptions<Shard> {
   readonly topic: string;
-  /** Milliseconds that a write waits for its replicas before it is answered with an error. */
+  /** How long a write waits for replication before it fails. */
   readonly commitTimeoutMs: number;
   open(partition: Partition, append: Append): Shard;
 }
@@ -46,10 +46,10 @@ export type ShardLookup<Shard> =
   | { readonly shard: Shard; readonly error?: undefined }
   | { readonly shard: undefined; readonly error: number };
 
-/** One partition that this node leads. */
+/** The state of a partition that this node leads. */
 interface ShardState<Shard> {
   readonly leaderEpoch: number;
-  /** Undefined until what the partition holds is committed and read. */
+  /** Undefined until the partition's log is committed and replayed. */
   shard: Shard | undefined;
   stopWaiting: () => void;
 }
@@ -66,14 +66,16 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
     this.#options = options;
   }
 
-  /** The shard that coordinates a group or a transactional id, when that is this node's task. */
+  /**
+   * Returns the shard for a group ID or transactional ID, or an error if this node is not its coordinator.
+   */
   find(key: string): ShardLookup<Shard> {
     const topic = this.#host.image.topicsByName.get(this.#options.topic);
     if (topic === undefined) return { shard: undefined, error: errorCodes.NOT_COORDINATOR };
     return this.findByPartition(coordinatorPartition(key, topic.partitions.length));
   }
 
-  /** The shard of a partition, when this node leads it. */
+  /** Returns the shard of a partition, or an error if this node does not lead it or is still loading it. */
   findByPartition(partition: number): ShardLookup<Shard> {
     const entry = this.#entries.get(partition);
     if (entry === undefined) return { shard: undefined, error: errorCodes.NOT_COORDINATOR };
@@ -82,7 +84,7 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
       : { shard: entry.shard };
   }
 
-  /** Whether some partition is led and not read yet: a list of what there is may lack something. */
+  /** True while any shard is still loading. A listing may then be incomplete. */
   get isLoading(): boolean {
     return [...this.#entries.values()].some(({ shard }) => shard === undefined);
   }
@@ -91,7 +93,7 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
     for (const { shard } of this.#entries.values()) if (shard !== undefined) yield shard;
   }
 
-  /** A replica of this node began or ceased to lead, or is gone. */
+  /** Loads or unloads a shard after a local replica has changed its role or was removed. */
   partitionChanged(partition: Partition, removed: boolean): void {
     if (partition.topic.name !== this.#options.topic) return;
     const isLeader = partition.role === 'leader' && !removed;
@@ -104,8 +106,9 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
   }
 
   /**
-   * What the last leader wrote may not be on all in-sync replicas yet. Who was told of it by this
-   * coordinator, and asked the next one, could see it gone: so nothing is told before it is committed.
+   * Loads the shard once the whole log is committed. The previous leader's last writes may not be on all
+   * in-sync replicas yet. If clients could read them now, they might find them missing after the next
+   * failover.
    */
   #loadWhenCommitted(partition: Partition): void {
     const { purgatory } = this.#host;
@@ -125,7 +128,7 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
     entry.stopWaiting = purgatory.tryCompleteElseWatch(operation, [partition.key], Number.POSITIVE_INFINITY);
   }
 
-  /** Replays what earlier coordinators wrote: all goes on where it stood. */
+  /** Creates a shard and restores its state from the log. */
   #load(partition: Partition): Shard {
     const { leaderEpoch } = partition;
     const shard = this.#options.open(partition, (records, done, writer) =>
@@ -135,7 +138,10 @@ export class CoordinatorRuntime<Shard extends CoordinatorShard> {
     return shard;
   }
 
-  /** Writes a shard's records as one batch and tells it when they are on enough replicas. */
+  /**
+   * Appends a shard's records as one batch, and calls `done` when the batch is replicated or the write has
+   * failed.
+   */
   #append(
     partition: Partition,
     leaderEpoch: number,

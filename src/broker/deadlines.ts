@@ -1,23 +1,22 @@
-/**
- * Deadlines in the order in which they are due: a binary heap. They can all be put off at once. Decides
- * nothing.
- */
+/** A binary heap of deadlines, earliest first. All deadlines can be postponed in constant time. */
 
 export interface Timer {
   cancel(): void;
 }
 
 export interface Deadline extends Timer {
-  /** Since the moment from which the heap counts. */
+  /** The due time, in milliseconds relative to the heap's origin. */
   readonly at: number;
-  /** Ties run in the order they were scheduled, so that a history is a function of its inputs. */
+  /** Breaks ties in scheduling order, which keeps the cluster deterministic. */
   readonly sequence: number;
   run: ((now: number) => void) | undefined;
 }
 
-/** Cancelled entries stay until they surface or are most of the heap. */
+/** Cancelled entries stay in the heap until they reach the top or make up more than half of it. */
 export class DeadlineHeap {
-  /** Milliseconds since the epoch, and later by all that deadlines were put off since. */
+  /**
+   * The time that deadlines are relative to, in milliseconds since the epoch. `postponeAll` moves it forward.
+   */
   #originMs: number;
   #cancelledCount = 0;
   #heap: Deadline[] = [];
@@ -26,7 +25,7 @@ export class DeadlineHeap {
     this.#originMs = now;
   }
 
-  /** @param at milliseconds since the epoch, like all times here */
+  /** @param at the due time, in milliseconds since the epoch */
   add(at: number, sequence: number, run: (now: number) => void): Timer {
     const entry: Deadline = {
       at: at - this.#originMs,
@@ -44,7 +43,7 @@ export class DeadlineHeap {
     return entry;
   }
 
-  /** When the earliest is due; undefined when nothing waits. */
+  /** Returns the earliest due time, or undefined if the heap is empty. */
   nextDeadline(): number | undefined {
     const first = this.peek();
     return first === undefined ? undefined : first.at + this.#originMs;
@@ -58,7 +57,7 @@ export class DeadlineHeap {
     return this.#heap[0];
   }
 
-  /** The earliest, which is here no more. */
+  /** Removes and returns the earliest entry. */
   pop(): Deadline | undefined {
     const top = this.#heap[0];
     const last = this.#heap.pop();
@@ -69,7 +68,6 @@ export class DeadlineHeap {
     return top;
   }
 
-  /** All come `ms` later. */
   putOff(ms: number): void {
     this.#originMs += ms;
   }

@@ -1,7 +1,7 @@
 /**
- * What a node still has after it died: its logs, its vote, its checkpoints. Kept in memory, and followed by
- * files when there is a `Storage`; whoever restarts the node hands the same disk to the new one, or one that
- * was recovered from the files.
+ * The state of a node that survives a crash: its logs, its quorum vote and its checkpoints. The state is held
+ * in memory, and is also written to files if there is a `Storage`. A restarted node gets either the same
+ * `Disk` or one that was recovered from the files.
  */
 import type { Compression } from '../protocol/compression.ts';
 import { Log } from './log/log.ts';
@@ -25,25 +25,24 @@ interface StoredLog extends PartitionName {
 }
 
 export interface DiskOptions {
-  /** Opens compressed batches where a topic's rules ask for it. */
+  /** Decompresses batches when a topic's configuration requires it. */
   readonly compression?: Compression | undefined;
-  /** Counts what the logs hold, those of all nodes in this process. */
+  /** Tracks the memory used by the logs of all nodes in this process. */
   readonly memory?: LogMemory;
-  /** For `segment.jitter.ms`: from 0 to 1, exclusive. */
+  /** Returns a number in [0, 1), for `segment.jitter.ms`. */
   readonly random?: () => number;
-  /** Without, the disk lives in memory only. */
+  /** If omitted, the disk exists only in memory. */
   readonly files?: DiskFiles;
 }
 
-/** Where a disk's files go, and what they hold already. */
+/** The location of a disk's files, and the state recovered from them. */
 interface DiskFiles {
   /**
-   * The node's directory as the system names it; undefined when the disk goes on in memory, and the files are
-   * of no more use.
+   * The path of the node's directory. Undefined if the disk continues in memory and no longer uses the files.
    */
   readonly path: string | undefined;
   readonly storage: Storage;
-  /** All voters of the quorum, which the vote is written down with. */
+  /** The voters of the quorum, which are stored together with the vote. */
   readonly voters: readonly number[];
   readonly recovered?: RecoveredDisk;
 }
@@ -53,9 +52,9 @@ interface RecoveredDisk {
   readonly metadataSnapshots: readonly Snapshot[];
   readonly quorumState: ElectionState | undefined;
   readonly cleanShutdownEpoch: number | undefined;
-  /** The log start checkpoint, which has entries only of logs that start inside a segment. */
+  /** The log start offset checkpoint. It lists only logs that start in the middle of a segment. */
   readonly logStarts: readonly OffsetEntry[];
-  /** All names in the node's directory. */
+  /** The names of all entries in the node's directory. */
   readonly names: Iterable<string>;
 }
 
@@ -65,9 +64,9 @@ export interface RecoveredPartition extends PartitionName {
 }
 
 export class Disk {
-  /** `__cluster_metadata`, partition 0. */
+  /** The log of `__cluster_metadata`, partition 0. */
   readonly metadataLog: Log;
-  /** Of the same partition. */
+  /** The snapshots of the metadata log. */
   readonly metadataSnapshots: SnapshotStore;
   readonly #path: string | undefined;
   readonly #logHost: LogHost;
@@ -92,13 +91,13 @@ export class Disk {
     this.#cleanShutdownEpoch = recovered?.cleanShutdownEpoch;
   }
 
-  /** Takes in a log that files had. */
+  /** Adds a log that was recovered from files. */
   restoreLog({ topic, topicId, partition, log, highWatermark }: RecoveredPartition): void {
     const name = { topic, topicId, partition };
     this.#addLog(name, this.#directory?.openPartition(name, log.emptySegment), log, highWatermark);
   }
 
-  /** Where the logs lie, as the system names it; undefined in memory. */
+  /** The path of the log directory, or undefined for an in-memory disk. */
   get path(): string | undefined {
     return this.#path;
   }
@@ -113,8 +112,8 @@ export class Disk {
   }
 
   /**
-   * Kafka's `.kafka_cleanshutdown`: the broker epoch of the start that ended in a controlled stop, none after
-   * a crash.
+   * The broker epoch at the last clean shutdown, or undefined after a crash. Kafka stores it in
+   * `.kafka_cleanshutdown`.
    */
   get cleanShutdownEpoch(): number | undefined {
     return this.#cleanShutdownEpoch;
@@ -126,7 +125,7 @@ export class Disk {
     this.#directory?.saveCleanShutdown(brokerEpoch);
   }
 
-  /** Opens the log of a partition, empty when there is none yet. */
+  /** Opens the log of a partition, and creates it if it does not exist. */
   openLog(
     topic: { readonly id: string; readonly name: string },
     partition: number,
@@ -138,7 +137,7 @@ export class Disk {
     return existing ?? this.#addLog(name, this.#directory?.createPartition(name), undefined, 0, configs);
   }
 
-  /** The log of a partition, if this node holds one, whether the node runs or not. */
+  /** Returns the log of a partition if this disk has it, even while the node is down. */
   log(topicId: string, partition: number): Log | undefined {
     return this.#logs.get(toLogKey({ topicId, partition }))?.log;
   }
@@ -153,9 +152,9 @@ export class Disk {
   }
 
   /**
-   * Lets go of the logs of partitions that this node is not known to have. Their files stay, under another
-   * name: that nobody knows a topic is no proof that it was deleted.
-   * @returns the directories that were put aside
+   * Unloads the logs of partitions that are not assigned to this node. Their directories are renamed and not
+   * deleted, because a topic that is missing from the metadata was not necessarily deleted.
+   * @returns the renamed directories
    */
   setStraysAside(isAssigned: (name: PartitionName) => boolean): readonly string[] {
     const directories: string[] = [];
@@ -169,15 +168,15 @@ export class Disk {
   }
 
   /**
-   * Where a high watermark stood, for the next start; `writeHighWatermarks` takes those of all logs to the
-   * files.
+   * Stores a high watermark for the next start. `writeHighWatermarks` writes the stored values to the
+   * checkpoint file.
    */
   saveHighWatermark(topicId: string, partition: number, highWatermark: number): void {
     const stored = this.#logs.get(toLogKey({ topicId, partition }));
     if (stored !== undefined) stored.highWatermark = highWatermark;
   }
 
-  /** Kafka's replication-offset-checkpoint. */
+  /** Writes Kafka's `replication-offset-checkpoint` file. */
   writeHighWatermarks(): void {
     if (this.#directory === undefined) return;
     const entries = Array.from(this.#logs.values(), ({ topic, partition, highWatermark }) => ({
@@ -188,7 +187,7 @@ export class Disk {
     this.#directory.saveHighWatermarks(entries);
   }
 
-  /** The process ends as it should: what else Kafka finds in a directory after that. */
+  /** Writes the remaining files that Kafka expects in a log directory after a clean shutdown. */
   close(): void {
     this.writeHighWatermarks();
     for (const { log, files } of [
@@ -200,12 +199,12 @@ export class Disk {
     }
   }
 
-  /** Of all partitions; the metadata log is not among them. */
+  /** Yields the logs of all partitions, except the metadata log. */
   *logs(): IterableIterator<Log> {
     for (const stored of this.#logs.values()) yield stored.log;
   }
 
-  /** With the partitions that they belong to. */
+  /** The stored logs with their partition names. */
   get partitions(): Iterable<Readonly<StoredLog>> {
     return this.#logs.values();
   }
@@ -219,8 +218,8 @@ export class Disk {
   ): StoredLog {
     const { topic, topicId, partition } = name;
     const log = this.#openLog(configs, files, recovered);
-    // Written out: an object that is spread from another keeps room beside itself, for each of thousands of
-    // logs.
+    // List the fields explicitly. An object created by spreading uses more memory, and there can be thousands
+    // of logs.
     const stored = { topic, topicId, partition, log, files, highWatermark };
     this.#logs.set(toLogKey(name), stored);
     return stored;

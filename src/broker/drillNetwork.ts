@@ -1,16 +1,16 @@
 /**
- * The production network with drills: one node is cut off from the others, or everything to and from it takes
- * its time, until it is healed. Clients are no part of it: they reach an isolated node as ever. Without a
- * drill it is the FIFO network and a look at an empty map.
+ * The production network, with fault injection. A node can be isolated from the other nodes, or its messages
+ * can be delayed, until the fault is cleared. Clients are not affected and can still reach an isolated node.
+ * Without faults, the only overhead over `FifoNetwork` is a check for an empty map.
  */
 import { FifoNetwork, type Network } from './network.ts';
 import { type Timer, Timers } from './timers.ts';
 
-/** What the network does to a node. A message between two slow nodes takes as long as both together. */
+/** A network fault of one node. For a message between two slow nodes, both delays are added. */
 export type NetworkFault =
-  /** Nothing arrives from or at the other nodes; what was under way is lost. */
+  /** All messages to and from other nodes are dropped, including those in flight. */
   | { readonly kind: 'isolated' }
-  /** Every message arrives after `delayMs` milliseconds, in the order of sending. */
+  /** Every message arrives after `delayMs`, in the order in which it was sent. */
   | { readonly kind: 'slow'; readonly delayMs: number };
 
 interface DelayedMessage {
@@ -24,29 +24,29 @@ export class FaultInjectingNetwork implements Network {
   readonly #fifo = new FifoNetwork();
   readonly #faults = new Map<number, NetworkFault>();
   readonly #timers: Timers;
-  /** In the order of sending. */
+  /** The delayed messages, in the order in which they were sent. */
   readonly #delayed = new Set<DelayedMessage>();
 
-  /** @param now milliseconds since the epoch */
+  /** @param now the current time, in milliseconds since the epoch */
   constructor(now: number) {
     this.#timers = new Timers(now);
   }
 
-  /** undefined when the network treats the node as any other. */
+  /** Returns the node's network fault, if it has one. */
   getFault(nodeId: number): NetworkFault | undefined {
     return this.#faults.get(nodeId);
   }
 
-  /** A node has one drill at a time: the last one counts. */
+  /** Sets the node's network fault, replacing any previous one. */
   injectFault(nodeId: number, fault: NetworkFault): void {
     this.#faults.set(nodeId, fault);
     const inFlight = this.#removeDelayed(nodeId);
-    // A connection keeps its order: under a shorter delay, what is sent now would overtake what was sent
-    // before.
+    // Deliver delayed messages first. If the new delay is shorter, later messages would otherwise overtake
+    // them.
     if (fault.kind === 'slow') this.#release(inFlight);
   }
 
-  /** What was held up arrives at once. */
+  /** Clears the node's network fault and delivers its delayed messages immediately. */
   clearFault(nodeId: number): void {
     this.#faults.delete(nodeId);
     this.#release(this.#removeDelayed(nodeId));
@@ -63,7 +63,7 @@ export class FaultInjectingNetwork implements Network {
   }
 
   advanceTo(now: number): void {
-    // What was released is older than what is held up since.
+    // Released messages are older than those that are still delayed, so deliver them first.
     this.#fifo.advanceTo();
     this.#timers.advanceTo(now);
     this.#fifo.advanceTo();
@@ -88,7 +88,7 @@ export class FaultInjectingNetwork implements Network {
     for (const { from, to, message } of messages) this.#fifo.deliver(from, to, message);
   }
 
-  /** Messages held up on their way to or from a node, which are then under way no more. */
+  /** Removes and returns the delayed messages to or from a node. */
   #removeDelayed(nodeId: number): readonly DelayedMessage[] {
     const removed = [...this.#delayed].filter(({ from, to }) => from === nodeId || to === nodeId);
     for (const delayed of removed) {

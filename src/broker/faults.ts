@@ -1,11 +1,10 @@
 /**
- * Faults that a person injects into how one node serves its clients, so that an application can be seen to
- * live through them. Nodes among themselves are not touched: what they do to each other is the drill
- * network's.
+ * Faults that a user injects into a node's client requests, to test how an application handles them. Requests
+ * between nodes are not affected. See `FaultInjectingNetwork` for those.
  */
 import type { ErrorName } from '../protocol/errors.ts';
 
-/** The requests that a fault can be put on, by Kafka's names. */
+/** The Kafka APIs that support fault injection. */
 export const faultableApis = [
   'Produce',
   'Fetch',
@@ -25,33 +24,33 @@ export const faultableApis = [
 export type FaultableApi = (typeof faultableApis)[number];
 
 /**
- * Whether an error can be injected into an API's answers at all. Not into Metadata's: what can fail there is
- * a topic, and a client that learns of no broker has nobody to ask again.
+ * Returns true if an error can be injected into the API's responses. Metadata is excluded because its errors
+ * apply to single topics, and a client that receives no brokers cannot retry.
  */
 export function supportsErrorFault(api: FaultableApi): boolean {
   return api !== 'Metadata';
 }
 
 export type FaultEffect =
-  /** Answered with this error of Kafka at once, and not carried out. */
+  /** The request is not executed and fails immediately with this Kafka error. */
   | { readonly kind: 'error'; readonly error: ErrorName }
-  /** The connection is cut when the request arrives; it is not carried out. */
+  /** The request is not executed and the connection is closed. */
   | { readonly kind: 'cut' }
-  /** Carried out, and the connection is cut in place of the answer. */
+  /** The request is executed, but the connection is closed instead of sending the response. */
   | { readonly kind: 'lostAnswer' }
-  /** Carried out `delayMs` milliseconds after it arrived. */
+  /** The request is executed `delayMs` after it arrives. */
   | { readonly kind: 'delay'; readonly delayMs: number };
 
 export interface Fault {
   readonly api: FaultableApi;
   readonly effect: FaultEffect;
-  /** How many requests it hits before it is over; until it is ended when left out. */
+  /** The number of requests to affect. If omitted, the fault lasts until it is cleared. */
   readonly times?: number;
 }
 
 /**
- * Of one node: one fault for each API at most, the last one counts. They outlast the node's crashes and
- * starts.
+ * The request faults of one node. A new fault replaces the previous one for the same API. Faults survive
+ * restarts of the node.
  */
 export class RequestFaults {
   readonly #faults = new Map<string, Fault>();
@@ -68,7 +67,7 @@ export class RequestFaults {
     this.#faults.clear();
   }
 
-  /** What happens to the request that has just arrived: counts as one of the fault's times. */
+  /** Returns the effect to apply to an incoming request, and decrements the fault's remaining `times`. */
   take(api: string): FaultEffect | undefined {
     const fault = this.#faults.get(api);
     if (fault?.times !== undefined) {

@@ -1,8 +1,12 @@
 /**
- * One answer out of many: for the requests that name several groups, each of which its own shard answers for.
+ * Combines several asynchronous results, for requests that name multiple groups in different coordinator
+ * shards.
  */
 
-/** Asks for each item, and hands on the answers in the order of the items once all are there. */
+/**
+ * Calls `run` for each item. When all calls have finished, passes their results to `done` in the order of the
+ * items.
+ */
 export function gather<Item, Result>(
   items: readonly Item[],
   run: (item: Item, done: (result: Result) => void) => void,

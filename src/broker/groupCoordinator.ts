@@ -1,6 +1,6 @@
 /**
- * The group coordinators of one node: a shard for each partition of __consumer_offsets that it leads. What a
- * group is stands in group/.
+ * The group coordinator of a node, with one shard for each partition of `__consumer_offsets` that it leads.
+ * The group logic is in `group/`.
  */
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import { configOfGroup } from './config/configOfGroup.ts';
@@ -40,7 +40,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
     });
   }
 
-  /** Offsets of a topic that is deleted are of no use any more. */
+  /** Removes the committed offsets of a deleted topic. */
   topicRemoved(topic: TopicImage): void {
     for (const shard of this.shards()) shard.onTopicDeleted(topic.name, topic.id);
   }

@@ -1,12 +1,12 @@
 /**
- * The topics that brokers keep for themselves (Kafka's Topic.INTERNAL_TOPICS): listed as internal, closed to
- * clients' writes.
+ * Kafka's internal topics (`Topic.INTERNAL_TOPICS`). They are listed as internal, and clients cannot write to
+ * them.
  */
 import { offsetsTopicName } from './group/coordinatorPartition.ts';
 
 export const transactionTopicName = '__transaction_state';
 
-/** What it is made with, whatever holds for other topics. */
+/** The configs of the transaction state topic, which override the broker defaults. */
 export const transactionTopicConfigs: readonly { readonly name: string; readonly value: string }[] = [
   { name: 'cleanup.policy', value: 'compact' },
   { name: 'compression.type', value: 'uncompressed' },
@@ -14,10 +14,13 @@ export const transactionTopicConfigs: readonly { readonly name: string; readonly
   { name: 'unclean.leader.election.enable', value: 'false' },
 ];
 
-/** How far share groups are (KIP-932). */
+/** The topic that stores the progress of share groups (KIP-932). */
 export const shareStateTopicName = '__share_group_state';
 
-/** What it is made with. Its coordinators drop what is of no use any more themselves. */
+/**
+ * The configs of the share state topic. Retention is off because the share coordinators delete obsolete
+ * records themselves.
+ */
 export const shareStateTopicConfigs: readonly { readonly name: string; readonly value: string }[] = [
   { name: 'cleanup.policy', value: 'delete' },
   { name: 'compression.type', value: 'producer' },

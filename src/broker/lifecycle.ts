@@ -1,6 +1,6 @@
 /**
- * A broker's standing with the controller: it registers when it starts, beats while it lives, and asks to
- * leave when it stops. Knows nothing of what the broker holds.
+ * Manages a broker's registration with the controller, like Kafka's BrokerLifecycleManager. It registers at
+ * startup, sends heartbeats, and requests a controlled shutdown.
  */
 import { errorCodes } from '../protocol/errors.ts';
 import { brokerHeartbeatApi } from '../protocol/messages/brokerHeartbeat.ts';
@@ -15,14 +15,17 @@ export interface BrokerLifecycleOptions {
   readonly timers: Timers;
   /** `broker.heartbeat.interval.ms` */
   readonly heartbeatIntervalMs: number;
-  /** The offset of the last metadata record that this broker has replayed. */
+  /** Returns the offset of the last metadata record that this broker has replayed. */
   metadataOffset(): number;
 }
 
 const retryBackoffMs = 50;
-/** Kafka waits five minutes; here somebody watches who has pressed Stop. */
+/** Kafka waits five minutes, which is too long for a user who has just pressed Stop. */
 const controlledShutdownTimeoutMs = 10_000;
-/** The controller has no such start of this broker: it was replaced, or its records were lost with it. */
+/**
+ * The errors that mean the controller does not know this incarnation, because its registration was replaced
+ * or lost.
+ */
 const notRegisteredErrors: ReadonlySet<number> = new Set([
   errorCodes.STALE_BROKER_EPOCH,
   errorCodes.BROKER_ID_NOT_REGISTERED,
@@ -39,12 +42,12 @@ export class BrokerLifecycle {
     this.#options = options;
   }
 
-  /** New with each start of a node. */
+  /** A new ID for each start of the node. */
   get incarnationId(): string {
     return this.#options.registration.incarnationId;
   }
 
-  /** -1 until the controller has taken the registration. */
+  /** -1 until the controller has accepted the registration. */
   get brokerEpoch(): number {
     return this.#brokerEpoch;
   }
@@ -54,8 +57,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Asks the controller to move the leaders away, and calls back when the broker may go; without its leave
-   * when it does not answer for long, as when too few nodes are left for a quorum.
+   * Requests that the controller move this broker's leaderships, and calls `done` when the broker can stop.
+   * Also calls `done` after a timeout, for example when too few nodes are left for a quorum.
    */
   beginControlledShutdown(done: () => void): void {
     const { timers } = this.#options;

@@ -1,8 +1,7 @@
 /**
- * The cap on what all logs of one process hold. Memory is the disk here, and it is not the user's whole
- * machine: near the cap the oldest segments of deletable topics go first; when nothing more may go, producers
- * are refused. It stands for the retention of every node at once, since all of them share one memory; a
- * single node could free nothing alone.
+ * Limits the memory used by all logs in the process. Near the limit, the oldest segments of topics with the
+ * `delete` cleanup policy are evicted. If nothing can be evicted, produce requests are rejected. Eviction
+ * applies to all nodes together, because replicas share their buffers and a single node cannot free them.
  */
 import { errorCodes } from '../protocol/errors.ts';
 import type { Disk } from './disk.ts';
@@ -12,46 +11,49 @@ import type { AppendOrigin, Rejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
 import type { ReplicaManager } from './replica/replicaManager.ts';
 
-/** One node of the process: what it has stored, and its replicas while it runs. */
+/** A node's disk, and its replicas if it is running. */
 export interface MemoryLimitNode {
   readonly disk: Disk;
   readonly broker: { readonly replicas: ReplicaManager } | undefined;
 }
 
 export interface MemoryLimitOptions {
-  /** Infinity for none. */
+  /** Infinity means no limit. */
   readonly limitBytes: number;
   readonly memory: LogMemory;
   nodes(): Iterable<MemoryLimitNode>;
 }
 
-/** What a user is told. */
+/** The memory statistics that are shown to the user. */
 export interface MemoryUsage {
   readonly limitBytes: number;
   readonly heldBytes: number;
-  /** Of records that went for the cap's sake, counted once for all replicas. */
+  /** The size of the records evicted because of the limit, counting each record once for all its replicas. */
   readonly droppedBytes: number;
-  /** Whether producers are refused. */
+  /** True while produce requests are rejected. */
   readonly refusing: boolean;
 }
 
-/** A whole segment that may go, with all before it. */
+/** A segment that can be evicted, together with all earlier segments of its log. */
 interface EvictionCandidate {
   readonly leader: Partition;
   readonly endOffset: number;
-  /** Newest record of the segment, or of one before it, in milliseconds since the epoch. */
+  /** The newest timestamp in this segment or any earlier one, in milliseconds since the epoch. */
   readonly newestTime: number;
 }
 
-/** Parts of the limit. The gap up to it is for what followers have not copied yet, which must not go. */
+/**
+ * Fractions of the limit. The remaining headroom is for records that are not replicated yet and cannot be
+ * evicted.
+ */
 const evictionThreshold = 15 / 16;
 const evictionTarget = 14 / 16;
 /**
- * Coordinators go on beyond the limit, up to here: a group must not stand still because producers filled the
- * memory.
+ * Coordinators may exceed the limit up to this ratio, so that groups keep working when producers have filled
+ * the memory.
  */
 const coordinatorLimitRatio = 5 / 4;
-/** After a search that found nothing, the next one waits: with many partitions it is not free. */
+/** The pause after a search that freed too little. Searching is expensive when there are many partitions. */
 const searchPauseMs = 10;
 
 export class MemoryLimit {
@@ -75,12 +77,12 @@ export class MemoryLimit {
   }
 
   /**
-   * Makes room for `bytes` about to be appended by a leader, which is constant work while there is enough.
-   * @returns why they may not be appended; undefined when they may
+   * Makes room for `bytes` that a leader is about to append. Takes constant time if there is enough room.
+   * @returns the rejection, or undefined if the append is allowed
    */
   admit(bytes: number, origin: AppendOrigin, now: number): Rejection | undefined {
     const { limitBytes, memory } = this.#options;
-    // What would not fit into an empty memory is not worth emptying it.
+    // Do not evict anything for a batch that could never fit.
     const mayFit = bytes <= limitBytes * evictionTarget;
     if (mayFit && memory.heldBytes + bytes > limitBytes * evictionThreshold && now >= this.#nextSearchMs) {
       this.#evictOldest(limitBytes * evictionTarget - bytes);
@@ -93,8 +95,8 @@ export class MemoryLimit {
   }
 
   /**
-   * Drops segments, the oldest of all topics first, until no more than `targetBytes` are held or nothing may
-   * go.
+   * Evicts the oldest segments across all topics until at most `targetBytes` are in use or no candidates
+   * remain.
    */
   #evictOldest(targetBytes: number): void {
     const { memory } = this.#options;
@@ -120,8 +122,8 @@ export class MemoryLimit {
   }
 
   /**
-   * The leader first, then each replica as its own retention would. A node that is down, too: its log lies in
-   * the same memory, and on its return it would begin where its leader begins.
+   * Evicts a segment from the leader and then from the other replicas. This includes stopped nodes, because
+   * their logs use the same memory and they would adopt the leader's log start offset after a restart anyway.
    */
   #evict({ leader, endOffset }: EvictionCandidate): void {
     const { topic, index, log } = leader;
@@ -144,9 +146,9 @@ function isDeletable({ topic, log }: Partition): boolean {
 }
 
 /**
- * Producers get POLICY_VIOLATION: it fails at once and shows the message. With KAFKA_STORAGE_ERROR, which is
- * nearer to a full disk, clients would refresh their metadata and retry until the delivery timeout, and then
- * tell of a timeout. Coordinators turn the latter into NOT_COORDINATOR, with which group members come back
+ * Producers get POLICY_VIOLATION, which fails immediately and shows the message. KAFKA_STORAGE_ERROR is
+ * closer to a full disk, but clients would retry it until the delivery timeout and then report only a
+ * timeout. Coordinators do get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry
  * later.
  */
 function memoryFullRejection(origin: AppendOrigin, limitBytes: number): Rejection {

@@ -1,18 +1,18 @@
 /**
- * How messages travel between the nodes of a cluster. The production network is a queue emptied within
- * the turn that filled it; the simulator brings one with delay, loss and partitions of its own.
+ * The transport between the nodes of a cluster. The production network is a queue that is drained in the same
+ * event loop turn. The simulator provides its own network with delays, message loss and partitions.
  */
 
 export interface Network {
-  /** Hands `message` from one node to another, once, later, or never. `from` and `to` are node ids. */
+  /** Delivers `message` at most once, at a later time. `from` and `to` are node IDs. */
   deliver(from: number, to: number, message: () => void): void;
-  /** When the next message arrives, in milliseconds; undefined when none is under way. */
+  /** Returns the arrival time of the next message in milliseconds, or undefined if none is in flight. */
   nextArrival(): number | undefined;
-  /** Delivers everything that has arrived by `now`. */
+  /** Delivers all messages that are due by `now`. */
   advanceTo(now: number): void;
 }
 
-/** In order, lossless, and as fast as one turn of the event loop. */
+/** A network that delivers all messages in order, within one event loop turn. */
 export class FifoNetwork implements Network {
   #queue: (() => void)[] = [];
 

@@ -1,38 +1,34 @@
 /**
- * Who watches a cluster from outside, for timelines. The cluster tells and never listens: nothing here
- * influences it.
+ * Callbacks that report cluster events, for example to timelines. An observer cannot influence the cluster.
  */
 import type { ErrorName } from '../protocol/errors.ts';
 import type { GroupEvent } from './group/groupEvents.ts';
 
-/** A client's request, once it is answered. */
+/** A completed client request. */
 export interface RequestTrace {
-  /** Milliseconds since the epoch, when it arrived. */
+  /** The arrival time, in milliseconds since the epoch. */
   readonly at: number;
   readonly nodeId: number;
   readonly api: string;
   readonly version: number;
   readonly clientId: string;
-  /** As Kafka writes it: `/127.0.0.1`. */
+  /** The address in Kafka's format, such as `/127.0.0.1`. */
   readonly clientHost: string;
-  /** Milliseconds of cluster time until the answer: what it waited for others, not what computing it took. */
+  /** The cluster time between the request and its response. It measures waiting, not processing. */
   readonly waitedMs: number;
-  /** The first error that the answer tells, of the whole or of a part; `NONE` when all went well. */
+  /** The first error at any level of the response, or `NONE`. */
   readonly error: ErrorName;
 }
 
 export interface ClusterObserver {
   groupEvent?(event: GroupEvent): void;
-  /**
-   * A node has started with logs of partitions that it is not known to have: these directories were put
-   * aside.
-   */
+  /** Called when a starting node has renamed the directories of partitions that are not assigned to it. */
   straysFound?(nodeId: number, directories: readonly string[]): void;
   /**
-   * The cluster creates a topic because a client has asked for it; `clientId` undefined = it could not be
-   * created.
+   * Called when a client's request starts the auto-creation of a topic. Called again with an undefined
+   * `clientId` if the creation fails.
    */
   topicAutoCreated?(name: string, clientId: string | undefined): void;
-  /** Costs a little for each request: set only while somebody looks. */
+  /** Adds a small cost to each request, so set it only while the traces are needed. */
   requestCompleted?: ((trace: RequestTrace) => void) | undefined;
 }

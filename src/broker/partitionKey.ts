@@ -1,11 +1,11 @@
-/** A partition as the key of a map, by the id of its topic. */
+/** Builds the map key of a partition from its topic ID and index. */
 
 /**
- * The latest keys, by topic: the replicas of a partition, their disks and whoever fetches from them ask for
- * the same one in turn, and then keep one string instead of eight.
+ * Recently built keys, by topic ID. The replicas, disks and fetchers of a partition then share one string
+ * instead of holding eight copies.
  */
 const keyCache = new Map<string, Map<number, string>>();
-/** Once there are more, sharing begins anew. */
+/** The cache is cleared when it reaches this size. */
 const maxCachedKeys = 20_000;
 let cachedKeyCount = 0;
 
@@ -18,8 +18,8 @@ export function partitionKey(topicId: string, partition: number): string {
     cachedKeyCount = 0;
     topicKeys = undefined;
   }
-  // Joined, since a template would leave a tree of pieces behind each of thousands of keys for as long as
-  // they live.
+  // `join` creates a flat string. A template literal would retain a tree of string fragments for each of
+  // thousands of keys.
   const key = [topicId, partition].join(':');
   if (topicKeys === undefined) keyCache.set(topicId, new Map([[partition, key]]));
   else topicKeys.set(partition, key);

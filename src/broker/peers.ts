@@ -1,19 +1,20 @@
 /**
- * How a node asks another: Kafka's own requests, passed as objects over the network, answered at most once.
- * A request that is lost, refused or late ends in `undefined`; the asker decides whether to try again.
+ * Requests between nodes. They are regular Kafka requests, passed over the network as objects, and get at
+ * most one response. If a request is lost, rejected or timed out, the response is `undefined` and the caller
+ * decides whether to retry.
  */
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import type { QuotaClient } from './security/quotas.ts';
 
-/** The reply, or undefined when none came in time. */
+/** Receives the response, or undefined if none arrived in time. */
 export type Reply<A extends Api> = (response: Encodable<A['response']> | undefined) => void;
 
 export interface Peers {
   /**
-   * @param to node id; asking oneself is allowed and takes the same road
-   * @param version of the API that body and reply are of
-   * @param timeoutMs after which the reply is `undefined`
-   * @param client who has asked it, when the request is passed on for a client
+   * @param to the ID of the target node, which may be the sender itself
+   * @param version the API version of the request and the response
+   * @param timeoutMs the time after which `reply` is called with `undefined`
+   * @param client the original client, if the request is forwarded
    */
   send<A extends Api>(
     to: number,
@@ -26,7 +27,7 @@ export interface Peers {
   ): void;
 }
 
-/** What becomes of a message on its way between nodes, other than delay and loss. */
+/** Transforms messages between nodes, for example by serializing them. */
 export interface MessageCarrier {
   request<A extends Api>(api: A, version: number, body: Decoded<A['request']>): Decoded<A['request']>;
   response<A extends Api>(
@@ -36,7 +37,7 @@ export interface MessageCarrier {
   ): Encodable<A['response']>;
 }
 
-/** Objects arrive as they were sent, and replicas share the bytes of the records in them. */
+/** Passes objects unchanged, so replicas share the buffers of their records. */
 export const inMemoryCarrier: MessageCarrier = {
   request: (_api, _version, body) => body,
   response: (_api, _version, response) => response,

@@ -1,4 +1,4 @@
-/** Producer ids for idempotent producers, drawn from the controller a block at a time. */
+/** Allocates IDs for idempotent producers. The IDs are requested from the controller in blocks. */
 import { errorCodes } from '../protocol/errors.ts';
 import { allocateProducerIdsApi } from '../protocol/messages/allocateProducerIds.ts';
 import type { ControllerChannel } from './controllerLink.ts';
@@ -11,7 +11,7 @@ export interface ProducerIdManagerHost {
   readonly timers: Timers;
 }
 
-/** How long a client waits for a controller before it is told to come back. */
+/** How long a client waits for the controller before it gets a retriable error. */
 const allocationTimeoutMs = 10_000;
 
 export class ProducerIdManager {
@@ -24,7 +24,7 @@ export class ProducerIdManager {
     this.#host = host;
   }
 
-  /** Gives out an id that no producer of this cluster has; undefined when no controller answers. */
+  /** Passes a cluster-wide unique ID to `done`, or undefined if no controller responds. */
   allocate(done: (producerId: number | undefined) => void): void {
     if (this.#nextId < this.#blockEnd) {
       done(this.#nextId++);

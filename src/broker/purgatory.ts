@@ -1,23 +1,28 @@
 /**
- * Requests whose answer must wait: a produce for its replicas, a fetch for its bytes. An operation is
- * tried again whenever something it watches is touched, and ends at its deadline at the latest.
- * After Kafka's purgatory, without its threads.
+ * Holds requests whose response is delayed, such as a produce that waits for replication or a fetch that
+ * waits for data. An operation is retried whenever one of its keys is touched, and expires at its deadline.
+ * This is Kafka's DelayedOperationPurgatory without threads.
  */
 import type { Timer, Timers } from './timers.ts';
 
 export interface DelayedOperation {
-  /** Answers and returns true when the condition holds now; must not answer when it returns false. */
+  /**
+   * Sends the response and returns true if the operation can complete. Must not respond if it returns false.
+   */
   tryComplete(): boolean;
-  /** Answers with what there is, because the deadline has come. */
+  /** Sends a response with the available results. Called at the deadline. */
   expire(): void;
 }
 
-/** Hears of each touch of a key, at once and whether or not a request waits; it only takes note. */
+/**
+ * Is notified immediately each time a key is touched, even if no operation is waiting. It must only record
+ * the change.
+ */
 export interface PurgatoryListener {
   touched(): void;
 }
 
-/** What is waited for: the key of a partition, or an object that stands for itself. */
+/** A partition key, or an object that is compared by identity. */
 type WatchKey = string | object;
 
 interface WatchedOperation {
@@ -25,7 +30,10 @@ interface WatchedOperation {
   readonly keys: readonly WatchKey[];
   timer: Timer | undefined;
   isDone: boolean;
-  /** Being tried now: an answer may touch the same key again, and must not be given twice. */
+  /**
+   * True during `tryComplete`. Responding can touch the same key again, which must not cause a second
+   * response.
+   */
   isTrying: boolean;
 }
 
@@ -33,27 +41,27 @@ export class Purgatory {
   readonly #timers: Timers;
   readonly #watchers = new Map<WatchKey, Set<WatchedOperation>>();
   /**
-   * Lists, since most have one or two members and thousands of sets are large. They are replaced, never
-   * changed.
+   * Arrays use less memory than sets, and most of the thousands of keys have one or two listeners. An array
+   * is replaced, never modified.
    */
   readonly #listeners = new Map<string, readonly PurgatoryListener[]>();
-  /** While something runs `together`: the keys it has touched. */
+  /** The keys touched during the current `batch` call, if there is one. */
   #touched: Set<WatchKey> | undefined;
 
   constructor(timers: Timers) {
     this.#timers = timers;
   }
 
-  /** How many keys are watched; for limits and tests. */
+  /** The number of watched keys, for limits and tests. */
   get watchedKeys(): number {
     return this.#watchers.size;
   }
 
   /**
-   * Tries the operation, and keeps it when it cannot complete yet.
-   * @param keys what it waits for, e.g. one key a partition
-   * @param deadline milliseconds since the epoch; Infinity for an operation that waits as long as it takes
-   * @returns forgets the operation without an answer (its client is gone)
+   * Tries to complete the operation, and watches its keys if it cannot complete yet.
+   * @param keys the keys to watch, such as one per partition
+   * @param deadline milliseconds since the epoch, or Infinity to wait indefinitely
+   * @returns a function that cancels the operation without a response, for when the client disconnects
    */
   tryCompleteElseWatch(operation: DelayedOperation, keys: readonly WatchKey[], deadline: number): () => void {
     if (operation.tryComplete()) return () => {};
@@ -86,7 +94,7 @@ export class Purgatory {
     else this.#listeners.set(key, others);
   }
 
-  /** Something about `key` changed: whoever waits for it is tried again, in the order of arrival. */
+  /** Signals a change to `key`, and retries the operations that watch it in arrival order. */
   touch(key: WatchKey): void {
     if (typeof key === 'string') for (const listener of this.#listeners.get(key) ?? []) listener.touched();
     if (this.#touched !== undefined) this.#touched.add(key);
@@ -94,8 +102,8 @@ export class Purgatory {
   }
 
   /**
-   * Whatever `run` touches is tried again once it has ended, each operation once: a fetch that waits for a
-   * thousand partitions is not answered, and asked anew, for each of them in turn.
+   * Defers all retries until `run` returns, and then retries each affected operation once. Otherwise a fetch
+   * that watches a thousand partitions would complete and be sent again for each of them.
    */
   together(run: () => void): void {
     if (this.#touched !== undefined) {

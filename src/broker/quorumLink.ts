@@ -1,4 +1,4 @@
-/** Carries the quorum's requests over the nodes' common road, as the APIs of the wire that they are. */
+/** Sends the quorum's requests to other nodes as regular Kafka API requests. */
 import { beginQuorumEpochApi } from '../protocol/messages/beginQuorumEpoch.ts';
 import { endQuorumEpochApi } from '../protocol/messages/endQuorumEpoch.ts';
 import { fetchApi } from '../protocol/messages/fetch.ts';
@@ -8,7 +8,7 @@ import type { Peers } from './peers.ts';
 import type { QuorumRequest } from './quorum/messages.ts';
 import type { Send } from './quorum/requests.ts';
 
-/** @param timeoutMs after which an answer no longer matters */
+/** @param timeoutMs the response timeout */
 export function createQuorumSender(peers: Peers, timeoutMs: number): Send {
   const send = (to: number, request: QuorumRequest, reply: (response: never) => void): void => {
     const api = quorumApis[request.api];

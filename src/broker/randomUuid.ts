@@ -1,8 +1,8 @@
-/** Ids in Kafka's printed form, drawn from the randomness that is handed in. */
+/** Generates UUIDs in Kafka's text format from an injected random source. */
 
 /**
- * @returns 22 characters of base64url: 16 random bytes, never beginning with '-', as Kafka avoids for its
- * tools
+ * Returns 16 random bytes as 22 base64url characters. As in Kafka, the result never starts with '-', which
+ * command-line tools would read as an option.
  */
 export function randomUuid(random: () => number): string {
   for (;;) {

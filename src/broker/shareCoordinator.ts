@@ -1,4 +1,6 @@
-/** The share coordinators of one node: a shard for each partition of __share_group_state that it leads. */
+/**
+ * The share coordinator of a node, with one shard for each partition of `__share_group_state` that it leads.
+ */
 import { errorCodes } from '../protocol/errors.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';

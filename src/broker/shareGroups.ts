@@ -1,6 +1,6 @@
 /**
- * What one node does for share groups (KIP-932) beside coordinating them: it gives their members records of
- * the partitions that it leads, and keeps how far some of them are.
+ * A node's components for share groups (KIP-932), apart from the group coordinator. They deliver records from
+ * the partitions that the node leads, and store the delivery state.
  */
 import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
@@ -17,9 +17,9 @@ interface ShareGroupsHost extends CoordinatorRuntimeHost, ShareStateClientHost {
 }
 
 export class ShareGroups {
-  /** The way to whoever keeps how far a group is. */
+  /** Reads and writes share state through the responsible share coordinator. */
   readonly states: ShareStateClient;
-  /** What this node keeps of that. */
+  /** This node's share coordinator. */
   readonly coordinator: ShareCoordinator;
   readonly partitions: SharePartitions;
   readonly offsets: ShareOffsets;
@@ -31,7 +31,7 @@ export class ShareGroups {
     this.offsets = new ShareOffsets(host.image, this.states, peers);
   }
 
-  /** A replica of this node began or ceased to lead, or is gone. */
+  /** Called after a local replica has changed its role or was removed. */
   partitionChanged(partition: Partition, removed: boolean): void {
     this.coordinator.partitionChanged(partition, removed);
     this.partitions.partitionChanged(partition, removed);

@@ -1,7 +1,7 @@
 /**
- * Decides when a node writes a snapshot of its metadata: after so many bytes of committed records, or so long
- * after the last one (Kafka's SnapshotGenerator, KIP-630). Looks only when something was committed: without a
- * change there is nothing new to write.
+ * Writes a metadata snapshot when enough bytes were committed or enough time has passed since the last one
+ * (Kafka's SnapshotGenerator, KIP-630). It checks only after a commit, because otherwise there is nothing new
+ * to write.
  */
 import { imageRecords } from './controller/imageRecords.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';
@@ -11,7 +11,7 @@ import type { CommittedBatch, QuorumNode } from './quorum/quorumNode.ts';
 export interface SnapshotGeneratorOptions {
   /** `metadata.log.max.record.bytes.between.snapshots` */
   readonly maxBytes: number;
-  /** `metadata.log.max.snapshot.interval.ms`; 0 for no limit. */
+  /** `metadata.log.max.snapshot.interval.ms`. 0 means no limit. */
   readonly maxIntervalMs: number;
   now(): number;
 }
@@ -28,13 +28,13 @@ export class SnapshotGenerator {
     this.#lastSnapshotMs = options.now();
   }
 
-  /** A snapshot has just been loaded: the counts begin anew. */
+  /** Restarts the byte count and the interval after a snapshot was loaded or written. */
   reset(): void {
     this.#bytesSinceSnapshot = 0;
     this.#lastSnapshotMs = this.#options.now();
   }
 
-  /** @param image with the last of the batches replayed */
+  /** @param image the image after all `batches` were replayed */
   handleCommit(batches: readonly CommittedBatch[], image: MetadataImage): void {
     const last = batches.at(-1);
     if (last === undefined) return;

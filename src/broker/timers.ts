@@ -1,8 +1,10 @@
 /**
- * Deadlines as data: who owns the clock calls `advanceTo`, and whatever is due runs, in order of its
- * deadline. It must not read a clock or arm a real timer. Time that nobody could use, since the machine slept
- * or the thread was held up, is skipped: every deadline then comes as much later. A leap is skipped by what
- * nodes expect of each other, and brings nearer what expires: sessions of clients, transactions, stored data.
+ * Deterministic timers. The owner of the clock calls `advanceTo`, which runs the due callbacks in deadline
+ * order. This class must not read a clock or start a real timer.
+ *
+ * Time can also jump. `skip` postpones all deadlines, and is used when the machine slept or the thread was
+ * blocked. `leap` postpones only the timeouts between nodes, so that client sessions, transactions and stored
+ * data expire sooner.
  */
 import { type Deadline, DeadlineHeap, type Timer } from './deadlines.ts';
 
@@ -10,7 +12,7 @@ export type { Timer } from './deadlines.ts';
 
 export class Timers {
   #now: number;
-  /** The time of day at which lived time began, and later by all that was skipped since. */
+  /** The start time plus all time that was skipped or leaped. */
   #activeOriginMs: number;
   #sequence = 0;
   readonly #timeouts: DeadlineHeap;
@@ -23,30 +25,31 @@ export class Timers {
     this.#expiries = new DeadlineHeap(now);
   }
 
-  /** Milliseconds since the epoch, as last told; never goes back. */
+  /** The current time, in milliseconds since the epoch. It never decreases. */
   get now(): number {
     return this.#now;
   }
 
   /**
-   * Begins at 0 and grows as `now` does, but not by what was skipped: how long somebody has been silent is a
-   * difference of this.
+   * The time since the start, excluding skips and leaps. Use it to measure how long a peer has been inactive.
    */
   get activeMs(): number {
     return this.#now - this.#activeOriginMs;
   }
 
-  /** Runs `run` once the time is `at`; a deadline in the past runs at the next `advanceTo`. */
+  /** Calls `run` at the time `at`. A deadline in the past runs at the next `advanceTo`. */
   schedule(at: number, run: (now: number) => void): Timer {
     return this.#timeouts.add(at, this.#sequence++, run);
   }
 
-  /** The same for what a client or stored data has a certain time for: a leap brings it nearer. */
+  /**
+   * Like `schedule`, but a leap does not postpone the deadline. Use it for client sessions and stored data.
+   */
   scheduleExpiry(at: number, run: (now: number) => void): Timer {
     return this.#expiries.add(at, this.#sequence++, run);
   }
 
-  /** The earliest deadline, or undefined when nothing waits. */
+  /** Returns the earliest deadline, or undefined if nothing is scheduled. */
   nextDeadline(): number | undefined {
     return this.#earliestHeap().nextDeadline();
   }
@@ -55,25 +58,25 @@ export class Timers {
     return this.#expiries.nextDeadline();
   }
 
-  /** It is `ms` later, and nobody was there meanwhile. */
+  /** Advances the clock by `ms` and postpones all deadlines by the same amount. */
   skip(ms: number): void {
     this.#expiries.putOff(ms);
     this.leap(ms);
   }
 
-  /** It is `ms` later for what expires, and for nothing else. */
+  /** Advances the clock by `ms` and postpones all deadlines except expiries. */
   leap(ms: number): void {
     this.#now += ms;
     this.#activeOriginMs += ms;
     this.#timeouts.putOff(ms);
   }
 
-  /** Tells the time and runs nothing yet: what is scheduled next counts from it. */
+  /** Sets the current time without running any callbacks. */
   setTime(now: number): void {
     if (now > this.#now) this.#now = now;
   }
 
-  /** Tells the time and runs everything due, including what that schedules for a time already past. */
+  /** Sets the current time and runs all due callbacks, including due ones that those callbacks schedule. */
   advanceTo(now: number): void {
     this.setTime(now);
     for (
@@ -88,7 +91,7 @@ export class Timers {
     }
   }
 
-  /** Those of which the earliest deadline is one. */
+  /** Returns the heap that contains the earliest deadline. */
   #earliestHeap(): DeadlineHeap {
     const [timeout, expiry] = [
       this.#timeouts.nextDeadline() ?? Infinity,

@@ -1,5 +1,6 @@
 /**
- * The transaction coordinators of one node: a shard for each partition of __transaction_state that it leads.
+ * The transaction coordinator of a node, with one shard for each partition of `__transaction_state` that it
+ * leads.
  */
 import type { BrokerConfigs } from './config/configs.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
@@ -15,8 +16,8 @@ export interface TransactionCoordinatorHost extends CoordinatorRuntimeHost {
 }
 
 /**
- * A write is waited for as long as this node leads: what was decided must be known before a marker says so,
- * and a change that may still become true must not be followed by another.
+ * Writes never time out while this node is the leader. The outcome of a transaction must be committed before
+ * its markers are sent, and a state change that may still commit must not be followed by another.
  */
 const commitTimeoutMs = Number.POSITIVE_INFINITY;
 

@@ -1,21 +1,22 @@
 /**
- * The requests of one connection that are under way. Their answers may come in any order, and go out in that
- * in which the requests began. Knows nothing of what they ask.
+ * Tracks the in-flight requests of a connection. They can complete in any order, but their responses are
+ * written in request order.
  */
 
-/** One request under way. */
+/** The position of an in-flight request in the queue. */
 export interface ResponseSlot {
   readonly requestBytes: number;
-  /** Whether another that may share can begin before this one is answered. */
+  /** True if another pipelined request can start before this one is complete. */
   canPipeline: boolean;
-  /** Gives up what it waits for, without an answer. */
+  /** Cancels the request without sending a response. */
   cancel: (() => void) | undefined;
-  /** Undefined until it is answered; empty where the client expects none. */
+  /** Undefined until the request is complete. Empty if the client expects no response. */
   response: readonly Buffer[] | undefined;
 }
 
 /**
- * So many bytes of requests may wait together for their replicas: what they carry is held twice until then.
+ * The limit for requests that wait for replication together. Their records are held in memory twice until
+ * they complete.
  */
 const maxPipelinedBytes = 1024 * 1024;
 
@@ -49,7 +50,7 @@ export class ResponseQueue {
     }
   }
 
-  /** The client is gone. */
+  /** Cancels all in-flight requests after the client has disconnected. */
   cancelAll(): void {
     for (const slot of this.#inFlight.splice(0)) slot.cancel?.();
     this.#inFlightBytes = 0;

@@ -1,4 +1,4 @@
-/** What a broker wrote itself is answered for once every replica in sync has it. */
+/** Waits until all in-sync replicas have a batch that the broker itself appended. */
 import { errorCodes } from '../protocol/errors.ts';
 import type { Purgatory } from './purgatory.ts';
 import type { Partition } from './replica/partition.ts';
@@ -9,7 +9,7 @@ interface ReplicationWaitHost {
   readonly purgatory: Purgatory;
 }
 
-/** @param done gets REQUEST_TIMED_OUT when the replicas take longer than `patienceMs` */
+/** @param done receives REQUEST_TIMED_OUT if replication takes longer than `timeoutMs` */
 export function whenReplicated(
   { timers, purgatory }: ReplicationWaitHost,
   partition: Partition,
