@@ -4,10 +4,11 @@
  */
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import { createTopicsApi } from '../protocol/messages/createTopics.ts';
+import type { ClusterObserver } from './clusterObserver.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';
 import { illegalTopicNameReason } from './controller/topicName.ts';
-import type { ControllerChannel } from './controllerLink.ts';
+import type { ControllerChannel } from './controllerChannel.ts';
 import { offsetsTopicConfigs, offsetsTopicName } from './group/coordinatorPartition.ts';
 import {
   shareStateTopicConfigs,
@@ -15,7 +16,6 @@ import {
   transactionTopicConfigs,
   transactionTopicName,
 } from './internalTopics.ts';
-import type { ClusterObserver } from './observer.ts';
 import type { Timers } from './timers.ts';
 
 export interface AutoTopicCreationHost {

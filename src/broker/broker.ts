@@ -6,7 +6,9 @@
 import type { brokerRegistrationApi } from '../protocol/messages/brokerRegistration.ts';
 import type { Api, Decoded } from '../protocol/schema.ts';
 import { AutoTopicCreation } from './autoTopicCreation.ts';
+import { BrokerLifecycle } from './brokerLifecycle.ts';
 import { ClientMetrics } from './clientMetrics.ts';
+import type { ClusterObserver } from './clusterObserver.ts';
 import { type BrokerConfigs, dynamicConfigs } from './config/configs.ts';
 import { ownConfigs } from './config/ownConfigs.ts';
 import { Controller, type CreateTopicPolicy } from './controller/controller.ts';
@@ -20,22 +22,20 @@ import {
   topicResource,
 } from './controller/metadataImage.ts';
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
-import { ControllerChannel } from './controllerLink.ts';
+import { ControllerChannel } from './controllerChannel.ts';
 import type { Disk } from './disk.ts';
 import { FetchSessions } from './fetch/fetchSessions.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
 import { contextOfNode } from './handlers/contextOfNode.ts';
 import { allHandlers } from './handlers/table.ts';
-import { BrokerLifecycle } from './lifecycle.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
-import type { ClusterObserver } from './observer.ts';
 import type { Peers, Reply } from './peers.ts';
-import { ProducerIdManager } from './producerIds.ts';
+import { ProducerIdManager } from './producerIdManager.ts';
 import { Purgatory } from './purgatory.ts';
 import { type CommittedBatch, QuorumNode } from './quorum/quorumNode.ts';
 import { decodeSnapshot, type Snapshot } from './quorum/snapshot.ts';
 import { quorumTimeouts } from './quorum/timeouts.ts';
-import { createQuorumSender } from './quorumLink.ts';
+import { createQuorumSender } from './quorumSender.ts';
 import { ReplicaManager } from './replica/replicaManager.ts';
 import type { ScramHashes } from './sasl/scram.ts';
 import { Authorizer, type AuthorizerOptions } from './security/authorizer.ts';

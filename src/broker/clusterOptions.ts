@@ -1,12 +1,12 @@
 /** The configuration of a cluster, and the services that its host provides. */
 import type { Compression } from '../protocol/compression.ts';
+import type { ClusterObserver } from './clusterObserver.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { CreateTopicPolicy } from './controller/controller.ts';
 import type { Endpoint } from './controller/metadataImage.ts';
 import type { Disk } from './disk.ts';
 import type { LogMemory } from './log/logMemory.ts';
 import type { Network } from './network.ts';
-import type { ClusterObserver } from './observer.ts';
 import type { MessageCarrier } from './peers.ts';
 import type { SaslMechanism } from './sasl/mechanism.ts';
 import type { ScramHashes } from './sasl/scram.ts';

@@ -18,12 +18,12 @@ import { produceApi } from '../protocol/messages/produce.ts';
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import type { Broker } from './broker.ts';
 import type { ClientFacts } from './config/clientPattern.ts';
-import type { FaultEffect } from './faults.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
+import type { FaultEffect } from './requestFaults.ts';
+import { ResponseQueue, type ResponseSlot } from './responseQueue.ts';
 import type { Authenticator } from './sasl/authenticator.ts';
 import { handleWithRights } from './security/handleWithRights.ts';
 import { everyRight, type Rights } from './security/rights.ts';
-import { ResponseQueue, type ResponseSlot } from './turns.ts';
 
 export interface ConnectionHost {
   /** The handlers that clients may call, by API key. */

@@ -3,15 +3,15 @@
  * The group logic is in `group/`.
  */
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
+import type { ClusterObserver } from './clusterObserver.ts';
 import { configOfGroup } from './config/configOfGroup.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { MetadataImage, TopicImage } from './controller/metadataImage.ts';
-import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
+import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import { offsetsTopicName } from './group/coordinatorPartition.ts';
 import { defaultGroupConfigs, type GroupConfigs } from './group/groupConfigs.ts';
 import { GroupCoordinatorShard } from './group/shard.ts';
 import type { TopicDirectory } from './group/shardState.ts';
-import type { ClusterObserver } from './observer.ts';
 import type { ShareStateStarts } from './share/shareStateClient.ts';
 
 export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {

@@ -3,7 +3,7 @@
  */
 import { errorCodes } from '../protocol/errors.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
-import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
+import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import { shareStateTopicName } from './internalTopics.ts';
 import { ShareStateShard } from './share/state/shard.ts';
 

@@ -4,7 +4,7 @@
  */
 import type { BrokerConfigs } from './config/configs.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
-import type { CoordinatorRuntimeHost } from './coordinatedTopic.ts';
+import type { CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
 import { ShareOffsets } from './share/shareOffsets.ts';

@@ -6,9 +6,9 @@
  * blocked. `leap` postpones only the timeouts between nodes, so that client sessions, transactions and stored
  * data expire sooner.
  */
-import { type Deadline, DeadlineHeap, type Timer } from './deadlines.ts';
+import { type Deadline, DeadlineHeap, type Timer } from './deadlineHeap.ts';
 
-export type { Timer } from './deadlines.ts';
+export type { Timer } from './deadlineHeap.ts';
 
 export class Timers {
   #now: number;

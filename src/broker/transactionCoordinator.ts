@@ -3,10 +3,10 @@
  * leads.
  */
 import type { BrokerConfigs } from './config/configs.ts';
-import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatedTopic.ts';
+import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import { transactionTopicName } from './internalTopics.ts';
 import type { Peers } from './peers.ts';
-import type { ProducerIdManager } from './producerIds.ts';
+import type { ProducerIdManager } from './producerIdManager.ts';
 import { MarkerSender } from './transaction/markerSender.ts';
 import { TransactionShard } from './transaction/transactionShard.ts';
 

@@ -4,16 +4,16 @@
  * `ui/` may import these types, and nothing else of `server/`.
  */
 import type { JsonWebKey } from 'node:crypto';
-import type { NetworkFault } from '../broker/drillNetwork.ts';
-import type { Fault } from '../broker/faults.ts';
+import type { RequestTrace } from '../broker/clusterObserver.ts';
+import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { GroupEvent } from '../broker/group/groupEvents.ts';
-import type { RequestTrace } from '../broker/observer.ts';
+import type { Fault } from '../broker/requestFaults.ts';
 import type { TokenRules } from '../broker/sasl/tokenRules.ts';
 import type { NamingPolicy } from '../naming/policy.ts';
 
-export type { Fault, FaultableApi as FaultyApi, FaultEffect } from '../broker/faults.ts';
+export type { RequestTrace } from '../broker/clusterObserver.ts';
 export type { GroupEvent, RebalanceReason } from '../broker/group/groupEvents.ts';
-export type { RequestTrace } from '../broker/observer.ts';
+export type { Fault, FaultableApi as FaultyApi, FaultEffect } from '../broker/requestFaults.ts';
 export type { ErrorName } from '../protocol/errors.ts';
 
 /**

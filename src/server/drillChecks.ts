@@ -1,7 +1,7 @@
 /**
  * What a drill may be: it may come from a webview or a command line, so nothing of it is taken for granted.
  */
-import { type Fault, faultableApis, supportsErrorFault } from '../broker/faults.ts';
+import { type Fault, faultableApis, supportsErrorFault } from '../broker/requestFaults.ts';
 import { errorCodes } from '../protocol/errors.ts';
 
 /** A request between nodes is given up within seconds: longer delays only look like isolation. */

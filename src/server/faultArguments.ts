@@ -1,6 +1,6 @@
 /** A fault in the words of the command line: `Produce NOT_ENOUGH_REPLICAS 3`, `Fetch delay=500`. */
 import { errorMessage } from '../base/errors.ts';
-import { type Fault, type FaultableApi, type FaultEffect, faultableApis } from '../broker/faults.ts';
+import { type Fault, type FaultableApi, type FaultEffect, faultableApis } from '../broker/requestFaults.ts';
 import { type ErrorName, errorCodes } from '../protocol/errors.ts';
 import { checkFault } from './drillChecks.ts';
 import { UsageError } from './usageError.ts';

@@ -4,10 +4,10 @@
  */
 import type { Socket } from 'node:net';
 import { Cluster } from '../broker/cluster.ts';
+import type { ClusterObserver } from '../broker/clusterObserver.ts';
 import { BrokerConfigs } from '../broker/config/configs.ts';
 import type { Connection } from '../broker/connection.ts';
-import { FaultInjectingNetwork } from '../broker/drillNetwork.ts';
-import type { ClusterObserver } from '../broker/observer.ts';
+import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
 import { Alarm } from './alarm.ts';
 import { Clock } from './clock.ts';

@@ -1,6 +1,6 @@
 /** How a cluster is, for whoever shows it: its nodes, and what they hold in memory. */
 import type { Cluster } from '../broker/cluster.ts';
-import type { FaultInjectingNetwork } from '../broker/drillNetwork.ts';
+import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { Listening, MemoryStatus, NodeState, NodeStatus } from './control.ts';
 
 export function nodesOf(

@@ -1,5 +1,5 @@
 /** The lines that steer a running cluster from standard input: what each asks for, and what is answered. */
-import type { NetworkFault } from '../broker/drillNetwork.ts';
+import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { NodeStatus } from './control.ts';
 import { faultInWords, parseFault } from './faultArguments.ts';
 import type { KafkaServer } from './server.ts';

@@ -4,7 +4,7 @@
  * to come back.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import type { CoordinatorShard } from '../coordinatedTopic.ts';
+import type { CoordinatorShard } from '../coordinatorRuntime.ts';
 import { type Append, isWritten } from '../group/coordinatorLog.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { type End, judgeEnd } from './endTransaction.ts';

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import { Connection, type ConnectionHost } from '../../../src/broker/connection.ts';
-import type { FaultEffect } from '../../../src/broker/faults.ts';
 import { type Handler, handler } from '../../../src/broker/handlers/handler.ts';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
+import type { FaultEffect } from '../../../src/broker/requestFaults.ts';
 import { Quotas } from '../../../src/broker/security/quotas.ts';
 import { QuotaUse } from '../../../src/broker/security/quotaUse.ts';
 import { Timers } from '../../../src/broker/timers.ts';

@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict';
 import { type ClientLink, Cluster } from '../../../src/broker/cluster.ts';
+import type { ClusterObserver } from '../../../src/broker/clusterObserver.ts';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import type { Disk } from '../../../src/broker/disk.ts';
-import { FaultInjectingNetwork } from '../../../src/broker/drillNetwork.ts';
-import type { ClusterObserver } from '../../../src/broker/observer.ts';
+import { FaultInjectingNetwork } from '../../../src/broker/faultInjectingNetwork.ts';
 import type { Partition } from '../../../src/broker/replica/partition.ts';
 import type { AuthorizerOptions } from '../../../src/broker/security/authorizer.ts';
 import { Reader } from '../../../src/protocol/bytes.ts';

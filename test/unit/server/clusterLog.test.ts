@@ -1,6 +1,6 @@
 /** What the cluster says about itself: once, with the reason, and with many partitions in one line. */
 import assert from 'node:assert/strict';
-import type { ClusterObserver } from '../../../src/broker/observer.ts';
+import type { ClusterObserver } from '../../../src/broker/clusterObserver.ts';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';

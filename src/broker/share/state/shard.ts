@@ -5,7 +5,7 @@
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
-import type { CoordinatorShard } from '../../coordinatedTopic.ts';
+import type { CoordinatorShard } from '../../coordinatorRuntime.ts';
 import { type Append, CoordinatorLog, type CoordinatorRecord } from '../../group/coordinatorLog.ts';
 import { coordinatorError } from '../../group/errorResponses.ts';
 import type { Timers } from '../../timers.ts';

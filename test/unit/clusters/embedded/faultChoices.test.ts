@@ -1,6 +1,6 @@
 /** Every fault that is offered is one that the cluster takes. */
 import assert from 'node:assert/strict';
-import { faultableApis } from '../../../../src/broker/faults.ts';
+import { faultableApis } from '../../../../src/broker/requestFaults.ts';
 import {
   anyDelay,
   apiChoices,

@@ -1,6 +1,6 @@
 /** What arrives, when and in which order, while a node is isolated or slow. */
 import assert from 'node:assert/strict';
-import { FaultInjectingNetwork } from '../../../src/broker/drillNetwork.ts';
+import { FaultInjectingNetwork } from '../../../src/broker/faultInjectingNetwork.ts';
 
 class Post {
   readonly network = new FaultInjectingNetwork(0);

@@ -1,7 +1,7 @@
 /** Faults: how often they hit, and on what. */
 import assert from 'node:assert/strict';
-import { faultableApis, RequestFaults, supportsErrorFault } from '../../../src/broker/faults.ts';
 import { clientHandlers } from '../../../src/broker/handlers/table.ts';
+import { faultableApis, RequestFaults, supportsErrorFault } from '../../../src/broker/requestFaults.ts';
 
 describe('a fault', () => {
   it('hits as often as it is told to, or until it is ended', () => {

@@ -1,7 +1,7 @@
 /** A broker's standing with the controller, whatever the controller answers or fails to. */
 import assert from 'node:assert/strict';
-import type { ControllerChannel } from '../../../src/broker/controllerLink.ts';
-import { BrokerLifecycle } from '../../../src/broker/lifecycle.ts';
+import { BrokerLifecycle } from '../../../src/broker/brokerLifecycle.ts';
+import type { ControllerChannel } from '../../../src/broker/controllerChannel.ts';
 import { Timers } from '../../../src/broker/timers.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { brokerHeartbeatApi } from '../../../src/protocol/messages/brokerHeartbeat.ts';

@@ -1,7 +1,7 @@
 /** Allocates IDs for idempotent producers. The IDs are requested from the controller in blocks. */
 import { errorCodes } from '../protocol/errors.ts';
 import { allocateProducerIdsApi } from '../protocol/messages/allocateProducerIds.ts';
-import type { ControllerChannel } from './controllerLink.ts';
+import type { ControllerChannel } from './controllerChannel.ts';
 import type { Timers } from './timers.ts';
 
 export interface ProducerIdManagerHost {

@@ -6,7 +6,7 @@ import { errorCodes } from '../protocol/errors.ts';
 import { brokerHeartbeatApi } from '../protocol/messages/brokerHeartbeat.ts';
 import { brokerRegistrationApi } from '../protocol/messages/brokerRegistration.ts';
 import type { Decoded } from '../protocol/schema.ts';
-import type { ControllerChannel } from './controllerLink.ts';
+import type { ControllerChannel } from './controllerChannel.ts';
 import type { Timer, Timers } from './timers.ts';
 
 export interface BrokerLifecycleOptions {
