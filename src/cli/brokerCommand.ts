@@ -149,7 +149,7 @@ interface BrokerOptionTexts extends SecurityTexts {
 
 function parseOptions(args: readonly string[]): BrokerOptionTexts {
   try {
-    const { values } = parseArgs({
+    const parsed = parseArgs({
       args: [...args],
       options: {
         port: { type: 'string', default: '9092' },
@@ -175,7 +175,7 @@ function parseOptions(args: readonly string[]): BrokerOptionTexts {
         'stop-with-stdin': { type: 'boolean', default: false },
       },
     });
-    return values;
+    return parsed.values;
   } catch (error) {
     throw new UsageError(errorMessage(error));
   }
