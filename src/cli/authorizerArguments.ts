@@ -2,16 +2,16 @@
 import type { AuthorizerSettings } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
 
-export interface AuthorizerTexts {
+export interface AuthorizerArguments {
   readonly authorizer?: boolean | undefined;
   readonly 'super-user'?: readonly string[] | undefined;
   readonly 'allow-everyone-if-no-acl-found'?: boolean | undefined;
 }
 
 /** undefined = everybody may do everything. @throws UsageError */
-export function parseAuthorizer(texts: AuthorizerTexts): AuthorizerSettings | undefined {
-  const { 'super-user': users = [], 'allow-everyone-if-no-acl-found': allowsWithoutAcl = false } = texts;
-  if (texts.authorizer !== true) {
+export function parseAuthorizer(values: AuthorizerArguments): AuthorizerSettings | undefined {
+  const { 'super-user': users = [], 'allow-everyone-if-no-acl-found': allowsWithoutAcl = false } = values;
+  if (values.authorizer !== true) {
     if (users.length > 0) throw new UsageError('--super-user requires --authorizer');
     if (allowsWithoutAcl) throw new UsageError('--allow-everyone-if-no-acl-found requires --authorizer');
     return undefined;
@@ -21,11 +21,11 @@ export function parseAuthorizer(texts: AuthorizerTexts): AuthorizerSettings | un
       '--authorizer requires at least one --super-user NAME, or --allow-everyone-if-no-acl-found: nobody else can create the first ACL',
     );
   }
-  return { superUsers: users.map(principalOf), allowsWithoutAcl };
+  return { superUsers: users.map(toPrincipal), allowsWithoutAcl };
 }
 
 /** As Kafka names it, or the bare name of a user. */
-function principalOf(user: string): string {
+function toPrincipal(user: string): string {
   if (user === '' || user === 'User:') throw new UsageError('--super-user: expected the name of a user');
   return user.startsWith('User:') ? user : `User:${user}`;
 }

@@ -10,25 +10,25 @@ import { NamingGuard } from '../server/namingGuard.ts';
 import { steer } from '../server/steering.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
-import type { FirstSchema } from './firstSchemas.ts';
-import { parseSecurity, type SecurityTexts } from './securityArguments.ts';
+import type { InitialSchema } from './firstSchemas.ts';
+import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
 import {
-  highestPort,
+  maxPort,
+  parseIntegerOption,
   parsePorts,
   parseSchema,
   parseTopic,
   prepareRegistry,
-  whole,
 } from './startArguments.ts';
 import { tokenOptions } from './tokenArguments.ts';
 
-const leastMemory = 16;
-const mostMemory = 1_048_576;
+const minMemoryMebibytes = 16;
+const maxMemoryMebibytes = 1_048_576;
 
 interface BrokerArguments {
   readonly ports: readonly number[];
   readonly schemaRegistryPort: number | undefined;
-  readonly schemas: readonly FirstSchema[];
+  readonly schemas: readonly InitialSchema[];
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   readonly memoryLimitMebibytes: number;
   readonly storage: StorageOptions | undefined;
@@ -41,7 +41,7 @@ interface BrokerArguments {
 /** Starts the cluster and returns; it serves until a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
   const { storage, security, advertisedHost, enforceNaming, stopsWithInput, schemas, ...parsed } =
-    parse(args);
+    parseBrokerArguments(args);
   const options = {
     ...parsed,
     ...(storage === undefined ? {} : { storage }),
@@ -51,17 +51,17 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
     defaultPartitions: 3,
     defaultReplicationFactor: 3,
   };
-  let strays = false;
+  let hasStrays = false;
   const log = (message: string, loss?: StorageLoss): void => {
     process.stderr.write(`eddy: ${message}\n`);
-    strays ||= loss === 'aside';
+    hasStrays ||= loss === 'aside';
   };
   const naming = new NamingGuard(log);
   if (enforceNaming) naming.enforce({ convention: defaultConvention });
   const server = await startCluster(options, {
     createTopicPolicy: (name) => naming.refusal(name),
     onFailure: (error) => {
-      process.stderr.write(`eddy: the cluster failed: ${describe(error)}\n`);
+      process.stderr.write(`eddy: the cluster failed: ${formatFailure(error)}\n`);
       process.exit(1);
     },
     log,
@@ -71,12 +71,12 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
   process.stdout.write(`ready ${addresses.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
-  if (strays) log('start once with --restore-strays to take in again what was put aside');
+  if (hasStrays) log('start once with --restore-strays to take in again what was put aside');
   const stop = (): void => {
     server.close().then(
       () => process.exit(0),
       (error: unknown) => {
-        process.stderr.write(`eddy: ${describe(error)}\n`);
+        process.stderr.write(`eddy: ${formatFailure(error)}\n`);
         process.exit(1);
       },
     );
@@ -91,48 +91,55 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       return;
     }
     steer(server, line).then(
-      (answer) => process.stdout.write(answer),
+      (response) => process.stdout.write(response),
       (error: unknown) => process.stderr.write(`eddy: ${errorMessage(error)}\n`),
     );
   });
 }
 
 /** What is broken inside needs its stack; what is wrong outside needs only saying. */
-function describe(error: unknown): string | undefined {
+function formatFailure(error: unknown): string | undefined {
   if (error instanceof StorageError) return error.message;
   return errorStack(error);
 }
 
-function parse(args: readonly string[]): BrokerArguments {
-  const texts = parseOptions(args);
-  const { port, brokers, topic, 'memory-limit': memoryLimit, 'data-dir': directory, flush } = texts;
-  const restoresStrays = texts['restore-strays'];
+function parseBrokerArguments(args: readonly string[]): BrokerArguments {
+  const values = parseOptions(args);
+  const { port, brokers, topic, 'memory-limit': memoryLimit, 'data-dir': directory, flush } = values;
+  const restoresStrays = values['restore-strays'];
   for (const [option, isGiven] of [
     ['--flush', flush !== undefined],
     ['--restore-strays', restoresStrays],
   ])
     if (isGiven === true && directory === undefined) throw new UsageError(`${option} needs --data-dir`);
   const ports = parsePorts(port, brokers);
-  const registryPort = texts['schema-registry'];
-  if (registryPort === undefined && texts.schema.length > 0)
+  const registryPort = values['schema-registry'];
+  if (registryPort === undefined && values.schema.length > 0)
     throw new UsageError('--schema needs --schema-registry');
   return {
     ports,
     schemaRegistryPort:
-      registryPort === undefined ? undefined : whole(registryPort, '--schema-registry', 0, highestPort),
-    schemas: texts.schema.map(parseSchema),
+      registryPort === undefined
+        ? undefined
+        : parseIntegerOption(registryPort, '--schema-registry', 0, maxPort),
+    schemas: values.schema.map(parseSchema),
     topics: topic.map(parseTopic),
-    memoryLimitMebibytes: whole(memoryLimit, '--memory-limit', leastMemory, mostMemory),
+    memoryLimitMebibytes: parseIntegerOption(
+      memoryLimit,
+      '--memory-limit',
+      minMemoryMebibytes,
+      maxMemoryMebibytes,
+    ),
     storage:
       directory === undefined ? undefined : { directory, flush: parseFlush(flush ?? 'os'), restoresStrays },
-    security: parseSecurity(texts),
-    advertisedHost: texts.advertise,
-    enforceNaming: texts['enforce-naming'],
-    stopsWithInput: texts['stop-with-stdin'],
+    security: parseSecurity(values),
+    advertisedHost: values.advertise,
+    enforceNaming: values['enforce-naming'],
+    stopsWithInput: values['stop-with-stdin'],
   };
 }
 
-interface BrokerOptionTexts extends SecurityTexts {
+interface BrokerOptionValues extends SecurityArguments {
   readonly port: string;
   readonly brokers: string;
   readonly topic: readonly string[];
@@ -147,7 +154,7 @@ interface BrokerOptionTexts extends SecurityTexts {
   readonly 'stop-with-stdin': boolean;
 }
 
-function parseOptions(args: readonly string[]): BrokerOptionTexts {
+function parseOptions(args: readonly string[]): BrokerOptionValues {
   try {
     const parsed = parseArgs({
       args: [...args],

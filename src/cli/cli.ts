@@ -5,11 +5,11 @@
 import { errorMessage } from '../base/errors.ts';
 import { UsageError } from '../server/usageError.ts';
 import { helpText } from './help.ts';
-import { endWithReader, screen } from './output.ts';
+import { exitOnBrokenPipe, getTerminal } from './output.ts';
 
 /** Each gives its exit code, and is loaded when it is called. */
 const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>> = new Map([
-  ['lint', async (args) => (await import('../lint/runLint.ts')).runLint(args, screen())],
+  ['lint', async (args) => (await import('../lint/runLint.ts')).runLint(args, getTerminal())],
   ['topics', async (args) => (await import('./topicsCommand.ts')).topicsCommand(args)],
   ['read', async (args) => (await import('./readCommand.ts')).readCommand(args)],
   ['groups', async (args) => (await import('./groupsCommand.ts')).groupsCommand(args)],
@@ -22,7 +22,7 @@ async function main(args: readonly string[]): Promise<void> {
   const [command, ...rest] = args;
   const isHelp = command === 'help';
   if (isHelp || args.some((one) => one === '--help' || one === '-h')) {
-    endWithReader();
+    exitOnBrokenPipe();
     process.stdout.write(helpText(isHelp ? rest[0] : command));
     return;
   }
@@ -34,7 +34,7 @@ async function main(args: readonly string[]): Promise<void> {
   const run = commands.get(command ?? '');
   if (run === undefined)
     throw new UsageError(command === undefined ? 'missing command' : `unknown command: ${command}`);
-  endWithReader();
+  exitOnBrokenPipe();
   process.exitCode = await run(rest);
 }
 

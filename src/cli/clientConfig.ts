@@ -25,7 +25,7 @@ import { UsageError } from '../server/usageError.ts';
 /**
  * With these the connection would be another one than the file describes. The others are told, and no more.
  */
-const grave: ReadonlySet<Note['kind']> = new Set([
+const fatalNoteKinds: ReadonlySet<Note['kind']> = new Set([
   'store',
   'mechanism',
   'loginModule',
@@ -43,13 +43,13 @@ const grave: ReadonlySet<Note['kind']> = new Set([
 export async function readClientConfig(
   path: string,
   servers: readonly string[] | undefined,
-  warn: (sentence: string) => void,
+  warn: (message: string) => void,
 ): Promise<ClusterProfile> {
-  const written = await readSettings(path);
-  if (servers !== undefined) written.set('bootstrap.servers', { text: servers.join(','), where: '' });
-  if (!written.has('bootstrap.servers') && !written.has('metadata.broker.list'))
+  const document = await readSettings(path);
+  if (servers !== undefined) document.set('bootstrap.servers', { text: servers.join(','), where: '' });
+  if (!document.has('bootstrap.servers') && !document.has('metadata.broker.list'))
     throw new UsageError(`${path} has no bootstrap.servers: name them with --bootstrap-servers`);
-  const imported = await importAll(path, written, warn);
+  const imported = await importAll(path, document, warn);
   const saved = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
   if (usesSasl(saved) && saved.mechanism?.match(/^(PLAIN|SCRAM)/) && saved.username === undefined)
     throw new UsageError(`${path} has no user name: sasl.jaas.config says who logs in`);
@@ -60,25 +60,29 @@ export async function readClientConfig(
 /** What is wrong with the registry's settings leaves the registry out: the brokers can be used without it. */
 async function importAll(
   path: string,
-  written: Document,
-  warn: (sentence: string) => void,
+  document: Document,
+  warn: (message: string) => void,
 ): Promise<ImportedCluster> {
-  const places = { directory: dirname(path), roots: [process.cwd()] };
-  const tell = (note: Note): void => {
-    const where = 'key' in note ? written.get(note.key)?.where : undefined;
-    const sentence = noteText(note, englishLocalizer, where || path);
-    if (grave.has(note.kind)) throw new UsageError(sentence);
-    if (note.kind !== 'notConnection') warn(sentence);
+  const searchPaths = { directory: dirname(path), roots: [process.cwd()] };
+  const report = (note: Note): void => {
+    const where = 'key' in note ? document.get(note.key)?.where : undefined;
+    const message = noteText(note, englishLocalizer, where || path);
+    if (fatalNoteKinds.has(note.kind)) throw new UsageError(message);
+    if (note.kind !== 'notConnection') warn(message);
   };
-  const cluster = await locateFiles(importCluster(resolved(written, isOfConnection)), places, kindOf);
-  cluster.notes.forEach(tell);
+  const cluster = await locateFiles(
+    importCluster(resolveSettings(document, isOfConnection)),
+    searchPaths,
+    statKind,
+  );
+  cluster.notes.forEach(report);
   try {
     const registry = await locateFiles(
-      importRegistry(resolved(written, isOfRegistry), cluster),
-      places,
-      kindOf,
+      importRegistry(resolveSettings(document, isOfRegistry), cluster),
+      searchPaths,
+      statKind,
     );
-    registry.notes.forEach(tell);
+    registry.notes.forEach(report);
     return withRegistry(cluster, registry);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -97,20 +101,24 @@ async function readSettings(path: string): Promise<Map<string, { text: string; w
   return new Map(readProperties({ name: basename(path), text }).flatMap((document) => [...document]));
 }
 
-function resolved(written: Document, isNeeded: (key: string) => boolean): ReadonlyMap<string, string> {
-  const known = (name: string) => lookUp(name, { typed: new Map(), environment: process.env, file: written });
-  const { settings, missing } = resolvePlaceholders(written, known);
-  const unknown = missing.find(({ key }) => isNeeded(key));
-  if (unknown === undefined) return settings;
-  const { name, key } = unknown;
+function resolveSettings(
+  document: Document,
+  isNeeded: (key: string) => boolean,
+): ReadonlyMap<string, string> {
+  const lookUpVariable = (name: string) =>
+    lookUp(name, { typed: new Map(), environment: process.env, file: document });
+  const { settings, missing } = resolvePlaceholders(document, lookUpVariable);
+  const unresolved = missing.find(({ key }) => isNeeded(key));
+  if (unresolved === undefined) return settings;
+  const { name, key } = unresolved;
   throw new UsageError(
     `${key} uses ${name}, and neither the file nor the environment says what it is: set the variable ${name}`,
   );
 }
 
-async function kindOf(path: string): Promise<PlaceKind | undefined> {
+async function statKind(path: string): Promise<PlaceKind | undefined> {
   return await stat(path).then(
-    (found) => (found.isDirectory() ? 'folder' : 'file'),
+    (stats) => (stats.isDirectory() ? 'folder' : 'file'),
     () => undefined,
   );
 }

@@ -18,7 +18,7 @@ import { parseServers } from '../connection/savedCluster.ts';
 import { parseRegistryUrl } from '../connection/savedRegistry.ts';
 import { UsageError } from '../server/usageError.ts';
 import { readClientConfig } from './clientConfig.ts';
-import { complain } from './output.ts';
+import { printError } from './output.ts';
 
 const defaultServers = ['127.0.0.1:9092'];
 
@@ -59,46 +59,46 @@ export async function withCluster(
   cluster: ClusterArguments,
   work: (service: ClusterService, registry: RegistryService | undefined) => Promise<number>,
 ): Promise<number> {
-  const profile = { ...(await profileFrom(cluster)), ...cluster.naming };
-  const registry = registryFrom(cluster['schema-registry'], profile.schemaRegistry);
+  const profile = { ...(await loadProfile(cluster)), ...cluster.naming };
+  const registry = resolveRegistry(cluster['schema-registry'], profile.schemaRegistry);
   const service = new ClusterClient({ profile });
   try {
     return await work(service, registry && new RegistryClient(registry));
   } catch (error) {
     if (error instanceof UsageError) {
-      complain(error.message);
+      printError(error.message);
       return 2;
     }
-    const sentences =
-      error instanceof RegistryError ? [error.message] : await reasons(toKafkaError(error), profile);
-    for (const sentence of sentences) complain(sentence);
+    const messages =
+      error instanceof RegistryError ? [error.message] : await explainError(toKafkaError(error), profile);
+    for (const message of messages) printError(message);
     return 3;
   } finally {
     await service.close();
   }
 }
 
-async function profileFrom({
-  'bootstrap-servers': named,
+async function loadProfile({
+  'bootstrap-servers': option,
   config,
 }: ClusterArguments): Promise<ClusterProfile> {
-  const servers = named === undefined ? undefined : parseServers(named);
-  if (named !== undefined && servers === undefined)
-    throw new UsageError(`--bootstrap-servers ${named}: expected host:port, separated by commas`);
-  if (config !== undefined) return await readClientConfig(config, servers, complain);
+  const servers = option === undefined ? undefined : parseServers(option);
+  if (option !== undefined && servers === undefined)
+    throw new UsageError(`--bootstrap-servers ${option}: expected host:port, separated by commas`);
+  if (config !== undefined) return await readClientConfig(config, servers, printError);
   return { id: 'terminal', name: '', bootstrapServers: servers ?? defaultServers };
 }
 
 /** The login of the file goes to no other server than the one that the file names. */
-function registryFrom(
-  named: string | undefined,
-  ofFile: RegistryProfile | undefined,
+function resolveRegistry(
+  option: string | undefined,
+  fromConfig: RegistryProfile | undefined,
 ): RegistryProfile | undefined {
-  if (named === undefined) return ofFile;
-  const address = parseRegistryUrl(named);
+  if (option === undefined) return fromConfig;
+  const address = parseRegistryUrl(option);
   if (address === undefined)
     throw new UsageError('--schema-registry: expected a URL such as http://127.0.0.1:8081');
-  return ofFile?.url === address.url ? { ...ofFile, ...address } : address;
+  return fromConfig?.url === address.url ? { ...fromConfig, ...address } : address;
 }
 
 /** Then there is more to find out. Node.js has many errors for certificates, none of which Kafka knows. */
@@ -106,8 +106,10 @@ export function isUnreachable({ name }: KafkaError): boolean {
   return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');
 }
 
-async function reasons(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
+async function explainError(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
   const findings = isUnreachable(error) ? await diagnose(profile) : [];
   const problems = findings.filter(({ kind }) => kind !== 'well');
-  return problems.length === 0 ? [error.message] : problems.map((one) => findingText(one, englishLocalizer));
+  return problems.length === 0
+    ? [error.message]
+    : problems.map((problem) => findingText(problem, englishLocalizer));
 }

@@ -10,31 +10,31 @@ import type { StoredRecord } from '../messages/message.ts';
 import { readOrigin } from '../schema/origin.ts';
 import type { Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { complain } from './output.ts';
+import { printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
-import { nearestChoices } from './schemaOptions.ts';
+import { findNearestChoices } from './schemaOptions.ts';
 
 interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
 }
 
 /** Each is told once, with the first message that has it. */
-const mostReasons = 5;
+const maxReasons = 5;
 
 /** undefined where there is no schema to decode with. @throws {UsageError} */
-export async function decodingFor(
+export async function createDecoding(
   query: ReadArguments,
   registry: RegistryService | undefined,
 ): Promise<Decoding | undefined> {
   if (query.raw) return undefined;
-  const team = await nearestChoices();
-  for (const problem of team.problems) complain(escapeUnprintable(problem));
+  const teamChoices = await findNearestChoices();
+  for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
   const choose = (side: Side): SchemaChoice | undefined => {
     const { schema, message } = query.schemas[side];
     const choice =
       schema === undefined
-        ? choiceFor(team, query.topic, side)
-        : { ...choiceOf(readOrigin(schema), resolve()), protoPaths: team.protoPaths };
+        ? choiceFor(teamChoices, query.topic, side)
+        : { ...choiceOf(readOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
     if (schema !== undefined && choice?.file !== undefined && !existsSync(choice.file)) {
       throw new UsageError(`--${side}-schema ${schema}: there is no such file`);
     }
@@ -44,26 +44,26 @@ export async function decodingFor(
   // A program that takes JSON or CSV needs no hint at a registry, and gets its messages sooner.
   if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
   const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
-    for (const record of decoded) tellFailures(record, told);
+    for (const record of decoded) reportFailures(record, reported);
     const { trouble } = decoder;
-    if (trouble !== undefined && !told.has(trouble)) {
-      told.add(trouble);
-      complain(escapeUnprintable(trouble));
+    if (trouble !== undefined && !reported.has(trouble)) {
+      reported.add(trouble);
+      printError(escapeUnprintable(trouble));
     }
     return decoded;
   };
   return { decode, forgetSchemas: () => decoder.forgetSchemas() };
 }
 
-function tellFailures({ partition, offset, decoded }: StoredRecord, told: Set<string>): void {
+function reportFailures({ partition, offset, decoded }: StoredRecord, reported: Set<string>): void {
   for (const side of ['key', 'value'] as const) {
     const reason = decoded?.[side]?.reason;
-    if (reason === undefined || told.has(reason) || told.size > mostReasons) continue;
-    complain(
-      told.add(reason).size > mostReasons
+    if (reason === undefined || reported.has(reason) || reported.size > maxReasons) continue;
+    printError(
+      reported.add(reason).size > maxReasons
         ? 'more messages are not decoded, for other reasons'
         : `${side} not decoded, first at ${partition}:${offset}: ${escapeUnprintable(reason)}`,
     );

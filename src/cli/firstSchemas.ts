@@ -6,7 +6,7 @@ import { registerSource } from '../client/schemas/registerSource.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { readSchemaFile } from '../client/schemas/schemaFile.ts';
 
-export interface FirstSchema {
+export interface InitialSchema {
   readonly subject: string;
   readonly file: string;
 }
@@ -15,7 +15,7 @@ export interface FirstSchema {
  * In their order, so that several files are versions of one subject.
  * @throws an Error that names the argument
  */
-export async function registerSchemas(url: string, schemas: readonly FirstSchema[]): Promise<void> {
+export async function registerSchemas(url: string, schemas: readonly InitialSchema[]): Promise<void> {
   const registry = new RegistryClient({ url });
   for (const { subject, file } of schemas) {
     try {

@@ -2,11 +2,11 @@
 import { UsageError } from '../server/usageError.ts';
 
 /** The first one unless told. @throws {UsageError} */
-export function formatOf<Format extends string>(
+export function parseFormat<Format extends string>(
   text: string | undefined,
   formats: readonly [Format, ...Format[]],
 ): Format {
-  const format = text === undefined ? formats[0] : formats.find((one) => one === text);
+  const format = text === undefined ? formats[0] : formats.find((candidate) => candidate === text);
   if (format !== undefined) return format;
   throw new UsageError(`--format is ${formats.join(' or ')}, not "${text}"`);
 }

@@ -3,12 +3,12 @@ import { isBeyondEnd } from '../client/groups/lag.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { formatOf } from './formats.ts';
-import { complain, screen, write } from './output.ts';
-import { tableText } from './table.ts';
+import { parseFormat } from './formats.ts';
+import { getTerminal, printError, writeStdout } from './output.ts';
+import { formatTable } from './table.ts';
 
 /** null = nobody says it, or there is none. */
-interface GroupLine {
+interface GroupRow {
   readonly group: string;
   readonly state: string;
   readonly topic: string | null;
@@ -24,24 +24,24 @@ interface GroupLine {
 
 export async function groupsCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, { format: { type: 'string' } });
-  const [name, ...more] = positionals;
-  if (more.length > 0) throw new UsageError(`groups takes one group, and ${more.join(' ')} is more`);
-  const format = formatOf(values.format, ['text', 'json']);
+  const [name, ...extra] = positionals;
+  if (extra.length > 0) throw new UsageError(`groups takes one group, and ${extra.join(' ')} is more`);
+  const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
-    const isThere = name === undefined || (await service.groups()).some(({ groupId }) => groupId === name);
-    if (!isThere) throw new UsageError(`there is no consumer group ${name}`);
+    const exists = name === undefined || (await service.groups()).some(({ groupId }) => groupId === name);
+    if (!exists) throw new UsageError(`there is no consumer group ${name}`);
     const groups = name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
-    const lines = groups.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1)).flatMap(linesOf);
-    await write(
-      format === 'json' ? lines.map((line) => `${JSON.stringify(line)}\n`).join('') : textOf(lines),
+    const rows = groups.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1)).flatMap(toRows);
+    await writeStdout(
+      format === 'json' ? rows.map((row) => `${JSON.stringify(row)}\n`).join('') : formatGroupTable(rows),
     );
-    if (format === 'text') for (const sentence of groups.flatMap(beyondEnd)) complain(sentence);
+    if (format === 'text') for (const warning of groups.flatMap(beyondEndWarnings)) printError(warning);
     return 0;
   });
 }
 
 /** Then nobody can say how many messages wait. */
-function beyondEnd({ groupId, partitions }: GroupDetail): readonly string[] {
+function beyondEndWarnings({ groupId, partitions }: GroupDetail): readonly string[] {
   return partitions
     .filter(isBeyondEnd)
     .map(
@@ -51,12 +51,14 @@ function beyondEnd({ groupId, partitions }: GroupDetail): readonly string[] {
 }
 
 /** A group that reads nothing and has committed nothing has a line, too. */
-function linesOf(group: GroupDetail): readonly GroupLine[] {
+function toRows(group: GroupDetail): readonly GroupRow[] {
   const { partitions } = group;
-  return partitions.length === 0 ? [lineOf(group, undefined)] : partitions.map((one) => lineOf(group, one));
+  return partitions.length === 0
+    ? [toRow(group, undefined)]
+    : partitions.map((partition) => toRow(group, partition));
 }
 
-function lineOf({ groupId, state }: GroupDetail, partition: GroupPartition | undefined): GroupLine {
+function toRow({ groupId, state }: GroupDetail, partition: GroupPartition | undefined): GroupRow {
   return {
     group: groupId,
     state,
@@ -70,7 +72,7 @@ function lineOf({ groupId, state }: GroupDetail, partition: GroupPartition | und
   };
 }
 
-function textOf(lines: readonly GroupLine[]): string {
+function formatGroupTable(rows: readonly GroupRow[]): string {
   const names = [
     'group',
     'state',
@@ -82,9 +84,9 @@ function textOf(lines: readonly GroupLine[]): string {
     'removed',
     'member',
   ] as const;
-  return tableText(
+  return formatTable(
     names,
-    lines.map((line) => names.map((name) => line[name] ?? undefined)),
-    screen(),
+    rows.map((row) => names.map((name) => row[name] ?? undefined)),
+    getTerminal(),
   );
 }

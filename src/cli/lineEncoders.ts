@@ -12,7 +12,7 @@ import { membersOf } from '../messages/rawJson.ts';
 import { readOrigin } from '../schema/origin.ts';
 import { readFrame, type Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
-import { nearestChoices } from './schemaOptions.ts';
+import { findNearestChoices } from './schemaOptions.ts';
 
 export type LineEncoders = ReadonlyMap<Side, TopicEncoder>;
 
@@ -44,7 +44,7 @@ export async function loadLineEncoders(
     }
     const context = {
       registry,
-      choices: await nearestChoices(),
+      choices: await findNearestChoices(),
       folder: process.cwd(),
       l10n: englishLocalizer,
     };
@@ -70,13 +70,15 @@ export function encodeValueLine(line: Buffer, encoders: LineEncoders): EncodedLi
  * Of a line as `read` writes it: its JSON counts, not the bytes beside that, nor a header that names their
  * schema. Null stays null.
  */
-export function encodeMessageLine(line: string, read: MessageToSend, encoders: LineEncoders): EncodedLine {
-  let message = read;
+export function encodeMessageLine(line: string, parsed: MessageToSend, encoders: LineEncoders): EncodedLine {
+  let message = parsed;
   for (const [side, encoder] of encoders) {
-    if (read[side] === undefined || read[side] === null) continue;
+    if (parsed[side] === undefined || parsed[side] === null) continue;
     const encoded = encodeSide(membersOf(line), side, encoder);
     if ('reason' in encoded) return encoded;
-    const headers = (message.headers ?? []).filter((one) => readFrame(side, noBytes, [one]) === undefined);
+    const headers = (message.headers ?? []).filter(
+      (header) => readFrame(side, noBytes, [header]) === undefined,
+    );
     message = { ...message, [side]: encoded.bytes, headers };
   }
   return message;
@@ -84,7 +86,7 @@ export function encodeMessageLine(line: string, read: MessageToSend, encoders: L
 
 const noBytes = new Uint8Array();
 
-function encodeSide(members: ReadonlyMap<string, string>, side: Side, encoder: TopicEncoder): Encoded {
+function encodeSide(members: ReadonlyMap<string, string>, side: Side, encoder: TopicEncoder): EncodeResult {
   const json = members.get(side) ?? 'null';
   const wasDecoded = members.has(side === 'key' ? 'exactKey' : 'exactValue');
   if (!wasDecoded && isBase64(JSON.parse(json))) {
@@ -100,7 +102,7 @@ function encodeSide(members: ReadonlyMap<string, string>, side: Side, encoder: T
 }
 
 /** A string is the value itself, or holds the JSON, as `read` writes that of a topic without a schema. */
-function encodeMember(json: string, encoder: TopicEncoder): Encoded {
+function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
   if (!json.startsWith('"')) return encodeJson(json, encoder);
   const inside: string = JSON.parse(json);
   const [likely, other] = /^\s*[{[]/.test(inside) ? [inside, json] : [json, inside];
@@ -109,12 +111,12 @@ function encodeMember(json: string, encoder: TopicEncoder): Encoded {
   return 'reason' in second ? first : second;
 }
 
-type Encoded = { readonly bytes: Uint8Array } | { readonly reason: string };
+type EncodeResult = { readonly bytes: Uint8Array } | { readonly reason: string };
 
 /** A problem may quote a stranger's schema, and goes to a terminal. */
-function encodeJson(json: string, encoder: TopicEncoder): Encoded {
+function encodeJson(json: string, encoder: TopicEncoder): EncodeResult {
   const encoded = encoder.encode(json);
   if (encoded.problems === undefined) return encoded;
-  const sentences = encoded.problems.map(({ start, message }) => `Character ${start + 1}: ${message}`);
-  return { reason: escapeUnprintable(sentences.join(' ')) };
+  const messages = encoded.problems.map(({ start, message }) => `Character ${start + 1}: ${message}`);
+  return { reason: escapeUnprintable(messages.join(' ')) };
 }

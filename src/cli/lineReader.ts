@@ -4,11 +4,11 @@ import { isMessageLine, readJsonLine } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
 import { english } from '../naming/sentence.ts';
 import { encodeMessageLine, encodeValueLine, type LineEncoders } from './lineEncoders.ts';
-import { linesIn } from './lines.ts';
+import { splitLines } from './lines.ts';
 
 export type LineFormat = 'json' | 'text';
 
-export interface LineFault {
+export interface LineError {
   /** From 1. */
   readonly line: number;
   readonly reason: string;
@@ -18,10 +18,10 @@ export interface LineMessage extends MessageToSend {
   readonly line: number;
 }
 
-export interface ReadLines {
+export interface ParsedLines {
   readonly messages: readonly LineMessage[];
   /** Behind those messages; nothing was read of what follows. */
-  readonly fault?: LineFault;
+  readonly fault?: LineError;
 }
 
 export class LineReader {
@@ -35,26 +35,26 @@ export class LineReader {
     this.#format = format;
   }
 
-  read(block: Buffer): ReadLines {
+  read(block: Buffer): ParsedLines {
     return this.#line === 0 ? this.#readFirst(block) : this.#readNext(block);
   }
 
   /** Editors and PowerShell may put a mark of the encoding in front, which is no part of a message. */
-  #readFirst(block: Buffer): ReadLines {
-    const isUtf16 = utf16Marks.some((mark) => startsWith(block, mark));
-    if (isUtf16 && this.#format !== 'text') return { messages: [], fault: { line: 1, reason: utf16 } };
-    return this.#readNext(startsWith(block, utf8Mark) ? block.subarray(utf8Mark.length) : block);
+  #readFirst(block: Buffer): ParsedLines {
+    const isUtf16 = utf16Boms.some((bom) => startsWith(block, bom));
+    if (isUtf16 && this.#format !== 'text') return { messages: [], fault: { line: 1, reason: utf16Message } };
+    return this.#readNext(startsWith(block, utf8Bom) ? block.subarray(utf8Bom.length) : block);
   }
 
-  #readNext(block: Buffer): ReadLines {
+  #readNext(block: Buffer): ParsedLines {
     this.#format ??= isMessageLine(firstLine(block)) ? 'json' : 'text';
     if (this.#format === 'json') return this.#readJson(block);
     return this.#encoders.size === 0 ? { messages: this.#readValues(block) } : this.#encodeValues(block);
   }
 
-  #encodeValues(block: Buffer): ReadLines {
+  #encodeValues(block: Buffer): ParsedLines {
     const messages: LineMessage[] = [];
-    for (const bytes of linesIn(block)) {
+    for (const bytes of splitLines(block)) {
       const line = ++this.#line;
       if (bytes.length === 0) continue;
       const encoded = encodeValueLine(bytes, this.#encoders);
@@ -65,17 +65,18 @@ export class LineReader {
   }
 
   #readValues(block: Buffer): readonly LineMessage[] {
-    return [...linesIn(block)].map((value) => ({ line: ++this.#line, value }));
+    return [...splitLines(block)].map((value) => ({ line: ++this.#line, value }));
   }
 
-  #readJson(block: Buffer): ReadLines {
+  #readJson(block: Buffer): ParsedLines {
     const messages: LineMessage[] = [];
-    for (const text of textsIn(block)) {
+    for (const text of decodeLines(block)) {
       this.#line += 1;
       if (text === '') continue;
-      const read = text === undefined ? notText : readJsonLine(text);
-      if ('refusal' in read) return { messages, fault: { line: this.#line, reason: english(read.refusal) } };
-      const encoded = encodeMessageLine(text ?? '', read.message, this.#encoders);
+      const parsed = text === undefined ? notText : readJsonLine(text);
+      if ('refusal' in parsed)
+        return { messages, fault: { line: this.#line, reason: english(parsed.refusal) } };
+      const encoded = encodeMessageLine(text ?? '', parsed.message, this.#encoders);
       if ('reason' in encoded) return { messages, fault: { line: this.#line, ...encoded } };
       messages.push({ line: this.#line, ...encoded });
     }
@@ -83,25 +84,26 @@ export class LineReader {
   }
 }
 
-const utf8Mark = Buffer.from('\uFEFF');
-const utf16Marks: readonly Buffer[] = [Buffer.from([0xff, 0xfe]), Buffer.from([0xfe, 0xff])];
-const utf16 =
+const utf8Bom = Buffer.from('\uFEFF');
+const utf16Boms: readonly Buffer[] = [Buffer.from([0xff, 0xfe]), Buffer.from([0xfe, 0xff])];
+const utf16Message =
   'This is UTF-16: save it as UTF-8, or take the bytes of each line as they are with --format text.';
 
-function startsWith(block: Buffer, mark: Buffer): boolean {
-  return block.subarray(0, mark.length).equals(mark);
+function startsWith(block: Buffer, bom: Buffer): boolean {
+  return block.subarray(0, bom.length).equals(bom);
 }
 
 /** Undefined for a line that is no text. All of them become one at once, which takes half the time. */
-function textsIn(block: Buffer): readonly (string | undefined)[] {
-  if (!isUtf8(block)) return [...linesIn(block)].map((line) => (isUtf8(line) ? line.toString() : undefined));
+function decodeLines(block: Buffer): readonly (string | undefined)[] {
+  if (!isUtf8(block))
+    return [...splitLines(block)].map((line) => (isUtf8(line) ? line.toString() : undefined));
   const texts = block.toString().split(/\r?\n/);
   if (texts.at(-1) === '') texts.pop();
   return texts;
 }
 
 function firstLine(block: Buffer): string {
-  const [line] = linesIn(block);
+  const [line] = splitLines(block);
   return line === undefined || !isUtf8(line) ? '' : line.toString();
 }
 

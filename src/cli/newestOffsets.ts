@@ -6,10 +6,10 @@ import type { ClusterService } from '../client/clusterService.ts';
 import { NewestPlan, type RecordMark } from '../client/consume/newestPlan.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
-import { type Range, readRanges } from './reading.ts';
+import { type BoundedRange, readRanges } from './reading.ts';
 
 /** By partition; nothing for one that has none of them. */
-export async function newestOffsets(
+export async function findNewestOffsets(
   service: Pick<ClusterService, 'read'>,
   offsets: readonly PartitionOffsets[],
   count: number,
@@ -20,13 +20,13 @@ export async function newestOffsets(
     offsets.map(({ partition, low, high }) => ({ partition, low, end: high, stable: high })),
   );
   const marks: RecordMark[] = [];
-  for (let stretches = plan.next(); stretches.length > 0; stretches = plan.next()) {
-    const found = await marksIn(
+  for (let ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {
+    const batch = await readMarks(
       service,
-      stretches.map((stretch) => ({ topic, ...stretch })),
+      ranges.map((range) => ({ topic, ...range })),
     );
-    plan.found(found);
-    for (const mark of found) marks.push(mark);
+    plan.found(batch);
+    for (const mark of batch) marks.push(mark);
   }
   const starts = new Map<number, number>();
   // Within a partition the oldest comes first.
@@ -38,14 +38,14 @@ export async function newestOffsets(
 /**
  * The messages themselves are read once it is known which: there may be more of them than fit into memory.
  */
-async function marksIn(
+async function readMarks(
   service: Pick<ClusterService, 'read'>,
-  ranges: readonly Range[],
+  ranges: readonly BoundedRange[],
 ): Promise<readonly RecordMark[]> {
   const marks: RecordMark[] = [];
   await readRanges(service, ranges, {
     partitionBytes: 512 * 1024,
-    answerBytes: 4 * 1024 * 1024,
+    responseBytes: 4 * 1024 * 1024,
     take: (records) => {
       for (const { partition, offset, timestamp } of records) marks.push({ partition, offset, timestamp });
       return true;

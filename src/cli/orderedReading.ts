@@ -3,31 +3,31 @@
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import { TimeMerge } from '../messages/timeMerge.ts';
-import { type Range, readRanges, type Take } from './reading.ts';
+import { type BoundedRange, type RecordsCallback, readRanges } from './reading.ts';
 
-const answerBytes = 16 * 1024 * 1024;
+const responseBytes = 16 * 1024 * 1024;
 /** Of many partitions each brings less at once. */
-const mostPartitionBytes = 256 * 1024;
-const leastPartitionBytes = 16 * 1024;
+const maxPartitionBytes = 256 * 1024;
+const minPartitionBytes = 16 * 1024;
 
 /** @returns and @throws as `readRanges` */
 export async function readInOrder(
   service: Pick<ClusterService, 'read'>,
-  ranges: readonly Range[],
-  take: Take,
+  ranges: readonly BoundedRange[],
+  onRecords: RecordsCallback,
 ): Promise<boolean> {
   const merge = new TimeMerge(ranges.map(({ partition }) => partition));
-  const share = Math.floor(answerBytes / Math.max(1, ranges.length));
-  const partitionBytes = Math.max(leastPartitionBytes, Math.min(mostPartitionBytes, share));
-  let isEnough = false;
+  const bytesPerRange = Math.floor(responseBytes / Math.max(1, ranges.length));
+  const partitionBytes = Math.max(minPartitionBytes, Math.min(maxPartitionBytes, bytesPerRange));
+  let isDone = false;
   const takeNext = async (): Promise<boolean> => {
-    const records = isEnough ? [] : merge.take();
-    isEnough ||= records.length > 0 && !(await take(records));
-    return !isEnough;
+    const records = isDone ? [] : merge.take();
+    isDone ||= records.length > 0 && !(await onRecords(records));
+    return !isDone;
   };
-  const isWhole = await readRanges(service, ranges, {
+  const isComplete = await readRanges(service, ranges, {
     partitionBytes,
-    answerBytes,
+    responseBytes,
     take: (records) => {
       merge.add(records);
       return takeNext();
@@ -36,5 +36,5 @@ export async function readInOrder(
     onEnd: ({ partition }) => merge.end(partition),
   });
   await takeNext();
-  return isWhole;
+  return isComplete;
 }

@@ -5,7 +5,7 @@
 import { parseTimeAgo } from '../base/duration.ts';
 import { UsageError } from '../server/usageError.ts';
 
-export type Place =
+export type ReadPosition =
   | { readonly kind: 'earliest' | 'latest' }
   | { readonly kind: 'offset'; readonly offset: number }
   /** Milliseconds since the epoch. */
@@ -13,7 +13,7 @@ export type Place =
   | { readonly kind: 'newest'; readonly count: number };
 
 /** @throws {UsageError} */
-export function parsePlace(text: string, option: string, now: number): Place {
+export function parseReadPosition(text: string, option: string, now: number): ReadPosition {
   if (text === 'earliest' || text === 'latest') return { kind: text };
   if (/^-\d{1,9}$/.test(text)) return { kind: 'newest', count: -Number(text) };
   // As `read` writes timestamps; no partition has so many messages.
@@ -33,11 +33,11 @@ function parseTime(text: string, now: number): number | undefined {
     [];
   if (date === undefined && clock === undefined) return undefined;
   const time = Date.parse(`${date ?? today(now)}T${clock ?? '00:00'}${zone}`);
-  return Number.isNaN(time) || (date !== undefined && !isDay(date)) ? undefined : time;
+  return Number.isNaN(time) || (date !== undefined && !isValidDate(date)) ? undefined : time;
 }
 
 /** JavaScript takes the 30th of February for the 2nd of March. */
-function isDay(date: string): boolean {
+function isValidDate(date: string): boolean {
   return new Date(`${date}T00:00Z`).toISOString().startsWith(date);
 }
 

@@ -9,12 +9,12 @@ import type { ClusterService } from '../client/clusterService.ts';
 import { failureOf } from '../connection/failure.ts';
 import { UsageError } from '../server/usageError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { formatOf } from './formats.ts';
+import { parseFormat } from './formats.ts';
 import { loadLineEncoders } from './lineEncoders.ts';
-import { type LineFault, type LineFormat, LineReader } from './lineReader.ts';
-import { blocksOf } from './lines.ts';
-import { complain, write } from './output.ts';
-import { Publishing, type PublishTarget, type Refused } from './publishing.ts';
+import { type LineError, type LineFormat, LineReader } from './lineReader.ts';
+import { readLineBlocks } from './lines.ts';
+import { printError, writeStdout } from './output.ts';
+import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './publishing.ts';
 import { schemaOptions } from './schemaOptions.ts';
 
 interface PublishArguments extends PublishTarget {
@@ -25,7 +25,7 @@ interface PublishArguments extends PublishTarget {
 }
 
 /** As shells have it for Ctrl+C. */
-const interrupted = 130;
+const interruptedExitCode = 130;
 
 const options = {
   'keep-partition': { type: 'boolean', default: false },
@@ -36,39 +36,39 @@ const options = {
 
 export async function publishCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
-  const [topic, file, ...more] = positionals;
+  const [topic, file, ...extra] = positionals;
   if (topic === undefined)
     throw new UsageError('publish wants a topic, for example: publish orders orders.jsonl');
-  if (more.length > 0) throw new UsageError(`publish takes one file, and ${more.join(' ')} is more`);
+  if (extra.length > 0) throw new UsageError(`publish takes one file, and ${extra.join(' ')} is more`);
   const query = {
     topic,
     file: file === '-' ? undefined : file,
     keepsPartition: values['keep-partition'],
-    format: values.format === undefined ? undefined : formatOf(values.format, ['json', 'text']),
+    format: values.format === undefined ? undefined : parseFormat(values.format, ['json', 'text']),
   };
-  const onDisk = query.file !== undefined && (await isOnDisk(query.file)) ? query.file : undefined;
+  const onDisk = query.file !== undefined && (await isRegularFile(query.file)) ? query.file : undefined;
   return await withCluster(values, async (service, registry) => {
     const encoders = await loadLineEncoders(values, topic, registry);
     const reader = (): LineReader => new LineReader(query.format, encoders);
-    const fault = onDisk === undefined ? undefined : await faultIn(onDisk, reader());
-    if (fault === undefined) return await publish(service, query, reader());
-    complain(`${query.file}:${fault.line}: ${fault.reason} No message was sent.`);
+    const lineError = onDisk === undefined ? undefined : await findLineError(onDisk, reader());
+    if (lineError === undefined) return await publish(service, query, reader());
+    printError(`${query.file}:${lineError.line}: ${lineError.reason} No message was sent.`);
     return 1;
   });
 }
 
 /** What is no file on a disk, such as a pipe, can be read once. */
-async function isOnDisk(file: string): Promise<boolean> {
-  const found = await stat(file).catch(() => undefined);
-  if (found === undefined || found.isDirectory()) throw new UsageError(`there is no file ${file}`);
-  return found.isFile();
+async function isRegularFile(file: string): Promise<boolean> {
+  const stats = await stat(file).catch(() => undefined);
+  if (stats === undefined || stats.isDirectory()) throw new UsageError(`there is no file ${file}`);
+  return stats.isFile();
 }
 
 /** A file is looked through first: of one that has a fault nothing is sent. */
-async function faultIn(file: string, reader: LineReader): Promise<LineFault | undefined> {
-  for await (const block of blocksOf(createReadStream(file))) {
-    const { fault } = reader.read(block);
-    if (fault !== undefined) return fault;
+async function findLineError(file: string, reader: LineReader): Promise<LineError | undefined> {
+  for await (const block of readLineBlocks(createReadStream(file))) {
+    const { fault: lineError } = reader.read(block);
+    if (lineError !== undefined) return lineError;
   }
   return undefined;
 }
@@ -81,55 +81,53 @@ async function publish(
   const { topic, file } = query;
   const input = file === undefined ? process.stdin : createReadStream(file);
   const interrupt = new AbortController();
-  const publishing = new Publishing(service, query, interrupt.signal);
+  const publisher = new StreamPublisher(service, query, interrupt.signal);
   // A second Ctrl+C ends the process.
   process.once('SIGINT', () => {
     interrupt.abort();
     input.destroy();
   });
-  if (file === undefined && process.stdin.isTTY) complain('each line becomes a message; Ctrl+D ends it');
-  const fault = await publishAll(input, reader, publishing).catch((error: unknown) => {
+  if (file === undefined && process.stdin.isTTY) printError('each line becomes a message; Ctrl+D ends it');
+  const lineError = await publishAll(input, reader, publisher).catch((error: unknown) => {
     // The input ends before its end.
     if (!interrupt.signal.aborted) throw error;
     return undefined;
   });
-  await publishing.end();
-  const { refused, sent } = publishing;
-  const isLine = refused?.line !== undefined;
-  if (refused !== undefined && !isLine && sent === 0 && isUnreachable(refused.error)) throw refused.error;
-  if (refused !== undefined) complain(refusalText(refused, topic));
-  else if (fault !== undefined) complain(`line ${fault.line}: ${fault.reason}`);
-  await write(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
-  if (interrupt.signal.aborted) return interrupted;
-  if (refused !== undefined && refused.line === undefined) return isWrongTopic(refused) ? 2 : 3;
-  return refused === undefined && fault === undefined ? 0 : 1;
+  await publisher.end();
+  const { failure, sent } = publisher;
+  const isLine = failure?.line !== undefined;
+  if (failure !== undefined && !isLine && sent === 0 && isUnreachable(failure.error)) throw failure.error;
+  if (failure !== undefined) printError(formatFailure(failure, topic));
+  else if (lineError !== undefined) printError(`line ${lineError.line}: ${lineError.reason}`);
+  await writeStdout(`${sent} ${sent === 1 ? 'message' : 'messages'} sent to ${topic}\n`);
+  if (interrupt.signal.aborted) return interruptedExitCode;
+  if (failure !== undefined && failure.line === undefined) return isWrongTopic(failure) ? 2 : 3;
+  return failure === undefined && lineError === undefined ? 0 : 1;
 }
 
 /** @returns what ended it before its end */
 async function publishAll(
   input: AsyncIterable<Buffer>,
   reader: LineReader,
-  publishing: Publishing,
-): Promise<LineFault | undefined> {
-  for await (const block of blocksOf(input)) {
-    const { messages, fault } = reader.read(block);
-    await publishing.add(messages);
-    if (fault !== undefined || publishing.refused !== undefined) return fault;
+  publisher: StreamPublisher,
+): Promise<LineError | undefined> {
+  for await (const block of readLineBlocks(input)) {
+    const { messages, fault: lineError } = reader.read(block);
+    await publisher.add(messages);
+    if (lineError !== undefined || publisher.failure !== undefined) return lineError;
   }
   return undefined;
 }
 
 /** As for `read`, that is a mistake of who called. */
-function isWrongTopic({ error }: Refused): boolean {
+function isWrongTopic({ error }: StreamPublishFailure): boolean {
   return error.name === 'INVALID_TOPIC_EXCEPTION' || error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 
-function refusalText({ error, line, first, last, sent }: Refused, topic: string): string {
+function formatFailure({ error, line, first, last, sent }: StreamPublishFailure, topic: string): string {
   // The topic is there where a line is refused: it lacks the partition.
   const isPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
   const message = isPartition ? error.message : failureOf(error, topic, englishLocalizer).message;
-  const sentences = line === undefined ? message : `line ${line}: ${message}`;
-  return first === last
-    ? sentences
-    : `${sentences} Of the lines ${first} to ${last}, ${sent} were acknowledged.`;
+  const text = line === undefined ? message : `line ${line}: ${message}`;
+  return first === last ? text : `${text} Of the lines ${first} to ${last}, ${sent} were acknowledged.`;
 }

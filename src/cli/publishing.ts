@@ -9,12 +9,12 @@ import type { RecordToSend } from '../messages/message.ts';
 import type { LineMessage } from './lineReader.ts';
 
 /** Bytes that gather; then the input waits. */
-const mostWaiting = 2 * 1024 * 1024;
+const maxBufferedBytes = 2 * 1024 * 1024;
 /** What a message takes beside its bytes, about. */
-const overhead = 100;
+const messageOverheadBytes = 100;
 
 /** What the cluster did not take. */
-export interface Refused {
+export interface StreamPublishFailure {
   readonly error: KafkaError;
   /** The line that it refuses, where that is known. */
   readonly line: number | undefined;
@@ -32,14 +32,14 @@ export interface PublishTarget {
 
 type NumberedRecord = LineMessage & RecordToSend;
 
-export class Publishing {
+export class StreamPublisher {
   readonly #publisher: Publisher<NumberedRecord>;
   readonly #target: PublishTarget;
-  #gathered: NumberedRecord[] = [];
-  #bytes = 0;
+  #buffered: NumberedRecord[] = [];
+  #bufferedBytes = 0;
   #sending: Promise<void> | undefined;
   /** What is under way. */
-  #call: Promise<void> | undefined;
+  #inFlight: Promise<void> | undefined;
 
   /** @param signal ends the waiting for what is under way, and nothing more is sent */
   constructor(service: Pick<ClusterService, 'produce'>, target: PublishTarget, signal?: AbortSignal) {
@@ -57,7 +57,7 @@ export class Publishing {
     return this.#publisher.sent;
   }
 
-  get refused(): Refused | undefined {
+  get failure(): StreamPublishFailure | undefined {
     if (this.#publisher.failure === undefined) return undefined;
     const { error, batch, rejected, acknowledged: sent } = this.#publisher.failure;
     return { error, line: rejected?.line, first: batch[0]?.line ?? 0, last: batch.at(-1)?.line ?? 0, sent };
@@ -65,15 +65,15 @@ export class Publishing {
 
   /** Resolves when there is room for more. After something was refused nothing is sent any more. */
   async add(messages: readonly LineMessage[]): Promise<void> {
-    if (messages.length === 0 || this.refused !== undefined) return;
+    if (messages.length === 0 || this.failure !== undefined) return;
     const { topic, keepsPartition } = this.#target;
     for (const message of messages) {
       const partition = keepsPartition ? message.partition : undefined;
-      this.#gathered.push({ ...message, topic, partition });
-      this.#bytes += overhead + (message.key?.length ?? 0) + (message.value?.length ?? 0);
+      this.#buffered.push({ ...message, topic, partition });
+      this.#bufferedBytes += messageOverheadBytes + (message.key?.length ?? 0) + (message.value?.length ?? 0);
     }
     this.#sending ??= this.#send();
-    while (this.#bytes > mostWaiting && this.refused === undefined) await this.#call;
+    while (this.#bufferedBytes > maxBufferedBytes && this.failure === undefined) await this.#inFlight;
   }
 
   /** Resolves once everything was sent, or refused. */
@@ -83,12 +83,12 @@ export class Publishing {
 
   /** One call after the other, each with all that has gathered. */
   async #send(): Promise<void> {
-    while (this.#gathered.length > 0 && this.refused === undefined) {
-      const messages = this.#gathered;
-      this.#gathered = [];
-      this.#bytes = 0;
-      this.#call = this.#publisher.send(messages);
-      await this.#call;
+    while (this.#buffered.length > 0 && this.failure === undefined) {
+      const messages = this.#buffered;
+      this.#buffered = [];
+      this.#bufferedBytes = 0;
+      this.#inFlight = this.#publisher.send(messages);
+      await this.#inFlight;
     }
     this.#sending = undefined;
   }

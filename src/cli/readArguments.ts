@@ -4,16 +4,16 @@ import { compileFilter, type RecordsFilter } from '../messages/filter.ts';
 import type { Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
-import { formatOf } from './formats.ts';
-import { type Place, parsePlace } from './place.ts';
+import { parseFormat } from './formats.ts';
+import { parseReadPosition, type ReadPosition } from './place.ts';
 import { schemaOptions } from './schemaOptions.ts';
 
 export interface ReadArguments {
   readonly cluster: ClusterArguments;
   readonly topic: string;
-  readonly from: Place;
+  readonly from: ReadPosition;
   /** It ends right before. */
-  readonly to: Place;
+  readonly to: ReadPosition;
   /** undefined = all. */
   readonly partitions: ReadonlySet<number> | undefined;
   /** All of them must be true. */
@@ -47,24 +47,27 @@ const options = {
 
 /** @throws {UsageError} */
 export function parseReadArguments(args: readonly string[], now: number): ReadArguments {
-  const { values, positionals } = parseClusterArguments(joined(args), options);
-  const [topic, ...more] = positionals;
+  const { values, positionals } = parseClusterArguments(joinNegativeValues(args), options);
+  const [topic, ...extra] = positionals;
   if (topic === undefined) throw new UsageError('read wants a topic, for example: read orders');
-  if (more.length > 0) throw new UsageError(`read takes one topic, and ${more.join(' ')} is more`);
-  const to = parsePlace(values.to, '--to', now);
+  if (extra.length > 0) throw new UsageError(`read takes one topic, and ${extra.join(' ')} is more`);
+  const to = parseReadPosition(values.to, '--to', now);
   if (to.kind === 'newest' || to.kind === 'earliest')
     throw new UsageError(`--to ${values.to}: expected an offset or a time`);
   if (values.follow && to.kind !== 'latest') throw new UsageError('--follow has no end: leave --to out');
   return {
     cluster: values,
     topic,
-    from: parsePlace(values.from, '--from', now),
+    from: parseReadPosition(values.from, '--from', now),
     to,
     partitions: values.partition === undefined ? undefined : parsePartitions(values.partition),
-    tests: [...testOf(values.where, 'expression', '--where'), ...testOf(values.search, 'text', '--search')],
+    tests: [
+      ...compileTests(values.where, 'expression', '--where'),
+      ...compileTests(values.search, 'text', '--search'),
+    ],
     max: values.max === undefined ? Number.POSITIVE_INFINITY : parseCount(values.max),
     follow: values.follow,
-    format: formatOf(values.format, ['text', 'json', 'csv']),
+    format: parseFormat(values.format, ['text', 'json', 'csv']),
     raw: values.raw,
     schemas: {
       key: { schema: values['key-schema'], message: values['key-message'] },
@@ -74,15 +77,15 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
 }
 
 /** Node.js takes what begins with a dash for another option unless it is written behind a `=`. */
-function joined(args: readonly string[]): readonly string[] {
-  const all: string[] = [];
+function joinNegativeValues(args: readonly string[]): readonly string[] {
+  const result: string[] = [];
   for (const [index, argument] of args.entries()) {
-    const before = args[index - 1];
-    const isPlace = (before === '--from' || before === '--to') && /^-\d/.test(argument);
-    if (isPlace) all[all.length - 1] = `${before}=${argument}`;
-    else all.push(argument);
+    const previous = args[index - 1];
+    const isNegativePosition = (previous === '--from' || previous === '--to') && /^-\d/.test(argument);
+    if (isNegativePosition) result[result.length - 1] = `${previous}=${argument}`;
+    else result.push(argument);
   }
-  return all;
+  return result;
 }
 
 function parsePartitions(text: string): ReadonlySet<number> {
@@ -101,7 +104,7 @@ function parseCount(text: string): number {
   throw new UsageError(`--max ${text}: expected a whole number from 1`);
 }
 
-function testOf(
+function compileTests(
   text: string | undefined,
   mode: RecordsFilter['mode'],
   option: string,

@@ -8,14 +8,14 @@ import { csvHead, decodedCsvHead, writeCsvRow, writeDecodedCsvRow } from '../mes
 import { JsonLines } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
-import { decodingFor } from './decoding.ts';
+import { createDecoding } from './decoding.ts';
 import { followRanges } from './following.ts';
-import { messageText } from './messageText.ts';
+import { createTextFormatter } from './messageText.ts';
 import { readInOrder } from './orderedReading.ts';
-import { complain, screen, write } from './output.ts';
+import { getTerminal, printError, writeStdout } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
-import { rangesOf } from './readPlan.ts';
-import { Selection } from './selection.ts';
+import { planRead } from './readPlan.ts';
+import { MessageSelection } from './selection.ts';
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());
@@ -27,34 +27,35 @@ async function read(
   registry: RegistryService | undefined,
   query: ReadArguments,
 ): Promise<number> {
-  const decoding = await decodingFor(query, registry);
-  const { ranges, leaderless } = await rangesOf(service, query);
-  const selection = new Selection(query);
-  const textOf = textIn(query.format, decoding !== undefined);
+  const decoding = await createDecoding(query, registry);
+  const { ranges, leaderless } = await planRead(service, query);
+  const selection = new MessageSelection(query);
+  const formatRecords = createFormatter(query.format, decoding !== undefined);
   // The same as an export: with the mark, Excel reads every language.
-  if (query.format === 'csv') await write(`\uFEFF${decoding === undefined ? csvHead : decodedCsvHead}\r\n`);
-  const take = async (records: readonly StoredRecord[]): Promise<boolean> => {
-    await write(textOf(selection.of((await decoding?.decode(records)) ?? records)));
+  if (query.format === 'csv')
+    await writeStdout(`\uFEFF${decoding === undefined ? csvHead : decodedCsvHead}\r\n`);
+  const print = async (records: readonly StoredRecord[]): Promise<boolean> => {
+    await writeStdout(formatRecords(selection.select((await decoding?.decode(records)) ?? records)));
     return !selection.isFull;
   };
-  const isWhole = await readInOrder(service, ranges, take);
-  if (!isWhole) complain('some messages were removed from the topic before they could be read');
+  const isComplete = await readInOrder(service, ranges, print);
+  if (!isComplete) printError('some messages were removed from the topic before they could be read');
   selection.follow();
-  if (query.follow && !selection.isFull) await followRanges(service, ranges, take, decoding?.forgetSchemas);
-  for (const sentence of selection.unjudged()) complain(sentence);
-  for (const partition of leaderless) complain(`partition ${partition} has no leader, and was not read`);
+  if (query.follow && !selection.isFull) await followRanges(service, ranges, print, decoding?.forgetSchemas);
+  for (const warning of selection.filterWarnings()) printError(warning);
+  for (const partition of leaderless) printError(`partition ${partition} has no leader, and was not read`);
   return leaderless.length === 0 ? 0 : 3;
 }
 
-type TextOf = (records: readonly StoredRecord[]) => string | Uint8Array;
+type RecordsFormatter = (records: readonly StoredRecord[]) => string | Uint8Array;
 
-function textIn(format: ReadArguments['format'], decodes: boolean): TextOf {
+function createFormatter(format: ReadArguments['format'], decodes: boolean): RecordsFormatter {
   switch (format) {
     case 'text':
-      return messageText(screen());
+      return createTextFormatter(getTerminal());
     case 'csv': {
-      const rowOf = decodes ? writeDecodedCsvRow : writeCsvRow;
-      return (records) => records.map((record) => `${rowOf(record)}\r\n`).join('');
+      const formatRow = decodes ? writeDecodedCsvRow : writeCsvRow;
+      return (records) => records.map((record) => `${formatRow(record)}\r\n`).join('');
     }
     case 'json': {
       const lines = new JsonLines();

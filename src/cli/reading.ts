@@ -4,23 +4,23 @@ import type { KafkaError } from '../client/errors.ts';
 import type { PartitionOffset } from '../client/model.ts';
 import type { StoredRecord } from '../messages/message.ts';
 
-export interface Range extends PartitionOffset {
+export interface BoundedRange extends PartitionOffset {
   /** It ends right before. */
   readonly until: number;
 }
 
 /** False = that is enough. */
-export type Take = (records: readonly StoredRecord[]) => Promise<boolean> | boolean;
+export type RecordsCallback = (records: readonly StoredRecord[]) => Promise<boolean> | boolean;
 
 interface ReadingOptions extends Pick<ReadHandlers, 'wants' | 'onEnd'> {
-  readonly take: Take;
+  readonly take: RecordsCallback;
   /** What one partition, and what all together may bring at once, about. */
   readonly partitionBytes: number;
-  readonly answerBytes: number;
+  readonly responseBytes: number;
 }
 
 /** So long (ms) without a message, while brokers report failures, is too long. */
-const patience = 30_000;
+const stallTimeoutMs = 30_000;
 
 /**
  * @returns false when some messages were removed from the topic before they could be read.
@@ -28,24 +28,24 @@ const patience = 30_000;
  */
 export async function readRanges(
   service: Pick<ClusterService, 'read'>,
-  ranges: readonly Range[],
-  { take, partitionBytes, answerBytes, ...others }: ReadingOptions,
+  ranges: readonly BoundedRange[],
+  { take, partitionBytes, responseBytes, ...handlers }: ReadingOptions,
 ): Promise<boolean> {
   let failure: KafkaError | undefined;
   let progressAt = Date.now();
-  let isWhole = true;
+  let isComplete = true;
   const reading = await service.read(
-    { ranges, isolation: 'read_committed', maxBytes: answerBytes, maxPartitionBytes: partitionBytes },
+    { ranges, isolation: 'read_committed', maxBytes: responseBytes, maxPartitionBytes: partitionBytes },
     {
-      ...others,
+      ...handlers,
       onRecords: async (records) => {
         if (!(await take(records))) void reading.close();
         // Whoever takes the output may have let it wait.
         progressAt = Date.now();
       },
       onError: (error) => {
-        if (error.name === 'OFFSET_OUT_OF_RANGE') isWhole = false;
-        else if (!error.retriable || Date.now() - progressAt > patience) {
+        if (error.name === 'OFFSET_OUT_OF_RANGE') isComplete = false;
+        else if (!error.retriable || Date.now() - progressAt > stallTimeoutMs) {
           failure ??= error;
           void reading.close();
         }
@@ -54,5 +54,5 @@ export async function readRanges(
   );
   await reading.done;
   if (failure !== undefined) throw failure;
-  return isWhole;
+  return isComplete;
 }

@@ -6,14 +6,14 @@ import { errorStack } from '../base/errors.ts';
 import type { Brokers, FaultRequest } from '../run/faults.ts';
 import { startCluster } from '../server/hosting.ts';
 import type { KafkaServer } from '../server/server.ts';
-import { complain } from './output.ts';
+import { printError } from './output.ts';
 import {
-  highestPort,
+  maxPort,
+  parseIntegerOption,
   parsePorts,
   parseSchema,
   parseTopic,
   prepareRegistry,
-  whole,
 } from './startArguments.ts';
 
 export const startOptions = {
@@ -24,7 +24,7 @@ export const startOptions = {
   schema: { type: 'string', multiple: true },
 } as const;
 
-interface StartTexts {
+interface StartOptionValues {
   readonly port?: string | undefined;
   readonly 'schema-registry-port'?: string | undefined;
   readonly brokers?: string | undefined;
@@ -39,12 +39,17 @@ export interface RunCluster extends Brokers {
 }
 
 /** @throws {UsageError}, or an Error that says why it did not start */
-export async function startRunCluster(texts: StartTexts): Promise<RunCluster> {
-  const schemas = (texts.schema ?? []).map(parseSchema);
+export async function startRunCluster(values: StartOptionValues): Promise<RunCluster> {
+  const schemas = (values.schema ?? []).map(parseSchema);
   const options = {
-    ports: parsePorts(texts.port ?? '0', texts.brokers ?? '3'),
-    schemaRegistryPort: whole(texts['schema-registry-port'] ?? '0', '--schema-registry-port', 0, highestPort),
-    topics: (texts.topic ?? []).map(parseTopic),
+    ports: parsePorts(values.port ?? '0', values.brokers ?? '3'),
+    schemaRegistryPort: parseIntegerOption(
+      values['schema-registry-port'] ?? '0',
+      '--schema-registry-port',
+      0,
+      maxPort,
+    ),
+    topics: (values.topic ?? []).map(parseTopic),
     autoCreateTopics: true,
     defaultPartitions: 3,
     defaultReplicationFactor: 3,
@@ -52,7 +57,7 @@ export async function startRunCluster(texts: StartTexts): Promise<RunCluster> {
   };
   const server = await startCluster(options, {
     onFailure: (error) => {
-      complain(`the cluster failed: ${errorStack(error)}`);
+      printError(`the cluster failed: ${errorStack(error)}`);
       process.exit(3);
     },
     log: () => {},

@@ -15,7 +15,7 @@ import { insistsOnAnother } from '../run/preconditions.ts';
 import { notRun, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { complain, outliveReader, screen, write } from './output.ts';
+import { getTerminal, ignoreBrokenPipe, printError, writeStdout } from './output.ts';
 import { startOptions, startRunCluster } from './runCluster.ts';
 import { type RunInput, readInputs } from './runInputs.ts';
 
@@ -27,49 +27,50 @@ const options = {
 } as const;
 
 const colours = { passed: 32, failed: 31, errored: 31, skipped: 2 } as const;
-const interrupted = 130;
+const interruptedExitCode = 130;
 
 export async function runCommand(args: readonly string[]): Promise<number> {
-  outliveReader();
+  ignoreBrokenPipe();
   return await run(args).catch((error: unknown) => {
     if (error instanceof UsageError) throw error;
     // Exit code 1 is for expectations alone.
-    complain(errorMessage(error));
+    printError(errorMessage(error));
     return 3;
   });
 }
 
 async function run(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
-  const isOwn = (values['bootstrap-servers'] ?? values.config) === undefined;
-  const misplaced = isOwn ? undefined : Object.keys(startOptions).find((name) => name in values);
+  const isEmbedded = (values['bootstrap-servers'] ?? values.config) === undefined;
+  const misplaced = isEmbedded ? undefined : Object.keys(startOptions).find((name) => name in values);
   if (misplaced !== undefined) {
     throw new UsageError(
       `--${misplaced} is for the cluster that run starts: leave out --bootstrap-servers and --config`,
     );
   }
-  const name = values.env ?? (isOwn ? 'embedded' : undefined);
+  const name = values.env ?? (isEmbedded ? 'embedded' : undefined);
   const inputs = await readInputs(positionals, name, values.var ?? []);
-  const own = isOwn ? await startRunCluster(values) : undefined;
+  const embedded = isEmbedded ? await startRunCluster(values) : undefined;
   try {
-    if (own !== undefined) await write(`ready ${own.servers}\nregistry ${own.registryUrl}\n\n`);
+    if (embedded !== undefined)
+      await writeStdout(`ready ${embedded.servers}\nregistry ${embedded.registryUrl}\n\n`);
     const cluster = {
-      'bootstrap-servers': own?.servers,
-      'schema-registry': own?.registryUrl,
+      'bootstrap-servers': embedded?.servers,
+      'schema-registry': embedded?.registryUrl,
       ...values,
       naming: {
-        id: isOwn ? 'embedded' : 'terminal',
-        name: isOwn ? 'embedded' : (name ?? values['bootstrap-servers'] ?? values.config ?? ''),
+        id: isEmbedded ? 'embedded' : 'terminal',
+        name: isEmbedded ? 'embedded' : (name ?? values['bootstrap-servers'] ?? values.config ?? ''),
       },
     };
-    const { code, files } = await runAll(inputs, cluster, own);
+    const { code, files } = await runAll(inputs, cluster, embedded);
     if (values.junit !== undefined) {
       await mkdir(dirname(values.junit), { recursive: true });
       await writeFile(values.junit, junitXml(files));
     }
     return code;
   } finally {
-    await own?.close();
+    await embedded?.close();
   }
 }
 
@@ -84,7 +85,7 @@ async function runAll(
   const code = await withCluster(cluster, async (service, registry) => {
     await service.metadata();
     for (const { path, file, ...input } of inputs) {
-      await write(`${escapeUnprintable(path)}\n`);
+      await writeStdout(`${escapeUnprintable(path)}\n`);
       const variables = { ...input.variables, now: Date.now() };
       const context = {
         ...input,
@@ -95,21 +96,24 @@ async function runAll(
         l10n: englishLocalizer,
         signal: stop.signal,
       };
-      files.push({ path, results: await runFile(file, context, { after: (result) => print(path, result) }) });
-      await write('\n');
+      files.push({
+        path,
+        results: await runFile(file, context, { after: (result) => printResult(path, result) }),
+      });
+      await writeStdout('\n');
     }
     const all = files.flatMap(({ results }) => results);
-    await write(`${summary(all)}\n`);
+    await writeStdout(`${formatSummary(all)}\n`);
     if (
       inputs
         .flatMap(({ clusters }) => clusters)
         .some((name) => insistsOnAnother(name, service.profile, englishLocalizer))
     ) {
-      complain(
+      printError(
         'for "@cluster: NAME", select the cluster with --config or --bootstrap-servers, and add --env NAME',
       );
     }
-    return stop.signal.aborted ? interrupted : exitCode(all);
+    return stop.signal.aborted ? interruptedExitCode : toExitCode(all);
   });
   const unreached = inputs.slice(files.length).map(({ path }) => ({
     path,
@@ -118,18 +122,18 @@ async function runAll(
   return { code, files: [...files, ...unreached] };
 }
 
-async function print(path: string, result: Result): Promise<void> {
+async function printResult(path: string, result: Result): Promise<void> {
   const { state, line } = result;
   const [head, ...rest] = resultLines(result);
   const lines = [
-    screen()?.isColoured ? `\x1b[${colours[state]}m${head}\x1b[0m` : head,
+    getTerminal()?.isColoured ? `\x1b[${colours[state]}m${head}\x1b[0m` : head,
     ...rest,
     ...(state === 'failed' || state === 'errored' ? [`    at ${escapeUnprintable(path)}:${line + 1}`] : []),
   ];
-  await write(lines.map((text) => `  ${text}\n`).join(''));
+  await writeStdout(lines.map((text) => `  ${text}\n`).join(''));
 }
 
-function summary(results: readonly Result[]): string {
+function formatSummary(results: readonly Result[]): string {
   const counts = (['passed', 'failed', 'errored', 'skipped'] as const).flatMap((state) => {
     const count = countOf(results, state);
     return count === 0 ? [] : [`${count} ${state}`];
@@ -137,7 +141,7 @@ function summary(results: readonly Result[]): string {
   return counts.join(', ') || 'No expectations were checked.';
 }
 
-function exitCode(results: readonly Result[]): number {
+function toExitCode(results: readonly Result[]): number {
   if (results.some(({ kind }) => kind === 'problem')) return 2;
   if (countOf(results, 'failed') > 0) return 1;
   return countOf(results, 'errored') > 0 ? 3 : 0;

@@ -15,7 +15,7 @@ import { Templates } from '../run/templates.ts';
 import { readTextFile } from '../run/textFile.ts';
 import { newVariables } from '../run/variables.ts';
 import { UsageError } from '../server/usageError.ts';
-import { nearestChoices } from './schemaOptions.ts';
+import { findNearestChoices } from './schemaOptions.ts';
 
 export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'folder'> {
   readonly path: string;
@@ -29,17 +29,17 @@ const templates = new Templates();
 
 /** @param name of the environment @throws {UsageError} */
 export async function readInputs(
-  given: readonly string[],
+  targets: readonly string[],
   name: string | undefined,
   assignments: readonly string[],
 ): Promise<readonly RunInput[]> {
-  if (given.length === 0) throw new UsageError('missing FILE: name a .kafka file, or a folder with some');
+  if (targets.length === 0) throw new UsageError('missing FILE: name a .kafka file, or a folder with some');
   const overrides = new Map(assignments.map(parseAssignment));
   const inputs: RunInput[] = [];
-  for (const one of given) {
-    const isFolder = (await stat(one).catch(() => undefined))?.isDirectory();
-    const paths = isFolder ? await filesIn(one) : [one];
-    if (paths.length === 0) throw new UsageError(`${one} has no .kafka file`);
+  for (const target of targets) {
+    const isFolder = (await stat(target).catch(() => undefined))?.isDirectory();
+    const paths = isFolder ? await findKafkaFiles(target) : [target];
+    if (paths.length === 0) throw new UsageError(`${target} has no .kafka file`);
     for (const path of paths) inputs.push(await readInput(path, name, overrides));
   }
   if (name !== undefined && !inputs.some((input) => hasName(input, name))) {
@@ -49,7 +49,10 @@ export async function readInputs(
 }
 
 function hasName({ hasEnvironment, clusters }: RunInput, name: string): boolean {
-  return hasEnvironment || ['embedded', ...clusters].some((one) => one.toLowerCase() === name.toLowerCase());
+  return (
+    hasEnvironment ||
+    ['embedded', ...clusters].some((cluster) => cluster.toLowerCase() === name.toLowerCase())
+  );
 }
 
 async function readInput(
@@ -57,13 +60,13 @@ async function readInput(
   name: string | undefined,
   overrides: ReadonlyMap<string, string>,
 ): Promise<RunInput> {
-  const read = await readTextFile(path, undefined, englishLocalizer);
-  if ('failure' in read) throw new UsageError(read.failure);
-  const file = parseKafkaFile(read.text);
+  const result = await readTextFile(path, undefined, englishLocalizer);
+  if ('failure' in result) throw new UsageError(result.failure);
+  const file = parseKafkaFile(result.text);
   const folder = dirname(resolve(path));
   const [environments, choices] = await Promise.all([
     readEnvironments(folder, englishLocalizer),
-    nearestChoices(folder),
+    findNearestChoices(folder),
   ]);
   const [problem] = [...environments.problems, ...choices.problems];
   if (problem !== undefined) throw new UsageError(problem);
@@ -80,15 +83,15 @@ async function readInput(
   };
 }
 
-async function filesIn(folder: string): Promise<readonly string[]> {
-  const found: string[] = [];
+async function findKafkaFiles(folder: string): Promise<readonly string[]> {
+  const paths: string[] = [];
   for (const entry of await readdir(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
     if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
-    if (entry.isDirectory()) found.push(...(await filesIn(path)));
-    else if (path.endsWith('.kafka')) found.push(path);
+    if (entry.isDirectory()) paths.push(...(await findKafkaFiles(path)));
+    else if (path.endsWith('.kafka')) paths.push(path);
   }
-  return found.sort();
+  return paths.sort();
 }
 
 /** The error does not repeat the text, which may be a secret. */

@@ -16,7 +16,7 @@ export const schemaOptions = {
 } as const;
 
 /** Of this folder, or the first above it that has some. */
-export async function nearestChoices(folder = process.cwd()): Promise<TopicChoices> {
+export async function findNearestChoices(folder = process.cwd()): Promise<TopicChoices> {
   if (existsSync(join(folder, choicesPath))) return await readTopicChoices([folder]);
-  return dirname(folder) === folder ? noChoices : await nearestChoices(dirname(folder));
+  return dirname(folder) === folder ? noChoices : await findNearestChoices(dirname(folder));
 }

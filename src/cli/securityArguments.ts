@@ -9,10 +9,10 @@ import { decodeText } from '../base/decodeText.ts';
 import { errorMessage } from '../base/errors.ts';
 import type { ListenerSecurity, SaslMechanismName } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
-import { type AuthorizerTexts, parseAuthorizer } from './authorizerArguments.ts';
-import { givenTokenOption, parseTokens, type TokenTexts } from './tokenArguments.ts';
+import { type AuthorizerArguments, parseAuthorizer } from './authorizerArguments.ts';
+import { findTokenOption, parseTokens, type TokenArguments } from './tokenArguments.ts';
 
-export interface SecurityTexts extends AuthorizerTexts, TokenTexts {
+export interface SecurityArguments extends AuthorizerArguments, TokenArguments {
   readonly tls?: string | undefined;
   readonly 'tls-client-ca'?: string | undefined;
   readonly sasl?: readonly string[] | undefined;
@@ -28,10 +28,10 @@ const mechanisms: Readonly<Record<string, SaslMechanismName>> = {
 };
 
 /** undefined = everybody on this machine, in plain text. @throws UsageError */
-export function parseSecurity(texts: SecurityTexts): ListenerSecurity | undefined {
-  const tls = parseTls(texts);
-  const sasl = parseSasl(texts);
-  const authorizer = parseAuthorizer(texts);
+export function parseSecurity(values: SecurityArguments): ListenerSecurity | undefined {
+  const tls = parseTls(values);
+  const sasl = parseSasl(values);
+  const authorizer = parseAuthorizer(values);
   if (tls === undefined && sasl === undefined && authorizer === undefined) return undefined;
   return {
     ...(tls === undefined ? {} : { tls }),
@@ -40,14 +40,14 @@ export function parseSecurity(texts: SecurityTexts): ListenerSecurity | undefine
   };
 }
 
-function parseTls(texts: SecurityTexts): ListenerSecurity['tls'] {
-  const { tls, 'tls-client-ca': clientCaFile } = texts;
+function parseTls(values: SecurityArguments): ListenerSecurity['tls'] {
+  const { tls, 'tls-client-ca': clientCaFile } = values;
   if (tls === undefined) {
     if (clientCaFile !== undefined) throw new UsageError('--tls-client-ca requires --tls CERT,KEY');
     return undefined;
   }
-  const [certFile = '', keyFile = '', ...more] = tls.split(',');
-  if (certFile === '' || keyFile === '' || more.length > 0) {
+  const [certFile = '', keyFile = '', ...extra] = tls.split(',');
+  if (certFile === '' || keyFile === '' || extra.length > 0) {
     throw new UsageError(`--tls ${tls}: expected CERT,KEY (a certificate and its private key as PEM files)`);
   }
   const [cert, key] = [readPem(certFile, '--tls'), readPem(keyFile, '--tls')];
@@ -75,24 +75,24 @@ function readPem(file: string, option: string): string {
   return text;
 }
 
-function parseSasl(texts: SecurityTexts): ListenerSecurity['sasl'] {
-  const { sasl = [], user = [], 'max-reauth-ms': reauth } = texts;
+function parseSasl(values: SecurityArguments): ListenerSecurity['sasl'] {
+  const { sasl = [], user = [], 'max-reauth-ms': reauth } = values;
   const chosen = sasl.map(parseMechanism);
-  const takesTokens = chosen.includes('OAUTHBEARER');
-  const takesPasswords = chosen.some((mechanism) => mechanism !== 'OAUTHBEARER');
-  const tokenOption = givenTokenOption(texts);
-  if (tokenOption !== undefined && !takesTokens)
+  const usesTokens = chosen.includes('OAUTHBEARER');
+  const usesPasswords = chosen.some((mechanism) => mechanism !== 'OAUTHBEARER');
+  const tokenOption = findTokenOption(values);
+  if (tokenOption !== undefined && !usesTokens)
     throw new UsageError(`--${tokenOption} requires --sasl oauthbearer`);
-  if (user.length > 0 && !takesPasswords)
+  if (user.length > 0 && !usesPasswords)
     throw new UsageError('--user requires --sasl plain, scram-sha-256 or scram-sha-512');
   if (chosen.length === 0) return undefined;
-  if (user.length === 0 && takesPasswords)
+  if (user.length === 0 && usesPasswords)
     throw new UsageError('--sasl requires at least one --user name:password');
   const maxReauthMs = Number(reauth ?? '0');
   if (!Number.isInteger(maxReauthMs) || maxReauthMs < 0) {
     throw new UsageError(`--max-reauth-ms: expected a whole number of milliseconds, got ${reauth}`);
   }
-  const tokens = takesTokens ? { tokens: parseTokens(texts) } : {};
+  const tokens = usesTokens ? { tokens: parseTokens(values) } : {};
   return { mechanisms: chosen, users: user.map(parseUser), maxReauthMs, ...tokens };
 }
 

@@ -3,23 +3,23 @@ import type { StoredRecord } from '../messages/message.ts';
 import type { ReadArguments } from './readArguments.ts';
 
 /** Reasons that are told apart; the others are counted together. */
-const mostReasons = 5;
+const maxReasons = 5;
 
-export class Selection {
+export class MessageSelection {
   readonly #query: ReadArguments;
-  readonly #unjudged = new Map<string, number>();
-  #left: number;
-  #isPast = false;
+  readonly #filterErrorCounts = new Map<string, number>();
+  #remaining: number;
+  #isPastEnd = false;
   #isFollowing = false;
 
   constructor(query: ReadArguments) {
     this.#query = query;
-    this.#left = query.max;
+    this.#remaining = query.max;
   }
 
   /** Nothing more is wanted. */
   get isFull(): boolean {
-    return this.#left === 0 || this.#isPast;
+    return this.#remaining === 0 || this.#isPastEnd;
   }
 
   /** From now on messages are new, whatever their timestamps say. */
@@ -27,39 +27,40 @@ export class Selection {
     this.#isFollowing = true;
   }
 
-  of(records: readonly StoredRecord[]): readonly StoredRecord[] {
+  select(records: readonly StoredRecord[]): readonly StoredRecord[] {
     const { from, to, tests } = this.#query;
     const isAll = from.kind !== 'time' && to.kind !== 'time' && tests.length === 0;
-    const wanted = isAll ? records : records.filter((record) => this.#isWanted(record));
-    const taken = wanted.length > this.#left ? wanted.slice(0, this.#left) : wanted;
-    this.#left -= taken.length;
-    return taken;
+    const matching = isAll ? records : records.filter((record) => this.#matches(record));
+    const selected = matching.length > this.#remaining ? matching.slice(0, this.#remaining) : matching;
+    this.#remaining -= selected.length;
+    return selected;
   }
 
   /** A sentence for each reason. */
-  unjudged(): readonly string[] {
-    return [...this.#unjudged].map(
+  filterWarnings(): readonly string[] {
+    return [...this.#filterErrorCounts].map(
       ([reason, count]) =>
         `${count} ${count === 1 ? 'message' : 'messages'} could not be evaluated: ${reason}`,
     );
   }
 
   /** Clocks differ: between two times stands also what neither begins nor ends there. */
-  #isWanted(record: StoredRecord): boolean {
+  #matches(record: StoredRecord): boolean {
     const { from, to, tests } = this.#query;
     if (from.kind === 'time' && !this.#isFollowing && record.timestamp < from.time) return false;
     if (to.kind === 'time' && record.timestamp >= to.time) {
       // Where brokers set the timestamps, all that follows is later still.
-      this.#isPast ||= record.batch.timestampType === 'LogAppendTime';
+      this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime';
       return false;
     }
     for (const test of tests) {
       const result = test(record);
       if (result === false) return false;
       if (result !== true) {
-        const isKnown = this.#unjudged.has(result.reason) || this.#unjudged.size < mostReasons;
+        const isKnown =
+          this.#filterErrorCounts.has(result.reason) || this.#filterErrorCounts.size < maxReasons;
         const reason = isKnown ? result.reason : 'for other reasons';
-        this.#unjudged.set(reason, (this.#unjudged.get(reason) ?? 0) + 1);
+        this.#filterErrorCounts.set(reason, (this.#filterErrorCounts.get(reason) ?? 0) + 1);
         return false;
       }
     }

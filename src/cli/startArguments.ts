@@ -2,24 +2,24 @@
 import { PortInUseError } from '../server/portInUse.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { UsageError } from '../server/usageError.ts';
-import type { FirstSchema } from './firstSchemas.ts';
+import type { InitialSchema } from './firstSchemas.ts';
 
-const mostBrokers = 9;
-export const highestPort = 65_535;
+const maxBrokers = 9;
+export const maxPort = 65_535;
 
 export function parsePorts(port: string, brokers: string): readonly number[] {
-  const count = whole(brokers, '--brokers', 1, mostBrokers);
-  const first = whole(port, '--port', 0, highestPort - count + 1);
+  const count = parseIntegerOption(brokers, '--brokers', 1, maxBrokers);
+  const first = parseIntegerOption(port, '--port', 0, maxPort - count + 1);
   return Array.from({ length: count }, (_, index) => (first === 0 ? 0 : first + index));
 }
 
 export function parseTopic(text: string): { readonly name: string; readonly partitions: number } {
-  const [name = '', partitions = '3', ...more] = text.split(':');
-  if (name === '' || more.length > 0) throw new UsageError(`--topic ${text}: expected name:partitions`);
-  return { name, partitions: whole(partitions, `--topic ${text}`, 1, 10_000) };
+  const [name = '', partitions = '3', ...extra] = text.split(':');
+  if (name === '' || extra.length > 0) throw new UsageError(`--topic ${text}: expected name:partitions`);
+  return { name, partitions: parseIntegerOption(partitions, `--topic ${text}`, 1, 10_000) };
 }
 
-export function parseSchema(text: string): FirstSchema {
+export function parseSchema(text: string): InitialSchema {
   const [, subject, file] = /^([^=]+)=(.+)$/.exec(text) ?? [];
   if (subject === undefined || file === undefined)
     throw new UsageError(`--schema ${text}: expected SUBJECT=FILE`);
@@ -32,7 +32,7 @@ export function parseSchema(text: string): FirstSchema {
  */
 export async function prepareRegistry(
   server: KafkaServer,
-  schemas: readonly FirstSchema[],
+  schemas: readonly InitialSchema[],
 ): Promise<string | undefined> {
   const { url, takenPort } = server.schemaRegistry ?? {};
   try {
@@ -46,10 +46,10 @@ export async function prepareRegistry(
   }
 }
 
-export function whole(text: string, option: string, least: number, most: number): number {
+export function parseIntegerOption(text: string, option: string, min: number, max: number): number {
   const value = Number(text);
-  if (!/^\d+$/.test(text) || value < least || value > most) {
-    throw new UsageError(`${option}: expected a whole number from ${least} to ${most}, got ${text}`);
+  if (!/^\d+$/.test(text) || value < min || value > max) {
+    throw new UsageError(`${option}: expected a whole number from ${min} to ${max}, got ${text}`);
   }
   return value;
 }

@@ -7,7 +7,7 @@ import { tokenKeysIn } from '../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
 
-export interface TokenTexts {
+export interface TokenArguments {
   readonly 'token-keys'?: readonly string[] | undefined;
   readonly 'token-secret'?: readonly string[] | undefined;
   readonly 'token-issuer'?: string | undefined;
@@ -29,25 +29,25 @@ export const tokenOptions = {
 } as const;
 
 /** The first option about tokens that was given, for whoever has no use for it. */
-export function givenTokenOption(texts: TokenTexts): string | undefined {
-  const names = Object.keys(tokenOptions) as (keyof TokenTexts)[];
-  return names.find((name) => texts[name] !== undefined);
+export function findTokenOption(values: TokenArguments): string | undefined {
+  const names = Object.keys(tokenOptions) as (keyof TokenArguments)[];
+  return names.find((name) => values[name] !== undefined);
 }
 
 /** @throws UsageError */
-export function parseTokens(texts: TokenTexts): TokenSettings {
-  const { 'token-keys': files = [], 'token-secret': secrets = [] } = texts;
+export function parseTokens(values: TokenArguments): TokenSettings {
+  const { 'token-keys': files = [], 'token-secret': secrets = [] } = values;
   const keys = [
     ...files.flatMap(readKeys),
     ...secrets.map((secret) => ({ kty: 'oct', k: Buffer.from(secret).toString('base64url') })),
   ];
   const settings = {
     keys: keys.length === 0 ? undefined : keys,
-    issuer: texts['token-issuer'],
-    audience: texts['token-audience'],
-    scope: texts['token-scope'],
-    principalClaim: texts['token-principal-claim'],
-    scopeClaim: texts['token-scope-claim'],
+    issuer: values['token-issuer'],
+    audience: values['token-audience'],
+    scope: values['token-scope'],
+    principalClaim: values['token-principal-claim'],
+    scopeClaim: values['token-scope-claim'],
   };
   // What is left out is Kafka's default.
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));

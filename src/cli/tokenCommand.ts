@@ -6,7 +6,7 @@ import { parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
 import { signToken } from '../client/auth/signToken.ts';
 import { UsageError } from '../server/usageError.ts';
-import { write } from './output.ts';
+import { writeStdout } from './output.ts';
 
 const options = {
   user: { type: 'string' },
@@ -21,13 +21,14 @@ const options = {
 } as const;
 
 export async function tokenCommand(args: readonly string[]): Promise<number> {
-  const texts = parse(args);
-  const { user, issuer, audience, scope, claim = [] } = texts;
+  const values = parse(args);
+  const { user, issuer, audience, scope, claim = [] } = values;
   if (user === undefined || user === '') throw new UsageError('token needs --user NAME');
-  const lifetime = Number(texts.lifetime);
+  const lifetimeSeconds = Number(values.lifetime);
   // A negative one makes a token that has expired: applications have to cope with these, too.
-  if (!Number.isInteger(lifetime)) throw new UsageError('--lifetime: expected a whole number of seconds');
-  const issuedAt = Date.now() + Math.min(0, lifetime - 1) * 1_000;
+  if (!Number.isInteger(lifetimeSeconds))
+    throw new UsageError('--lifetime: expected a whole number of seconds');
+  const issuedAt = Date.now() + Math.min(0, lifetimeSeconds - 1) * 1_000;
   const others = {
     sub: user,
     ...(issuer === undefined ? {} : { iss: issuer }),
@@ -35,9 +36,9 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
     ...(scope === undefined ? {} : { scope: scope.join(' ') }),
     ...Object.fromEntries(claim.map(parseClaim)),
   };
-  const expiresAt = Date.now() + lifetime * 1_000;
-  const token = signToken({ issuedAt, expiresAt, others }, keyOf(texts), texts['key-id']);
-  await write(`${token}\n`);
+  const expiresAt = Date.now() + lifetimeSeconds * 1_000;
+  const token = signToken({ issuedAt, expiresAt, others }, loadSigningKey(values), values['key-id']);
+  await writeStdout(`${token}\n`);
   return 0;
 }
 
@@ -60,7 +61,13 @@ function parseClaim(text: string): readonly [string, unknown] {
   }
 }
 
-function keyOf({ secret, key }: { readonly secret?: string; readonly key?: string }): KeyObject | undefined {
+function loadSigningKey({
+  secret,
+  key,
+}: {
+  readonly secret?: string;
+  readonly key?: string;
+}): KeyObject | undefined {
   if (secret !== undefined && key !== undefined)
     throw new UsageError('use --secret or --key, not both of them');
   if (secret !== undefined) return createSecretKey(Buffer.from(secret));

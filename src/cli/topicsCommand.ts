@@ -3,11 +3,11 @@ import { byTopic } from '../client/connection/metadata.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
-import { formatOf } from './formats.ts';
-import { screen, write } from './output.ts';
-import { tableText } from './table.ts';
+import { parseFormat } from './formats.ts';
+import { getTerminal, writeStdout } from './output.ts';
+import { formatTable } from './table.ts';
 
-interface TopicLine {
+interface TopicRow {
   readonly topic: string;
   readonly partitions: number;
   readonly replicas: number;
@@ -22,26 +22,26 @@ interface TopicLine {
 export async function topicsCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, { format: { type: 'string' } });
   if (positionals.length > 0) throw new UsageError(`topics lists them all, and takes no ${positionals[0]}`);
-  const format = formatOf(values.format, ['text', 'json']);
+  const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
     const { topics } = await service.metadata();
     const shown = topics.filter(({ internal }) => !internal).toSorted((a, b) => (a.name < b.name ? -1 : 1));
     const offsets = await service.offsets(shown.map(({ name }) => name));
-    const distances = new Map(byTopic(offsets).map(({ topic, items }) => [topic, items]));
+    const offsetSpans = new Map(byTopic(offsets).map(({ topic, items }) => [topic, items]));
     const lines = shown.map((topic) =>
-      topicLine(topic, distances.get(topic.name)?.map(({ low, high }) => high - low) ?? []),
+      toTopicRow(topic, offsetSpans.get(topic.name)?.map(({ low, high }) => high - low) ?? []),
     );
-    await write(
-      format === 'json' ? lines.map((line) => `${JSON.stringify(line)}\n`).join('') : textOf(lines),
+    await writeStdout(
+      format === 'json' ? lines.map((line) => `${JSON.stringify(line)}\n`).join('') : formatTopicTable(lines),
     );
     return 0;
   });
 }
 
-/** @param distances of the partitions whose offsets are known */
-export function topicLine({ name, partitions }: TopicInfo, distances: readonly number[]): TopicLine {
-  const isKnown = distances.length === partitions.length;
-  const messages = isKnown ? distances.reduce((sum, distance) => sum + distance, 0) : null;
+/** @param offsetSpans of the partitions whose offsets are known */
+export function toTopicRow({ name, partitions }: TopicInfo, offsetSpans: readonly number[]): TopicRow {
+  const isKnown = offsetSpans.length === partitions.length;
+  const messages = isKnown ? offsetSpans.reduce((sum, span) => sum + span, 0) : null;
   return {
     topic: name,
     partitions: partitions.length,
@@ -51,12 +51,12 @@ export function topicLine({ name, partitions }: TopicInfo, distances: readonly n
   };
 }
 
-function textOf(lines: readonly TopicLine[]): string {
+function formatTopicTable(lines: readonly TopicRow[]): string {
   const rows = lines.map(({ topic, partitions, replicas, messages }) => [
     topic,
     partitions,
     replicas,
     messages ?? undefined,
   ]);
-  return tableText(['topic', 'partitions', 'replicas', 'messages (at most)'], rows, screen());
+  return formatTable(['topic', 'partitions', 'replicas', 'messages (at most)'], rows, getTerminal());
 }

@@ -14,13 +14,13 @@ export interface AdminService {
   describeTopicConfigs(
     topics: readonly string[],
     options?: DescribeConfigsOptions,
-  ): Promise<Parts<string, readonly ConfigEntry[]>>;
+  ): Promise<PartialResult<string, readonly ConfigEntry[]>>;
 
   /** Every config of each broker, by node id; each broker is asked itself. */
   describeBrokerConfigs(
     brokers: readonly number[],
     options?: DescribeConfigsOptions,
-  ): Promise<Parts<number, readonly ConfigEntry[]>>;
+  ): Promise<PartialResult<number, readonly ConfigEntry[]>>;
 
   /** Every config of a group, which it may never have had a member for. */
   describeGroupConfigs(groupId: string, options?: DescribeConfigsOptions): Promise<readonly ConfigEntry[]>;
@@ -47,26 +47,26 @@ export interface AdminService {
    * Deletes what lies before each offset; -1 = everything up to the high watermark. Answers the new starts of
    * the logs.
    */
-  deleteRecords(offsets: readonly PartitionOffset[]): Promise<PartitionParts<LowWatermark>>;
+  deleteRecords(offsets: readonly PartitionOffset[]): Promise<PartitionResults<LowWatermark>>;
 
   /** Partitions on their way to other brokers. */
-  describeMoves(): Promise<readonly PartitionMove[]>;
+  listReassignments(): Promise<readonly PartitionReassignmentInfo[]>;
 
   /** Calls their moves off: they stay where they were. */
-  cancelMoves(moves: readonly TopicPartition[]): Promise<PartitionParts<TopicPartition>>;
+  cancelReassignments(partitions: readonly TopicPartition[]): Promise<PartitionResults<TopicPartition>>;
 
   /**
    * Leadership goes back to the first replica of each partition, of one topic or of all. Answers those that
    * have another leader now, and those whose preferred leader cannot lead; nothing of the others.
    */
-  electPreferredLeaders(topic?: string): Promise<PartitionParts<TopicPartition>>;
+  electPreferredLeaders(topic?: string): Promise<PartitionResults<TopicPartition>>;
 
   /** The first record at or after a time, or a special place, of each partition. */
   offsetsForTimes(
     partitions: readonly TopicPartition[],
     time: OffsetTime,
     options?: IsolationOption,
-  ): Promise<PartitionParts<TimedOffset>>;
+  ): Promise<PartitionResults<TimedOffset>>;
 
   /**
    * Commits offsets for a group from outside. Creates the group when there is none.
@@ -75,19 +75,19 @@ export interface AdminService {
   alterGroupOffsets(
     groupId: string,
     offsets: readonly PartitionOffset[],
-  ): Promise<PartitionParts<TopicPartition>>;
+  ): Promise<PartitionResults<TopicPartition>>;
 
   /** Forgets committed offsets. `GROUP_SUBSCRIBED_TO_TOPIC` for a topic that members of the group read. */
   deleteGroupOffsets(
     groupId: string,
     partitions: readonly TopicPartition[],
-  ): Promise<PartitionParts<TopicPartition>>;
+  ): Promise<PartitionResults<TopicPartition>>;
 
   /** Sets the start offsets of a share group. One that has members refuses: `NON_EMPTY_GROUP`. */
   alterShareOffsets(
     groupId: string,
     offsets: readonly PartitionOffset[],
-  ): Promise<PartitionParts<TopicPartition>>;
+  ): Promise<PartitionResults<TopicPartition>>;
 
   /** A share group without members forgets how far it was in these topics. */
   deleteShareOffsets(groupId: string, topics: readonly string[]): Promise<void>;
@@ -113,10 +113,10 @@ export interface AdminService {
   describeAcls(): Promise<readonly AclResource[] | undefined>;
 
   /** Adds to what is there. @throws {KafkaError} `SECURITY_DISABLED` where nobody looks at rights */
-  createAcls(holding: AclHolding, operations: readonly string[]): Promise<void>;
+  createAcls(target: AclTarget, operations: readonly string[]): Promise<void>;
 
   /** Whatever the user was given, or denied, from there. */
-  deleteAcls(holding: AclHolding): Promise<void>;
+  deleteAcls(target: AclTarget): Promise<void>;
 
   /** Of a feature such as `group.version`: 0 where it is off, undefined where brokers do not know it. */
   featureLevel(feature: string): Promise<number | undefined>;
@@ -125,19 +125,19 @@ export interface AdminService {
   describeQuorum(): Promise<QuorumInfo>;
 
   /** What lies in each broker's directories; all topics unless told. By node id. */
-  describeLogDirs(topics?: readonly string[]): Promise<Parts<number, readonly LogDir[]>>;
+  describeLogDirs(topics?: readonly string[]): Promise<PartialResult<number, readonly LogDir[]>>;
 
   /**
    * Who has produced to each partition lately, with idempotence or in transactions; asked from the leaders.
    */
-  describeProducers(partitions: readonly TopicPartition[]): Promise<PartitionParts<PartitionProducers>>;
+  describeProducers(partitions: readonly TopicPartition[]): Promise<PartitionResults<PartitionProducers>>;
 
   /**
    * Transactions that began at least so long ago (ms) and have not ended, the oldest first. Kafka leaves out
    * those that the user may not describe.
    * @throws {KafkaError} `UNSUPPORTED` before Kafka 3.0
    */
-  describeOpenTransactions(minimumAge: number): Promise<readonly OpenTransaction[]>;
+  describeOpenTransactions(minAgeMs: number): Promise<readonly OpenTransaction[]>;
 
   /**
    * Ends it without its messages, and fences the producer: it can write nothing more with that transactional
@@ -147,7 +147,7 @@ export interface AdminService {
 }
 
 /** What worked and what did not, by key; every key that was asked for is in one of the two. */
-export interface Parts<Key, Value> {
+export interface PartialResult<Key, Value> {
   readonly values: ReadonlyMap<Key, Value>;
   readonly errors: ReadonlyMap<Key, KafkaError>;
 }
@@ -157,7 +157,7 @@ export interface PartitionFailure extends TopicPartition {
 }
 
 /** What worked and what did not; every partition that was asked for is in one of the two. */
-export interface PartitionParts<Item extends TopicPartition> {
+export interface PartitionResults<Item extends TopicPartition> {
   readonly items: readonly Item[];
   readonly failures: readonly PartitionFailure[];
 }
@@ -275,7 +275,7 @@ export interface AclResource {
 }
 
 /** Whose rights are meant, on what. */
-export interface AclHolding
+export interface AclTarget
   extends Pick<AclResource, 'type' | 'name' | 'isPrefix'>,
     Omit<AclRule, 'operation'> {}
 
@@ -318,7 +318,7 @@ export interface LogDir {
   readonly replicas: readonly ReplicaSize[];
 }
 
-export interface PartitionMove extends TopicPartition {
+export interface PartitionReassignmentInfo extends TopicPartition {
   /** Brokers that get a replica, and those that lose one. */
   readonly to: readonly number[];
   readonly from: readonly number[];

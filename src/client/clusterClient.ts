@@ -5,7 +5,7 @@
 import { nanoid } from 'nanoid';
 import type { RecordToSend } from '../messages/message.ts';
 import { listGroupsApi } from '../protocol/messages/listGroups.ts';
-import { clusterAdmin } from './admin/clusterAdmin.ts';
+import { createAdminService } from './admin/clusterAdmin.ts';
 import { createTopic, deleteTopics } from './admin/topicAdmin.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';
 import type {
@@ -61,7 +61,7 @@ interface ClusterClientOptions {
 
 export class ClusterClient implements ClusterService {
   readonly profile: ClusterProfile;
-  readonly admin: AdminService = clusterAdmin(() => this.#open());
+  readonly admin: AdminService = createAdminService(() => this.#open());
   readonly #clientId: string;
   readonly #hasMajority: (() => boolean) | undefined;
   readonly #consumptions = new Set<Consumption>();

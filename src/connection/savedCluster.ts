@@ -3,7 +3,7 @@
  * profile that both make. Pure but for the files of certificates, which `readFile` reads.
  */
 
-import { regionOf } from '../client/auth/mskLogin.ts';
+import { parseMskRegion } from '../client/auth/mskLogin.ts';
 import type {
   ClusterProfile,
   ClusterSecurity,
@@ -110,7 +110,7 @@ export function usesSasl({ protocol }: Pick<SavedCluster, 'protocol'>): boolean 
 
 /** Where the brokers of Amazon MSK are, as far as is known. */
 export function awsRegionOf({ bootstrapServers, awsRegion }: SavedCluster): string | undefined {
-  return bootstrapServers.map(regionOf).find((region) => region !== undefined) ?? awsRegion;
+  return bootstrapServers.map(parseMskRegion).find((region) => region !== undefined) ?? awsRegion;
 }
 
 /** @throws what `readFile` throws for a file of the brokers that cannot be read */

@@ -5,7 +5,7 @@ import type {
   ConfigEntry,
   ConfigSource,
   DescribeConfigsOptions,
-  Parts,
+  PartialResult,
   ValidateOption,
 } from '../client/adminService.ts';
 import { localError } from '../client/errors.ts';
@@ -78,7 +78,7 @@ function withoutBrokerOverride(entry: ConfigEntry): ConfigEntry {
 }
 
 function getEntries<Key>(
-  { values, errors }: Parts<Key, readonly ConfigEntry[]>,
+  { values, errors }: PartialResult<Key, readonly ConfigEntry[]>,
   key: Key,
 ): readonly ConfigEntry[] {
   const entries = values.get(key);

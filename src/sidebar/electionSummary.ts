@@ -1,7 +1,7 @@
 /** Summarizes the result of a preferred leader election for a notification. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { PartitionFailure, PartitionParts } from '../client/adminService.ts';
+import type { PartitionFailure, PartitionResults } from '../client/adminService.ts';
 import type { TopicPartition } from '../client/model.ts';
 import { commaList } from './labels.ts';
 
@@ -14,7 +14,7 @@ export interface ElectionSummary {
 }
 
 export function electionSummary(
-  { items, failures }: PartitionParts<TopicPartition>,
+  { items, failures }: PartitionResults<TopicPartition>,
   l10n: FormattingLocalizer,
 ): ElectionSummary {
   if (items.length === 0 && failures.length === 0) {

@@ -4,7 +4,7 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { PartitionMove } from '../client/adminService.ts';
+import type { PartitionReassignmentInfo } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
 import type { HeldPartition } from '../clusters/live/transactionReading.ts';
@@ -37,7 +37,7 @@ export interface TopicsInput {
   readonly topics: readonly TopicInfo[];
   readonly offsets: readonly PartitionOffsets[];
   readonly groups: readonly GroupDetail[];
-  readonly moves: readonly PartitionMove[];
+  readonly moves: readonly PartitionReassignmentInfo[];
   /** Partitions in which an open transaction blocks `read_committed` consumers. */
   readonly blockedPartitions: readonly HeldPartition[];
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
@@ -128,7 +128,7 @@ interface TopicContext
   extends Pick<TopicsInput, 'arrangement' | 'unreachable' | 'held' | 'configs' | 'schemas' | 'mark'> {
   readonly offsets: ReadonlyMap<string, PartitionOffsets>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
-  readonly moves: ReadonlyMap<string, PartitionMove>;
+  readonly moves: ReadonlyMap<string, PartitionReassignmentInfo>;
 }
 
 function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocalizer): TreeNode {

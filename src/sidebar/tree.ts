@@ -3,7 +3,7 @@
  * rows.
  */
 
-import type { AclHolding } from '../client/adminService.ts';
+import type { AclTarget } from '../client/adminService.ts';
 import type { CommandId } from '../commands/table.ts';
 
 export type Collapsible = 'none' | 'collapsed' | 'expanded';
@@ -19,7 +19,7 @@ export interface Target {
   readonly member?: string;
   /** A user of the embedded cluster. */
   readonly user?: string;
-  readonly acl?: AclHolding;
+  readonly acl?: AclTarget;
   /** A subject in the schema registry. */
   readonly subject?: string;
   readonly version?: number;

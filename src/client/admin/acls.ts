@@ -3,11 +3,11 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
-import type { AclHolding, AclResource } from '../adminService.ts';
+import type { AclResource, AclTarget } from '../adminService.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 /** Kafka's numbers (ResourceType, PatternType, AclOperation, AclPermissionType). */
-const whatever = 1;
+const matchAny = 1;
 const [literal, prefixed] = [3, 4] as const;
 const [denied, allowed] = [2, 3] as const;
 const resourceTypes = [
@@ -38,21 +38,21 @@ const operations = [
   'DescribeTokens',
   'TwoPhaseCommit',
 ];
-const everything = {
-  resourceTypeFilter: whatever,
+const matchAllFilter = {
+  resourceTypeFilter: matchAny,
   resourceNameFilter: null,
-  patternTypeFilter: whatever,
+  patternTypeFilter: matchAny,
   principalFilter: null,
   hostFilter: null,
-  operation: whatever,
-  permissionType: whatever,
+  operation: matchAny,
+  permissionType: matchAny,
 };
 
-export async function describeAcls(open: OpenCluster): Promise<readonly AclResource[] | undefined> {
-  if (!(await open.wire.has(describeAclsApi))) return undefined;
-  const response = await open.wire.request(describeAclsApi, 'any', everything);
+export async function describeAcls(cluster: OpenCluster): Promise<readonly AclResource[] | undefined> {
+  if (!(await cluster.wire.has(describeAclsApi))) return undefined;
+  const response = await cluster.wire.request(describeAclsApi, 'any', matchAllFilter);
   if (response.errorCode === errorCodes.SECURITY_DISABLED) return undefined;
-  open.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
+  cluster.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
   return response.resources
     .map(({ resourceType, resourceName, patternType, acls }) => ({
       type: resourceTypes[resourceType] ?? 'unknown',
@@ -65,37 +65,37 @@ export async function describeAcls(open: OpenCluster): Promise<readonly AclResou
         isDenied: permissionType === denied,
       })),
     }))
-    .toSorted((one, other) => (one.type + one.name < other.type + other.name ? -1 : 1));
+    .toSorted((a, b) => (a.type + a.name < b.type + b.name ? -1 : 1));
 }
 
 export async function createAcls(
   { wire }: OpenCluster,
-  holding: AclHolding,
+  target: AclTarget,
   operationNames: readonly string[],
 ): Promise<void> {
   const creations = operationNames.map((name) => ({
-    resourceType: resourceTypes.indexOf(holding.type),
-    resourceName: holding.name,
-    resourcePatternType: holding.isPrefix ? prefixed : literal,
-    principal: holding.principal,
-    host: holding.host,
+    resourceType: resourceTypes.indexOf(target.type),
+    resourceName: target.name,
+    resourcePatternType: target.isPrefix ? prefixed : literal,
+    principal: target.principal,
+    host: target.host,
     operation: operations.indexOf(name),
-    permissionType: holding.isDenied ? denied : allowed,
+    permissionType: target.isDenied ? denied : allowed,
   }));
   const { results } = await wire.request(createAclsApi, 'any', { creations });
   for (const { errorCode, errorMessage } of results)
     wire.check(errorCode, errorMessage, { operation: 'Alter' });
 }
 
-export async function deleteAcls({ wire }: OpenCluster, holding: AclHolding): Promise<void> {
+export async function deleteAcls({ wire }: OpenCluster, target: AclTarget): Promise<void> {
   const filter = {
-    resourceTypeFilter: resourceTypes.indexOf(holding.type),
-    resourceNameFilter: holding.name,
-    patternTypeFilter: holding.isPrefix ? prefixed : literal,
-    principalFilter: holding.principal,
-    hostFilter: holding.host,
-    operation: whatever,
-    permissionType: holding.isDenied ? denied : allowed,
+    resourceTypeFilter: resourceTypes.indexOf(target.type),
+    resourceNameFilter: target.name,
+    patternTypeFilter: target.isPrefix ? prefixed : literal,
+    principalFilter: target.principal,
+    hostFilter: target.host,
+    operation: matchAny,
+    permissionType: target.isDenied ? denied : allowed,
   };
   const { filterResults } = await wire.request(deleteAclsApi, 'any', { filters: [filter] });
   for (const { errorCode, errorMessage } of filterResults)

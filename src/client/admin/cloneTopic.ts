@@ -8,15 +8,15 @@ import type { ClusterService, Reading } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { PartitionOffset } from '../model.ts';
 
-export interface TopicOfCluster {
+export interface ClusterTopic {
   readonly service: Pick<ClusterService, 'metadata' | 'admin' | 'read' | 'createTopic' | 'produce'>;
   readonly topic: string;
 }
 
 export interface CloneOptions {
-  readonly source: TopicOfCluster;
+  readonly source: ClusterTopic;
   /** Must not exist yet. */
-  readonly target: TopicOfCluster;
+  readonly target: ClusterTopic;
   /** As the source's unless told, and never more than the target has brokers. */
   readonly replicationFactor?: number | undefined;
   /** Stops after what is under way; what has been copied stays. */
@@ -40,10 +40,10 @@ export interface CloneResult extends CloneProgress {
 }
 
 /** A request must not outgrow the target's largest batch; a record's own overhead is less than this. */
-const recordOverhead = 70;
+const recordOverheadBytes = 70;
 const chunkBytes = 512 * 1024;
 /** So long (ms) without a record, while the source reports failures, is too long. */
-const patience = 30_000;
+const stallTimeoutMs = 30_000;
 /** These name replicas of the source's brokers. */
 const notCopied = /\.replication\.throttled\.replicas$/;
 
@@ -55,31 +55,31 @@ const notCopied = /\.replication\.throttled\.replicas$/;
  */
 export async function cloneTopic(options: CloneOptions): Promise<CloneResult> {
   const { source, signal } = options;
-  const configs = await configsOf(source);
-  const { ranges, failures } = await snapshot(source);
+  const configs = await fetchConfigs(source);
+  const { ranges, failures } = await snapshotRanges(source);
   await createTarget(options, configs);
   const total = ranges.reduce((sum, range) => sum + range.until - range.offset, 0);
   const copied = await copy(options, ranges, chunkLimit(configs), total);
   return { ...copied, total, cancelled: signal?.aborted ?? false, failures };
 }
 
-async function configsOf({ service, topic }: TopicOfCluster): Promise<readonly ConfigEntry[]> {
+async function fetchConfigs({ service, topic }: ClusterTopic): Promise<readonly ConfigEntry[]> {
   const { values, errors } = await service.admin.describeTopicConfigs([topic]);
   const error = errors.get(topic);
   if (error !== undefined) throw error;
   return values.get(topic) ?? [];
 }
 
-interface Range extends PartitionOffset {
+interface CopyRange extends PartitionOffset {
   readonly until: number;
 }
 
 /** What every partition holds now. */
-async function snapshot({ service, topic }: TopicOfCluster): Promise<{
-  readonly ranges: readonly Range[];
+async function snapshotRanges({ service, topic }: ClusterTopic): Promise<{
+  readonly ranges: readonly CopyRange[];
   readonly failures: readonly PartitionFailure[];
 }> {
-  const partitions = await partitionsOf({ service, topic });
+  const partitions = await fetchPartitions({ service, topic });
   const [low, high] = await Promise.all([
     service.admin.offsetsForTimes(partitions, 'earliest'),
     service.admin.offsetsForTimes(partitions, 'latest', { isolation: 'read_committed' }),
@@ -93,7 +93,7 @@ async function snapshot({ service, topic }: TopicOfCluster): Promise<{
   return { ranges, failures: [...failures.values()] };
 }
 
-async function partitionsOf({ service, topic }: TopicOfCluster) {
+async function fetchPartitions({ service, topic }: ClusterTopic) {
   const { topics } = await service.metadata();
   const info = topics.find(({ name }) => name === topic);
   return (info?.partitions ?? []).map(({ partition, replicas }) => ({ topic, partition, replicas }));
@@ -101,13 +101,13 @@ async function partitionsOf({ service, topic }: TopicOfCluster) {
 
 async function createTarget(options: CloneOptions, configs: readonly ConfigEntry[]): Promise<void> {
   const { source, target } = options;
-  const partitions = await partitionsOf(source);
+  const partitions = await fetchPartitions(source);
   const { brokers } = await target.service.metadata();
-  const wanted = options.replicationFactor ?? partitions[0]?.replicas.length ?? 1;
+  const requested = options.replicationFactor ?? partitions[0]?.replicas.length ?? 1;
   await target.service.createTopic({
     name: target.topic,
     partitions: partitions.length,
-    replicationFactor: Math.min(wanted, brokers.length),
+    replicationFactor: Math.min(requested, brokers.length),
     configs: Object.fromEntries(changedConfigs(configs)),
   });
 }
@@ -119,13 +119,15 @@ function changedConfigs(configs: readonly ConfigEntry[]): readonly (readonly [st
 }
 
 function chunkLimit(configs: readonly ConfigEntry[]): number {
-  const largest = Number(configs.find(({ name }) => name === 'max.message.bytes')?.value ?? chunkBytes);
-  return Math.min(largest, chunkBytes);
+  const maxMessageBytes = Number(
+    configs.find(({ name }) => name === 'max.message.bytes')?.value ?? chunkBytes,
+  );
+  return Math.min(maxMessageBytes, chunkBytes);
 }
 
 async function copy(
   options: CloneOptions,
-  ranges: readonly Range[],
+  ranges: readonly CopyRange[],
   limit: number,
   total: number,
 ): Promise<{ readonly records: number; readonly bytes: number }> {
@@ -142,7 +144,7 @@ async function copy(
   };
   const send = async (chunk: readonly StoredRecord[]): Promise<void> => {
     await target.service.produce(
-      chunk.map((record) => toSend(record, target.topic)),
+      chunk.map((record) => toRecordToSend(record, target.topic)),
       { signal },
     );
     records += chunk.length;
@@ -153,8 +155,8 @@ async function copy(
   reading = await source.service.read(
     { ranges, isolation: 'read_committed' },
     {
-      onRecords: async (taken) => {
-        for (const chunk of chunksOf(taken, limit)) {
+      onRecords: async (fetched) => {
+        for (const chunk of splitIntoChunks(fetched, limit)) {
           if (signal?.aborted === true || failure !== undefined) return;
           await send(chunk).catch((error: unknown) => {
             if (signal?.aborted !== true) fail(toKafkaError(error));
@@ -162,7 +164,7 @@ async function copy(
         }
       },
       onError: (error) => {
-        if (passes(error) && Date.now() - progressAt < patience) return;
+        if (isRecoverable(error) && Date.now() - progressAt < stallTimeoutMs) return;
         fail(error);
       },
     },
@@ -176,19 +178,19 @@ async function copy(
 }
 
 /** Reading goes on after these: leaders move, and retention may take records away meanwhile. */
-function passes(error: KafkaError): boolean {
+function isRecoverable(error: KafkaError): boolean {
   return error.retriable || error.name === 'OFFSET_OUT_OF_RANGE';
 }
 
 /** In order, each at most `limit` bytes or a single record. */
-export function* chunksOf(
+export function* splitIntoChunks(
   records: readonly StoredRecord[],
   limit: number,
 ): Generator<readonly StoredRecord[]> {
   let chunk: StoredRecord[] = [];
   let bytes = 0;
   for (const record of records) {
-    const size = record.size + recordOverhead;
+    const size = record.size + recordOverheadBytes;
     if (chunk.length > 0 && bytes + size > limit) {
       yield chunk;
       chunk = [];
@@ -200,7 +202,7 @@ export function* chunksOf(
   if (chunk.length > 0) yield chunk;
 }
 
-function toSend(record: StoredRecord, topic: string): RecordToSend {
+function toRecordToSend(record: StoredRecord, topic: string): RecordToSend {
   const { partition, key, value, headers, timestamp } = record;
   return { topic, partition, key: key ?? undefined, value, headers, timestamp };
 }

@@ -15,7 +15,7 @@ import * as topics from './topicAdmin.ts';
 import * as transactions from './transactions.ts';
 
 /** @param open the connections; opens them at the first call */
-export function clusterAdmin(open: () => OpenCluster): AdminService {
+export function createAdminService(open: () => OpenCluster): AdminService {
   return {
     describeTopicConfigs: async (...args) => await configs.describeTopicConfigs(open(), ...args),
     describeBrokerConfigs: async (...args) => await configs.describeBrokerConfigs(open(), ...args),
@@ -24,8 +24,8 @@ export function clusterAdmin(open: () => OpenCluster): AdminService {
     alterBrokerConfigs: async (...args) => await configs.alterBrokerConfigs(open(), ...args),
     createPartitions: async (...args) => await topics.createPartitions(open(), ...args),
     deleteRecords: async (...args) => await topics.deleteRecords(open(), ...args),
-    describeMoves: async () => await moves.describeMoves(open()),
-    cancelMoves: async (...args) => await moves.cancelMoves(open(), ...args),
+    listReassignments: async () => await moves.listReassignments(open()),
+    cancelReassignments: async (...args) => await moves.cancelReassignments(open(), ...args),
     electPreferredLeaders: async (...args) => await elections.electPreferredLeaders(open(), ...args),
     offsetsForTimes: async (...args) => await inspect.offsetsForTimes(open(), ...args),
     alterGroupOffsets: async (...args) => await groups.alterGroupOffsets(open().wire, ...args),

@@ -9,7 +9,7 @@ import type {
   ConfigSource,
   ConfigType,
   DescribeConfigsOptions,
-  Parts,
+  PartialResult,
   ValidateOption,
 } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
@@ -18,10 +18,10 @@ import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 /** Milliseconds until a change is taken as seen, whatever the brokers say. */
-const settleTimeout = 1_000;
+const propagationTimeoutMs = 1_000;
 const resourceTypes = { topic: 2, broker: 4, group: 32 } as const;
 const operations = { set: 0, delete: 1 } as const;
-const documentedFrom = 3;
+const minDocumentationVersion = 3;
 /**
  * Topics a request asks for: a broker describes all 35 configs of each in one go, whatever it was asked for.
  */
@@ -56,7 +56,7 @@ export async function describeTopicConfigs(
   open: OpenCluster,
   topics: readonly string[],
   options: DescribeConfigsOptions = {},
-): Promise<Parts<string, readonly ConfigEntry[]>> {
+): Promise<PartialResult<string, readonly ConfigEntry[]>> {
   const values = new Map<string, readonly ConfigEntry[]>();
   const errors = new Map<string, KafkaError>();
   for (let start = 0; start < topics.length; start += topicsPerRequest) {
@@ -64,10 +64,10 @@ export async function describeTopicConfigs(
     try {
       const results = await describe(open.wire, 'any', resourceTypes.topic, names, options);
       for (const result of results) {
-        const needed = { operation: 'DescribeConfigs', topic: result.resourceName } as const;
-        const error = open.wire.error(result.errorCode, result.errorMessage, needed);
+        const permission = { operation: 'DescribeConfigs', topic: result.resourceName } as const;
+        const error = open.wire.error(result.errorCode, result.errorMessage, permission);
         if (error === undefined) {
-          values.set(result.resourceName, configEntries(result.configs));
+          values.set(result.resourceName, toConfigEntries(result.configs));
         } else {
           errors.set(result.resourceName, error);
         }
@@ -87,7 +87,7 @@ export async function describeBrokerConfigs(
   open: OpenCluster,
   brokers: readonly number[],
   options: DescribeConfigsOptions = {},
-): Promise<Parts<number, readonly ConfigEntry[]>> {
+): Promise<PartialResult<number, readonly ConfigEntry[]>> {
   const values = new Map<number, readonly ConfigEntry[]>();
   const errors = new Map<number, KafkaError>();
   await Promise.all(
@@ -95,9 +95,9 @@ export async function describeBrokerConfigs(
       try {
         const address = await brokerAddress(open, id);
         const [result] = await describe(open.wire, address, resourceTypes.broker, [`${id}`], options);
-        const needed = { operation: 'DescribeConfigs' } as const;
-        open.wire.check(result?.errorCode ?? -1, result?.errorMessage, needed);
-        values.set(id, configEntries(result?.configs ?? []));
+        const permission = { operation: 'DescribeConfigs' } as const;
+        open.wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
+        values.set(id, toConfigEntries(result?.configs ?? []));
       } catch (error) {
         errors.set(id, toKafkaError(error));
       }
@@ -113,7 +113,7 @@ export async function describeGroupConfigs(
 ): Promise<readonly ConfigEntry[]> {
   const [result] = await describe(wire, 'any', resourceTypes.group, [group], options);
   wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'DescribeConfigs', group });
-  return configEntries(result?.configs ?? []);
+  return toConfigEntries(result?.configs ?? []);
 }
 
 export async function alterTopicConfigs(
@@ -134,15 +134,15 @@ export async function alterBrokerConfigs(
   options: ValidateOption = {},
 ): Promise<void> {
   // Only the broker itself knows what it can change while it runs.
-  const to = broker === 'all' ? 'any' : await brokerAddress(open, broker);
+  const destination = broker === 'all' ? 'any' : await brokerAddress(open, broker);
   const resourceName = broker === 'all' ? '' : `${broker}`;
-  await alter(open.wire, to, { resourceType: resourceTypes.broker, resourceName }, change, options);
+  await alter(open.wire, destination, { resourceType: resourceTypes.broker, resourceName }, change, options);
 }
 
-type Result = Decoded<typeof describeConfigsApi.response>['results'][number];
+type DescribeResult = Decoded<typeof describeConfigsApi.response>['results'][number];
 
 /** Kafka's configs as ours, sorted by name. */
-export function configEntries(configs: Result['configs']): readonly ConfigEntry[] {
+export function toConfigEntries(configs: DescribeResult['configs']): readonly ConfigEntry[] {
   return configs
     .map((config) => ({
       name: config.name,
@@ -164,17 +164,18 @@ export function configEntries(configs: Result['configs']): readonly ConfigEntry[
 
 async function describe(
   wire: Wire,
-  to: BrokerAddress | 'any',
-  resourceType: Result['resourceType'],
+  destination: BrokerAddress | 'any',
+  resourceType: DescribeResult['resourceType'],
   names: readonly string[],
   options: DescribeConfigsOptions,
-): Promise<readonly Result[]> {
+): Promise<readonly DescribeResult[]> {
   const configurationKeys = options.names === undefined ? null : [...options.names];
   const resources = names.map((resourceName) => ({ resourceType, resourceName, configurationKeys }));
   // Brokers before 2.6 have no documentation to give.
   const includeDocumentation =
-    options.documentation === true && (await wire.version(describeConfigsApi, to)) >= documentedFrom;
-  const response = await wire.request(describeConfigsApi, to, {
+    options.documentation === true &&
+    (await wire.version(describeConfigsApi, destination)) >= minDocumentationVersion;
+  const response = await wire.request(describeConfigsApi, destination, {
     resources,
     includeSynonyms: true,
     includeDocumentation,
@@ -182,13 +183,13 @@ async function describe(
   return response.results;
 }
 
-type Resource = Pick<Result, 'resourceType' | 'resourceName'>;
+type Resource = Pick<DescribeResult, 'resourceType' | 'resourceName'>;
 type Alteration = Encodable<typeof incrementalAlterConfigsApi.request>['resources'][number];
 
 /** Resolves when the broker that is asked next sees the change. */
 async function alter(
   wire: Wire,
-  to: BrokerAddress | 'any',
+  destination: BrokerAddress | 'any',
   resource: Resource,
   change: ConfigChange,
   { validateOnly = false }: ValidateOption,
@@ -201,18 +202,21 @@ async function alter(
     })),
     ...(change.delete ?? []).map((name) => ({ name, configOperation: operations.delete, value: null })),
   ];
-  const response = await wire.request(incrementalAlterConfigsApi, to, {
+  const response = await wire.request(incrementalAlterConfigsApi, destination, {
     resources: [{ ...resource, configs }],
     validateOnly,
   });
-  const [answer] = response.responses;
-  const needed = { operation: 'AlterConfigs', topic: resource.resourceName } as const;
-  wire.check(answer?.errorCode ?? -1, answer?.errorMessage, needed);
+  const [result] = response.responses;
+  const permission = { operation: 'AlterConfigs', topic: resource.resourceName } as const;
+  wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
   if (!validateOnly) {
     // It is done; who cannot see that yet will see it later.
-    await seen(wire, resource.resourceType === resourceTypes.topic ? 'any' : to, resource, change).catch(
-      () => undefined,
-    );
+    await waitForPropagation(
+      wire,
+      resource.resourceType === resourceTypes.topic ? 'any' : destination,
+      resource,
+      change,
+    ).catch(() => undefined);
   }
 }
 
@@ -220,28 +224,28 @@ async function alter(
  * A change is the controller's, and reaches the brokers a moment later. Kafka may write a value otherwise:
  * then time ends it.
  */
-async function seen(
+async function waitForPropagation(
   wire: Wire,
-  from: BrokerAddress | 'any',
+  destination: BrokerAddress | 'any',
   { resourceType, resourceName }: Resource,
   change: ConfigChange,
 ): Promise<void> {
-  const ofBroker = resourceName === '' ? 'dynamic-default-broker' : 'dynamic-broker';
-  const source = resourceType === resourceTypes.topic ? 'dynamic-topic' : ofBroker;
+  const brokerSource = resourceName === '' ? 'dynamic-default-broker' : 'dynamic-broker';
+  const source = resourceType === resourceTypes.topic ? 'dynamic-topic' : brokerSource;
   const names = [...Object.keys(change.set ?? {}), ...(change.delete ?? [])];
   const isApplied = async (): Promise<boolean> => {
-    const [result] = await describe(wire, from, resourceType, [resourceName], { names });
-    const own = new Map(
-      configEntries(result?.configs ?? [])
+    const [result] = await describe(wire, destination, resourceType, [resourceName], { names });
+    const overrides = new Map(
+      toConfigEntries(result?.configs ?? [])
         .filter((entry) => entry.source === source)
         .map((entry) => [entry.name, entry]),
     );
     const isSet = ([name, value]: readonly [string, string]): boolean =>
-      own.get(name)?.sensitive === true || own.get(name)?.value === value;
-    const isDeleted = (name: string): boolean => !own.has(name);
+      overrides.get(name)?.sensitive === true || overrides.get(name)?.value === value;
+    const isDeleted = (name: string): boolean => !overrides.has(name);
     return Object.entries(change.set ?? {}).every(isSet) && (change.delete ?? []).every(isDeleted);
   };
-  await pollUntil(isApplied, { timeoutMs: settleTimeout, delayMs: 50, signal: wire.signal });
+  await pollUntil(isApplied, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: wire.signal });
 }
 
 async function brokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {

@@ -1,7 +1,7 @@
 /** Leadership goes back to the preferred leaders, the first replicas, on request (KIP-460). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
-import type { PartitionParts } from '../adminService.ts';
+import type { PartitionResults } from '../adminService.ts';
 import { partitionParts } from '../connection/leaders.ts';
 import { topicError, topicInfoOf } from '../connection/metadata.ts';
 import { brokerError } from '../errors.ts';
@@ -9,15 +9,15 @@ import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 const timeoutMs = 10_000;
-const preferred = 0;
+const preferredElection = 0;
 
 export async function electPreferredLeaders(
   open: OpenCluster,
   topic?: string,
-): Promise<PartitionParts<TopicPartition>> {
-  const topicPartitions = topic === undefined ? null : [await partitionsOf(open, topic)];
+): Promise<PartitionResults<TopicPartition>> {
+  const topicPartitions = topic === undefined ? null : [await fetchPartitions(open, topic)];
   return await open.atController(async (controller) => {
-    const request = { electionType: preferred, topicPartitions, timeoutMs };
+    const request = { electionType: preferredElection, topicPartitions, timeoutMs };
     const response = await open.wire.request(electLeadersApi, controller, request);
     open.wire.check(response.errorCode, null, { operation: 'Alter' });
     const topics = response.replicaElectionResults.map(({ topic: name, partitionResult }) => ({
@@ -30,12 +30,12 @@ export async function electPreferredLeaders(
   });
 }
 
-async function partitionsOf(
+async function fetchPartitions(
   open: OpenCluster,
   topic: string,
 ): Promise<{ readonly topic: string; readonly partitions: readonly number[] }> {
-  const known = topicInfoOf(await open.metadata(), topic);
-  if (known === undefined)
+  const info = topicInfoOf(await open.metadata(), topic);
+  if (info === undefined)
     throw topicError(brokerError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION), topic, 'Alter');
-  return { topic, partitions: known.partitions.map(({ partition }) => partition) };
+  return { topic, partitions: info.partitions.map(({ partition }) => partition) };
 }

@@ -8,9 +8,9 @@ import type {
   IsolationOption,
   LogDir,
   OffsetTime,
-  PartitionParts,
+  PartialResult,
   PartitionProducers,
-  Parts,
+  PartitionResults,
   QuorumInfo,
   QuorumReplica,
   TimedOffset,
@@ -24,9 +24,9 @@ import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
 /** Kafka's special timestamps. */
-const places = { latest: -1, earliest: -2, 'max-timestamp': -3 } as const;
+const specialTimestamps = { latest: -1, earliest: -2, 'max-timestamp': -3 } as const;
 /** Older brokers take the mark for a time long ago. */
-const maxTimestampSince = 7;
+const minMaxTimestampVersion = 7;
 const describeCluster = { operation: 'Describe' } as const;
 const metadataTopic = '__cluster_metadata';
 
@@ -35,25 +35,32 @@ export async function offsetsForTimes(
   partitions: readonly TopicPartition[],
   time: OffsetTime,
   { isolation = 'read_uncommitted' }: IsolationOption = {},
-): Promise<PartitionParts<TimedOffset>> {
-  const timestamp = typeof time === 'number' ? Math.trunc(time) : places[time];
+): Promise<PartitionResults<TimedOffset>> {
+  const timestamp = typeof time === 'number' ? Math.trunc(time) : specialTimestamps[time];
   return await askLeaders(open, partitions, async (broker, items) => {
-    if (time === 'max-timestamp' && (await open.wire.version(listOffsetsApi, broker)) < maxTimestampSince) {
+    if (
+      time === 'max-timestamp' &&
+      (await open.wire.version(listOffsetsApi, broker)) < minMaxTimestampVersion
+    ) {
       throw localError('UNSUPPORTED', 'Kafka before 3.0 cannot find the latest timestamp.');
     }
-    const topics = byTopic(items).map(({ topic, items: own }) => ({
+    const topics = byTopic(items).map(({ topic, items: topicItems }) => ({
       name: topic,
-      partitions: own.map((item) => ({ partitionIndex: item.partition, currentLeaderEpoch: -1, timestamp })),
+      partitions: topicItems.map((item) => ({
+        partitionIndex: item.partition,
+        currentLeaderEpoch: -1,
+        timestamp,
+      })),
     }));
     const response = await open.wire.request(listOffsetsApi, broker, {
       replicaId: consumerReplica,
       isolationLevel: isolationLevels[isolation],
       topics,
     });
-    return partitionParts(open.wire, response.topics, 'Describe', (answer) => ({
-      offset: known(answer.offset),
-      timestamp: known(answer.timestamp),
-      leaderEpoch: answer.leaderEpoch < 0 ? undefined : answer.leaderEpoch,
+    return partitionParts(open.wire, response.topics, 'Describe', (result) => ({
+      offset: nonNegative(result.offset),
+      timestamp: nonNegative(result.timestamp),
+      leaderEpoch: result.leaderEpoch < 0 ? undefined : result.leaderEpoch,
     }));
   });
 }
@@ -65,28 +72,28 @@ export async function describeQuorum(open: OpenCluster): Promise<QuorumInfo> {
     open.wire.check(response.errorCode, response.errorMessage, describeCluster);
     const quorum = response.topics[0]?.partitions[0];
     open.wire.check(quorum?.errorCode ?? -1, quorum?.errorMessage);
-    return quorumInfo(quorum as Quorum);
+    return toQuorumInfo(quorum as Quorum);
   }, true);
 }
 
 type Quorum = Decoded<typeof describeQuorumApi.response>['topics'][number]['partitions'][number];
 
 /** Replicas by id; lag is counted from the leader's own log. */
-export function quorumInfo(quorum: Quorum): QuorumInfo {
-  const end = known(
+export function toQuorumInfo(quorum: Quorum): QuorumInfo {
+  const end = nonNegative(
     quorum.currentVoters.find(({ replicaId }) => replicaId === quorum.leaderId)?.logEndOffset,
   );
   const replicas = (list: Quorum['observers']): readonly QuorumReplica[] =>
     list
       .map((replica) => {
-        const logEndOffset = known(replica.logEndOffset);
+        const logEndOffset = nonNegative(replica.logEndOffset);
         const lag = end === undefined || logEndOffset === undefined ? undefined : end - logEndOffset;
         return {
           id: replica.replicaId,
           logEndOffset,
           lag: lag && Math.max(0, lag),
-          lastFetchTimestamp: known(replica.lastFetchTimestamp),
-          lastCaughtUpTimestamp: known(replica.lastCaughtUpTimestamp),
+          lastFetchTimestamp: nonNegative(replica.lastFetchTimestamp),
+          lastCaughtUpTimestamp: nonNegative(replica.lastCaughtUpTimestamp),
         };
       })
       .toSorted((a, b) => a.id - b.id);
@@ -102,15 +109,15 @@ export function quorumInfo(quorum: Quorum): QuorumInfo {
 export async function describeLogDirs(
   open: OpenCluster,
   topics?: readonly string[],
-): Promise<Parts<number, readonly LogDir[]>> {
+): Promise<PartialResult<number, readonly LogDir[]>> {
   const values = new Map<number, readonly LogDir[]>();
   const errors = new Map<number, KafkaError>();
   const cluster = await open.recent();
-  const wanted = topics && new Set(topics);
+  const requested = topics && new Set(topics);
   const request =
-    wanted &&
+    requested &&
     cluster.topics
-      .filter(({ name }) => wanted.has(name))
+      .filter(({ name }) => requested.has(name))
       .map(({ name, partitions }) => ({
         topic: name,
         partitions: partitions.map(({ partition }) => partition),
@@ -122,7 +129,7 @@ export async function describeLogDirs(
         open.wire.check(response.errorCode, undefined, describeCluster);
         values.set(
           broker.id,
-          response.results.map((result) => logDir(open.wire, result)),
+          response.results.map((result) => toLogDir(open.wire, result)),
         );
       } catch (error) {
         errors.set(broker.id, toKafkaError(error));
@@ -135,31 +142,34 @@ export async function describeLogDirs(
 export async function describeProducers(
   open: OpenCluster,
   partitions: readonly TopicPartition[],
-): Promise<PartitionParts<PartitionProducers>> {
+): Promise<PartitionResults<PartitionProducers>> {
   return await askLeaders(open, partitions, async (broker, items) => {
-    const topics = byTopic(items).map(({ topic, items: own }) => ({
+    const topics = byTopic(items).map(({ topic, items: topicItems }) => ({
       name: topic,
-      partitionIndexes: own.map(({ partition }) => partition),
+      partitionIndexes: topicItems.map(({ partition }) => partition),
     }));
     const response = await open.wire.request(describeProducersApi, broker, { topics });
-    return partitionParts(open.wire, response.topics, 'Read', (answer) => ({
-      producers: answer.activeProducers.map((producer) => ({
+    return partitionParts(open.wire, response.topics, 'Read', (result) => ({
+      producers: result.activeProducers.map((producer) => ({
         producerId: producer.producerId,
         producerEpoch: producer.producerEpoch,
         lastSequence: producer.lastSequence,
         lastTimestamp: producer.lastTimestamp,
-        transactionStart: known(producer.currentTxnStartOffset),
+        transactionStart: nonNegative(producer.currentTxnStartOffset),
       })),
     }));
   });
 }
 
-function logDir(wire: Wire, result: Decoded<typeof describeLogDirsApi.response>['results'][number]): LogDir {
+function toLogDir(
+  wire: Wire,
+  result: Decoded<typeof describeLogDirsApi.response>['results'][number],
+): LogDir {
   return {
     path: result.logDir,
     error: wire.error(result.errorCode),
-    totalBytes: known(result.totalBytes),
-    usableBytes: known(result.usableBytes),
+    totalBytes: nonNegative(result.totalBytes),
+    usableBytes: nonNegative(result.usableBytes),
     replicas: result.topics.flatMap((topic) =>
       topic.partitions.map((partition) => ({
         topic: topic.name,
@@ -173,6 +183,6 @@ function logDir(wire: Wire, result: Decoded<typeof describeLogDirsApi.response>[
 }
 
 /** Kafka's -1, and what an older version does not have, is nothing. */
-function known(value: number | undefined): number | undefined {
+function nonNegative(value: number | undefined): number | undefined {
   return value === undefined || value < 0 ? undefined : value;
 }

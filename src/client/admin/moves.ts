@@ -2,7 +2,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
-import type { PartitionFailure, PartitionMove, PartitionParts } from '../adminService.ts';
+import type { PartitionFailure, PartitionReassignmentInfo, PartitionResults } from '../adminService.ts';
 import { partitionParts } from '../connection/leaders.ts';
 import { byTopic } from '../connection/metadata.ts';
 import type { TopicPartition } from '../model.ts';
@@ -10,7 +10,7 @@ import type { OpenCluster } from '../openCluster.ts';
 
 const timeoutMs = 10_000;
 
-export async function describeMoves(open: OpenCluster): Promise<readonly PartitionMove[]> {
+export async function listReassignments(open: OpenCluster): Promise<readonly PartitionReassignmentInfo[]> {
   return await open.atController(async (controller) => {
     const response = await open.wire.request(listPartitionReassignmentsApi, controller, { timeoutMs });
     open.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
@@ -25,11 +25,11 @@ export async function describeMoves(open: OpenCluster): Promise<readonly Partiti
   });
 }
 
-export async function cancelMoves(
+export async function cancelReassignments(
   open: OpenCluster,
-  moves: readonly TopicPartition[],
-): Promise<PartitionParts<TopicPartition>> {
-  const topics = byTopic(moves).map(({ topic, items }) => ({
+  reassignments: readonly TopicPartition[],
+): Promise<PartitionResults<TopicPartition>> {
+  const topics = byTopic(reassignments).map(({ topic, items }) => ({
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition, replicas: null })),
   }));
@@ -44,7 +44,7 @@ export async function cancelMoves(
       mayBeDone && error.code === errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
     return {
       items: [...items, ...failures.filter(isDone)],
-      failures: failures.filter((one) => !isDone(one)),
+      failures: failures.filter((failure) => !isDone(failure)),
     };
   });
 }

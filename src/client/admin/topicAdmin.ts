@@ -4,7 +4,7 @@ import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts
 import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
 import { deleteRecordsApi } from '../../protocol/messages/deleteRecords.ts';
 import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
-import type { LowWatermark, PartitionParts, ValidateOption } from '../adminService.ts';
+import type { LowWatermark, PartitionResults, ValidateOption } from '../adminService.ts';
 import { askLeaders, partitionParts } from '../connection/leaders.ts';
 import { byTopic, topicInfoOf } from '../connection/metadata.ts';
 import type { NewTopic, PartitionOffset, TopicInfo } from '../model.ts';
@@ -32,14 +32,14 @@ export async function createTopic(
       timeoutMs,
       validateOnly,
     });
-    const answer = response.topics[0];
-    const isOurs = mayBeDone && !existed && answer?.errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
-    if (isOurs) return;
-    const needed = { operation: 'Create', topic: topic.name } as const;
-    open.wire.check(answer?.errorCode ?? -1, answer?.errorMessage, needed);
+    const result = response.topics[0];
+    const wasCreatedByRetry = mayBeDone && !existed && result?.errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
+    if (wasCreatedByRetry) return;
+    const permission = { operation: 'Create', topic: topic.name } as const;
+    open.wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
   });
   if (!validateOnly) {
-    await hasPartitions(open, topic.name, topic.partitions);
+    await waitForPartitions(open, topic.name, topic.partitions);
   }
 }
 
@@ -50,13 +50,17 @@ export async function deleteTopics(open: OpenCluster, names: readonly string[]):
   const ids = new Map((await open.recent()).topics.map(({ name, id }) => [name, id]));
   await open.atController(async (controller, mayBeDone) => {
     const response = await open.wire.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
-    const isGone = (code: number): boolean => mayBeDone && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-    const failed = response.responses.find(({ errorCode }) => errorCode !== 0 && !isGone(errorCode));
-    const needed = { operation: 'Delete', topic: failed?.name } as const;
-    open.wire.check(failed?.errorCode ?? 0, failed?.errorMessage ?? failed?.name, needed);
+    const isAlreadyDeleted = (code: number): boolean =>
+      mayBeDone && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    const failed = response.responses.find(
+      ({ errorCode }) => errorCode !== 0 && !isAlreadyDeleted(errorCode),
+    );
+    const permission = { operation: 'Delete', topic: failed?.name } as const;
+    open.wire.check(failed?.errorCode ?? 0, failed?.errorMessage ?? failed?.name, permission);
   });
-  const isThere = ({ name, id }: TopicInfo): boolean => names.includes(name) && (ids.get(name) ?? id) === id;
-  await open.settled((cluster) => !cluster.topics.some(isThere));
+  const stillExists = ({ name, id }: TopicInfo): boolean =>
+    names.includes(name) && (ids.get(name) ?? id) === id;
+  await open.settled((cluster) => !cluster.topics.some(stillExists));
 }
 
 /** Resolves when the new partitions can be seen and have leaders. */
@@ -73,26 +77,26 @@ export async function createPartitions(
       timeoutMs,
       validateOnly,
     });
-    const answer = response.results[0];
-    if (mayBeDone && answer?.errorCode === errorCodes.INVALID_PARTITIONS) {
-      const now = topicInfoOf(await open.recent(), topic)?.partitions.length;
-      if (now === total) return;
+    const result = response.results[0];
+    if (mayBeDone && result?.errorCode === errorCodes.INVALID_PARTITIONS) {
+      const currentCount = topicInfoOf(await open.recent(), topic)?.partitions.length;
+      if (currentCount === total) return;
     }
-    open.wire.check(answer?.errorCode ?? -1, answer?.errorMessage, { operation: 'Alter', topic });
+    open.wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'Alter', topic });
   });
   if (!validateOnly) {
-    await hasPartitions(open, topic, total);
+    await waitForPartitions(open, topic, total);
   }
 }
 
 export async function deleteRecords(
   open: OpenCluster,
   offsets: readonly PartitionOffset[],
-): Promise<PartitionParts<LowWatermark>> {
+): Promise<PartitionResults<LowWatermark>> {
   return await askLeaders(open, offsets, async (broker, items) => {
-    const topics = byTopic(items).map(({ topic, items: own }) => ({
+    const topics = byTopic(items).map(({ topic, items: topicItems }) => ({
       name: topic,
-      partitions: own.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
+      partitions: topicItems.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
     }));
     const response = await open.wire.request(deleteRecordsApi, broker, { topics, timeoutMs });
     return partitionParts(open.wire, response.topics, 'Delete', ({ lowWatermark }) => ({ lowWatermark }));
@@ -100,7 +104,7 @@ export async function deleteRecords(
 }
 
 /** `count` may be -1: as many as the cluster gives by default. */
-async function hasPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
+async function waitForPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
   await open.settled((cluster) => {
     const partitions = topicInfoOf(cluster, topic)?.partitions ?? [];
     return partitions.length >= Math.max(count, 1) && partitions.every((partition) => partition.leader >= 0);

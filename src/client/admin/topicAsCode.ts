@@ -4,7 +4,7 @@
  */
 import type { ClusterProfile, ClusterSecurity } from '../model.ts';
 
-export interface TopicShape {
+export interface TopicDefinition {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
@@ -13,18 +13,18 @@ export interface TopicShape {
 }
 
 export function kafkaTopicsCommand(
-  topic: TopicShape,
+  topic: TopicDefinition,
   { bootstrapServers, security = {} }: Pick<ClusterProfile, 'bootstrapServers' | 'security'>,
 ): string {
   const options = [
-    `--bootstrap-server ${shellWord(bootstrapServers.join(','))}`,
+    `--bootstrap-server ${shellQuote(bootstrapServers.join(','))}`,
     ...(clientProperties(security).length === 0 ? [] : ['--command-config client.properties']),
-    `--create --topic ${shellWord(topic.name)}`,
+    `--create --topic ${shellQuote(topic.name)}`,
     `--partitions ${topic.partitions}`,
     `--replication-factor ${topic.replicationFactor}`,
     // The tool refuses those without a value.
-    ...sorted(topic.configs).flatMap(([name, value]) =>
-      value === '' ? [] : [`--config ${shellWord(`${name}=${value}`)}`],
+    ...sortedEntries(topic.configs).flatMap(([name, value]) =>
+      value === '' ? [] : [`--config ${shellQuote(`${name}=${value}`)}`],
     ),
   ];
   return `${['kafka-topics.sh', ...options].join(' \\\n  ')}\n`;
@@ -52,16 +52,16 @@ export function clientProperties({ tls, sasl }: ClusterSecurity): readonly strin
 }
 
 /** Strimzi's KafkaTopic; `cluster` names the Kafka resource that it belongs to. */
-export function strimziTopic(topic: TopicShape, cluster: string): string {
+export function strimziTopic(topic: TopicDefinition, cluster: string): string {
   const name = kubernetesName(topic.name);
-  const configs = sorted(topic.configs);
+  const configs = sortedEntries(topic.configs);
   const lines = [
     'apiVersion: kafka.strimzi.io/v1',
     'kind: KafkaTopic',
     'metadata:',
-    `  name: ${yamlText(name)}`,
+    `  name: ${yamlName(name)}`,
     '  labels:',
-    `    strimzi.io/cluster: ${yamlText(kubernetesName(cluster))}`,
+    `    strimzi.io/cluster: ${yamlName(kubernetesName(cluster))}`,
     'spec:',
     // Names of Kafka may hold what those of Kubernetes may not.
     ...(name === topic.name ? [] : [`  topicName: ${JSON.stringify(topic.name)}`]),
@@ -74,11 +74,11 @@ export function strimziTopic(topic: TopicShape, cluster: string): string {
 }
 
 /** A `kafka_topic` of the provider Mongey/kafka. */
-export function terraformTopic(topic: TopicShape): string {
-  const configs = sorted(topic.configs);
+export function terraformTopic(topic: TopicDefinition): string {
+  const configs = sortedEntries(topic.configs);
   const lines = [
-    `resource "kafka_topic" "${identifier(topic.name)}" {`,
-    `  name               = ${hclText(topic.name)}`,
+    `resource "kafka_topic" "${hclIdentifier(topic.name)}" {`,
+    `  name               = ${hclString(topic.name)}`,
     `  partitions         = ${topic.partitions}`,
     `  replication_factor = ${topic.replicationFactor}`,
     ...(configs.length === 0
@@ -86,7 +86,7 @@ export function terraformTopic(topic: TopicShape): string {
       : [
           '',
           '  config = {',
-          ...configs.map(([key, value]) => `    ${hclText(key)} = ${hclText(value)}`),
+          ...configs.map(([key, value]) => `    ${hclString(key)} = ${hclString(value)}`),
           '  }',
         ]),
     '}',
@@ -94,11 +94,11 @@ export function terraformTopic(topic: TopicShape): string {
   return `${lines.join('\n')}\n`;
 }
 
-function sorted(configs: TopicShape['configs']): readonly (readonly [string, string])[] {
-  return Object.entries(configs).sort(([one], [other]) => (one < other ? -1 : 1));
+function sortedEntries(configs: TopicDefinition['configs']): readonly (readonly [string, string])[] {
+  return Object.entries(configs).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-function shellWord(text: string): string {
+function shellQuote(text: string): string {
   return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
@@ -114,7 +114,7 @@ function kubernetesName(name: string): string {
 }
 
 /** A name of Kubernetes: quoted where YAML might take it for a number, a date or a boolean. */
-function yamlText(name: string): string {
+function yamlName(name: string): string {
   return /^(?!(?:y|n|yes|no|on|off|true|false|null)$)[a-z]/.test(name) ? name : JSON.stringify(name);
 }
 
@@ -123,12 +123,12 @@ function yamlValue(value: string): string {
   return /^(-?(0|[1-9]\d{0,14})|true|false)$/.test(value) ? value : JSON.stringify(value);
 }
 
-function identifier(name: string): string {
+function hclIdentifier(name: string): string {
   const allowed = name.replaceAll(/[^A-Za-z0-9_-]/g, '_');
   return /^[A-Za-z_]/.test(allowed) ? allowed : `_${allowed}`;
 }
 
 /** JSON's escapes are HCL's; `${` and `%{` begin templates there. */
-function hclText(text: string): string {
+function hclString(text: string): string {
   return JSON.stringify(text).replaceAll(/[$%](?=\{)/g, (sign) => sign + sign);
 }

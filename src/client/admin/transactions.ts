@@ -21,9 +21,9 @@ const states: ReadonlyMap<string, OpenTransaction['state']> = new Map([
   ['PrepareAbort', 'aborting'],
 ]);
 /** Of ListTransactions; before, brokers cannot leave out those that have just begun. */
-const durationFilterSince = 1;
+const minDurationFilterVersion = 1;
 /** Kafka's number of what FindCoordinator is asked for. */
-const transactionKey = 1;
+const transactionKeyType = 1;
 /**
  * Of the producer that takes the place of the old one, and never writes. So long Kafka's coordinator also
  * waits for its own log.
@@ -34,36 +34,38 @@ const retryLimits = { maxAttempts: 40, delayMs: 250 };
 
 export async function describeOpenTransactions(
   open: OpenCluster,
-  minimumAge: number,
+  minAgeMs: number,
 ): Promise<readonly OpenTransaction[]> {
   const { brokers } = await open.recent();
-  const settled = await Promise.allSettled(brokers.map((broker) => openAt(open.wire, broker, minimumAge)));
-  const lists = settled.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
-  const failure = settled.find((answer) => answer.status === 'rejected');
+  const settled = await Promise.allSettled(
+    brokers.map((broker) => listOpenTransactions(open.wire, broker, minAgeMs)),
+  );
+  const lists = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const failure = settled.find((result) => result.status === 'rejected');
   if (lists.length === 0 && failure !== undefined) throw failure.reason;
-  return lists.flat().toSorted((one, other) => one.startedAt - other.startedAt);
+  return lists.flat().toSorted((a, b) => a.startedAt - b.startedAt);
 }
 
-async function openAt(
+async function listOpenTransactions(
   wire: Wire,
   broker: BrokerInfo,
-  minimumAge: number,
+  minAgeMs: number,
 ): Promise<readonly OpenTransaction[]> {
-  const canFilter = (await wire.version(listTransactionsApi, broker)) >= durationFilterSince;
+  const canFilter = (await wire.version(listTransactionsApi, broker)) >= minDurationFilterVersion;
   const listed = await wire.request(listTransactionsApi, broker, {
     stateFilters: [...states.keys()],
-    ...(canFilter ? { durationFilter: minimumAge } : {}),
+    ...(canFilter ? { durationFilter: minAgeMs } : {}),
   });
   wire.check(listed.errorCode, undefined, { operation: 'Describe' });
   const transactionalIds = listed.transactionStates.map(({ transactionalId }) => transactionalId);
   if (transactionalIds.length === 0) return [];
   const described = await wire.request(describeTransactionsApi, broker, { transactionalIds });
-  return described.transactionStates.flatMap((one) => {
-    const state = states.get(one.transactionState);
+  return described.transactionStates.flatMap((transaction) => {
+    const state = states.get(transaction.transactionState);
     // It may have ended since it was listed.
-    if (one.errorCode !== errorCodes.NONE || state === undefined) return [];
-    const { transactionalId, transactionStartTimeMs: startedAt, topics } = one;
-    if (!canFilter && Date.now() - startedAt < minimumAge) return [];
+    if (transaction.errorCode !== errorCodes.NONE || state === undefined) return [];
+    const { transactionalId, transactionStartTimeMs: startedAt, topics } = transaction;
+    if (!canFilter && Date.now() - startedAt < minAgeMs) return [];
     return [{ transactionalId, state, startedAt, topics }];
   });
 }
@@ -75,23 +77,23 @@ async function openAt(
 export async function abortTransaction({ wire }: OpenCluster, transactionalId: string): Promise<void> {
   // The coordinator returns CONCURRENT_TRANSACTIONS until every partition has the transaction marker.
   const isRetriable = (error: unknown) => toKafkaError(error).retriable;
-  await retry(() => replaceProducer(wire, transactionalId), {
+  await retry(() => fenceProducer(wire, transactionalId), {
     ...retryLimits,
     signal: wire.signal,
     isRetriable,
   });
 }
 
-async function replaceProducer(wire: Wire, transactionalId: string): Promise<void> {
-  const needed = { operation: 'Write', transactionalId } as const;
-  const found = await wire.request(findCoordinatorApi, 'any', {
+async function fenceProducer(wire: Wire, transactionalId: string): Promise<void> {
+  const permission = { operation: 'Write', transactionalId } as const;
+  const coordinator = await wire.request(findCoordinatorApi, 'any', {
     key: transactionalId,
-    keyType: transactionKey,
+    keyType: transactionKeyType,
   });
-  wire.check(found.errorCode, found.errorMessage, needed);
-  const { errorCode } = await wire.request(initProducerIdApi, found, {
+  wire.check(coordinator.errorCode, coordinator.errorMessage, permission);
+  const { errorCode } = await wire.request(initProducerIdApi, coordinator, {
     transactionalId,
     transactionTimeoutMs,
   });
-  wire.check(errorCode, undefined, needed);
+  wire.check(errorCode, undefined, permission);
 }

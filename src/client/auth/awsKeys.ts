@@ -6,39 +6,39 @@
 
 import { localError } from '../errors.ts';
 import type { AwsKeys, IamOptions } from '../model.ts';
-import { type AwsProfile, readProfiles } from './awsProfiles.ts';
-import { issuedKeys } from './credentialProcess.ts';
+import { type AwsProfile, readAwsProfiles } from './awsProfiles.ts';
+import { getProcessCredentials } from './credentialProcess.ts';
 
-export interface FoundKeys {
+export interface ResolvedAwsKeys {
   readonly keys: AwsKeys;
   /** Whose they are, behind "the AWS credentials". */
   readonly from: string;
 }
 
 /** @throws {KafkaError} `AUTHENTICATION`, with what to do about it */
-export async function findKeys(
+export async function resolveAwsKeys(
   { keys, profile }: Pick<IamOptions, 'keys' | 'profile'>,
   environment: NodeJS.ProcessEnv = process.env,
-): Promise<FoundKeys> {
+): Promise<ResolvedAwsKeys> {
   if (keys !== undefined) return { keys, from: 'stored for this cluster' };
   const { AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN, AWS_PROFILE } = environment;
   if (profile === undefined && AWS_ACCESS_KEY_ID && AWS_SECRET_ACCESS_KEY) {
-    refuseExpired(environment.AWS_CREDENTIAL_EXPIRATION);
-    const found = {
+    assertNotExpired(environment.AWS_CREDENTIAL_EXPIRATION);
+    const environmentKeys = {
       accessKeyId: AWS_ACCESS_KEY_ID,
       secretAccessKey: AWS_SECRET_ACCESS_KEY,
       sessionToken: AWS_SESSION_TOKEN,
     };
-    return { keys: found, from: 'in the environment' };
+    return { keys: environmentKeys, from: 'in the environment' };
   }
   const name = profile ?? (AWS_PROFILE || 'default');
-  const profiles = await readProfiles(environment);
+  const profiles = await readAwsProfiles(environment);
   const settings = profiles.get(name);
   if (settings === undefined) throw noSuchProfile(name, [...profiles.keys()]);
-  return { keys: await keysOfProfile(name, settings), from: `of the profile "${name}"` };
+  return { keys: await resolveProfileKeys(name, settings), from: `of the profile "${name}"` };
 }
 
-async function keysOfProfile(name: string, settings: AwsProfile): Promise<AwsKeys> {
+async function resolveProfileKeys(name: string, settings: AwsProfile): Promise<AwsKeys> {
   const accessKeyId = settings.get('aws_access_key_id');
   const secretAccessKey = settings.get('aws_secret_access_key');
   // The keys of such a profile only serve to get those of the role.
@@ -47,20 +47,20 @@ async function keysOfProfile(name: string, settings: AwsProfile): Promise<AwsKey
     return { accessKeyId, secretAccessKey, sessionToken: settings.get('aws_session_token') };
   }
   const command = settings.get('credential_process');
-  if (!isRole && command) return await issuedKeys(command, name);
-  const asked = ['role_arn', 'sso_session', 'sso_start_url', 'login_session'].find((key) =>
+  if (!isRole && command) return await getProcessCredentials(command, name);
+  const unsupportedSetting = ['role_arn', 'sso_session', 'sso_start_url', 'login_session'].find((key) =>
     settings.has(key),
   );
   throw localError(
     'AUTHENTICATION',
-    asked === undefined
+    unsupportedSetting === undefined
       ? `The AWS profile "${name}" has no access key. Add one with: aws configure --profile ${name}`
-      : `The AWS profile "${name}" uses ${asked}, which is not supported here. Add a profile with this line to ~/.aws/config and choose it: credential_process = aws configure export-credentials --profile ${name}`,
+      : `The AWS profile "${name}" uses ${unsupportedSetting}, which is not supported here. Add a profile with this line to ~/.aws/config and choose it: credential_process = aws configure export-credentials --profile ${name}`,
   );
 }
 
 /** The environment of the editor stays as it was at its start. */
-function refuseExpired(expiration = ''): void {
+function assertNotExpired(expiration = ''): void {
   if (!(Date.parse(expiration) <= Date.now())) return;
   throw localError(
     'AUTHENTICATION',
@@ -68,13 +68,14 @@ function refuseExpired(expiration = ''): void {
   );
 }
 
-const mostNames = 20;
+const maxListedProfiles = 20;
 
 function noSuchProfile(name: string, names: readonly string[]): Error {
-  const others = names.slice(0, mostNames).join(', ') + (names.length > mostNames ? ', …' : '');
-  const next =
+  const listed =
+    names.slice(0, maxListedProfiles).join(', ') + (names.length > maxListedProfiles ? ', …' : '');
+  const hint =
     names.length === 0
       ? `There is none in ~/.aws. Create it with: aws configure --profile ${name}`
-      : `Choose one of these: ${others}.`;
-  return localError('AUTHENTICATION', `The AWS profile "${name}" does not exist. ${next}`);
+      : `Choose one of these: ${listed}.`;
+  return localError('AUTHENTICATION', `The AWS profile "${name}" does not exist. ${hint}`);
 }

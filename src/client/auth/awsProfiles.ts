@@ -13,27 +13,28 @@ export type AwsProfile = ReadonlyMap<string, string>;
  * By name. A file that is not there has none.
  * @throws {KafkaError} `AUTHENTICATION` when one cannot be read
  */
-export async function readProfiles(
+export async function readAwsProfiles(
   environment: NodeJS.ProcessEnv = process.env,
 ): Promise<ReadonlyMap<string, AwsProfile>> {
   const { AWS_CONFIG_FILE = '~/.aws/config', AWS_SHARED_CREDENTIALS_FILE = '~/.aws/credentials' } =
     environment;
-  const texts = await Promise.all([AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE].map(read));
-  const [config = [], credentials = []] = texts.map(sectionsOf);
-  const ofConfig = config.flatMap(([name, profile]): [string, AwsProfile][] => {
+  const texts = await Promise.all([AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE].map(readOptionalFile));
+  const [config = [], credentials = []] = texts.map(parseIniSections);
+  const configProfiles = config.flatMap(([name, profile]): [string, AwsProfile][] => {
     // Other sections say how to log in by SSO, for example.
-    const [, named = name === 'default' ? name : undefined] = /^profile\s+["']?(.+?)["']?$/.exec(name) ?? [];
-    return named === undefined ? [] : [[named, profile]];
+    const [, profileName = name === 'default' ? name : undefined] =
+      /^profile\s+["']?(.+?)["']?$/.exec(name) ?? [];
+    return profileName === undefined ? [] : [[profileName, profile]];
   });
   const profiles = new Map<string, AwsProfile>();
   // What both say counts as the credentials have it.
-  for (const [name, profile] of [...ofConfig, ...credentials]) {
+  for (const [name, profile] of [...configProfiles, ...credentials]) {
     profiles.set(name, new Map([...(profiles.get(name) ?? []), ...profile]));
   }
   return profiles;
 }
 
-async function read(path: string): Promise<string> {
+async function readOptionalFile(path: string): Promise<string> {
   const file = path.replace(/^~(?=[/\\])/, homedir());
   return await readFile(file, 'utf8').catch((error: NodeJS.ErrnoException) => {
     if (error.code === 'ENOENT') return '';
@@ -41,7 +42,7 @@ async function read(path: string): Promise<string> {
   });
 }
 
-function sectionsOf(text: string): readonly (readonly [name: string, profile: AwsProfile])[] {
+function parseIniSections(text: string): readonly (readonly [name: string, profile: AwsProfile])[] {
   const sections: [string, Map<string, string>][] = [];
   for (const line of text.split(/\r?\n/)) {
     const [, section] = /^\s*\[\s*([^\]]+?)\s*\]/.exec(line) ?? [];

@@ -11,15 +11,15 @@ export const signatureAlgorithm = 'AWS4-HMAC-SHA256';
  * @param time as `20130524T000000Z`
  * @param request in Amazon's canonical form
  */
-export function signatureOf(
+export function signAwsRequest(
   secretAccessKey: string,
   scope: readonly string[],
   time: string,
   request: string,
 ): string {
-  const signed = [signatureAlgorithm, time, scope.join('/'), sha256(request)].join('\n');
+  const stringToSign = [signatureAlgorithm, time, scope.join('/'), sha256(request)].join('\n');
   const key = scope.reduce<Buffer>(hmac, Buffer.from(`AWS4${secretAccessKey}`));
-  return hmac(key, signed).toString('hex');
+  return hmac(key, stringToSign).toString('hex');
 }
 
 export function sha256(text: string): string {

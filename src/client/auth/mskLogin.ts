@@ -5,24 +5,28 @@
 
 import { localError } from '../errors.ts';
 import type { AwsKeys, IamOptions } from '../model.ts';
-import { findKeys } from './awsKeys.ts';
-import { sha256, signatureAlgorithm, signatureOf } from './awsSignature.ts';
-import type { Exchange } from './login.ts';
+import { resolveAwsKeys } from './awsKeys.ts';
+import { sha256, signAwsRequest, signatureAlgorithm } from './awsSignature.ts';
+import type { SaslExchange } from './login.ts';
 
 /** Seconds that the signature holds. */
-const lifetime = 900;
+const signatureLifetimeSeconds = 900;
 
 /** @param host the broker's name @throws {KafkaError} `AUTHENTICATION`, with what to do about it */
-export async function showSignature(sasl: IamOptions, host: string, exchange: Exchange): Promise<void> {
-  const region = regionOf(host) ?? sasl.region;
+export async function authenticateWithIam(
+  sasl: IamOptions,
+  host: string,
+  exchange: SaslExchange,
+): Promise<void> {
+  const region = parseMskRegion(host) ?? sasl.region;
   if (region === undefined) {
     const message = `The name of the broker ${host} does not contain its AWS region. Edit the cluster to enter it.`;
     throw localError('AUTHENTICATION', message);
   }
-  const { keys, from } = await findKeys(sasl);
+  const { keys, from } = await resolveAwsKeys(sasl);
   const now = new Date();
   try {
-    await exchange(Buffer.from(signedLogin(host, region, keys, now)));
+    await exchange(Buffer.from(createIamPayload(host, region, keys, now)));
   } catch (error) {
     const { message } = error as Error;
     // This is all that brokers say, whatever is wrong with the signature.
@@ -39,12 +43,12 @@ export async function showSignature(sasl: IamOptions, host: string, exchange: Ex
  * The region in the name of a broker, such as `b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com`; others do not
  * have one.
  */
-export function regionOf(host: string): string | undefined {
+export function parseMskRegion(host: string): string | undefined {
   return /\.kafka(?:-serverless)?\.([a-z]+(?:-[a-z]+)+-\d+)\./i.exec(host)?.[1]?.toLowerCase();
 }
 
 /** What the client says to the broker of this name, in JSON. */
-export function signedLogin(host: string, region: string, keys: AwsKeys, now: Date): string {
+export function createIamPayload(host: string, region: string, keys: AwsKeys, now: Date): string {
   const time = now.toISOString().replaceAll(/[-:]|\.\d+/g, '');
   const scope = [time.slice(0, 8), region, 'kafka-cluster', 'aws4_request'];
   // In the order of their names, as they are signed.
@@ -53,18 +57,18 @@ export function signedLogin(host: string, region: string, keys: AwsKeys, now: Da
     'X-Amz-Algorithm': signatureAlgorithm,
     'X-Amz-Credential': [keys.accessKeyId, ...scope].join('/'),
     'X-Amz-Date': time,
-    'X-Amz-Expires': String(lifetime),
+    'X-Amz-Expires': String(signatureLifetimeSeconds),
     ...(keys.sessionToken ? { 'X-Amz-Security-Token': keys.sessionToken } : {}),
     'X-Amz-SignedHeaders': 'host',
   };
   const pairs = Object.entries(query);
-  const written = pairs.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&');
-  const request = ['GET', '/', written, `host:${host}`, '', 'host', sha256('')].join('\n');
+  const queryString = pairs.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&');
+  const request = ['GET', '/', queryString, `host:${host}`, '', 'host', sha256('')].join('\n');
   return JSON.stringify({
     version: '2020_10_22',
     host,
     'user-agent': 'eddy',
     ...Object.fromEntries(pairs.map(([name, value]) => [name.toLowerCase(), value])),
-    'x-amz-signature': signatureOf(keys.secretAccessKey, scope, time, request),
+    'x-amz-signature': signAwsRequest(keys.secretAccessKey, scope, time, request),
   });
 }

@@ -1,6 +1,6 @@
 /** Something that ends by itself, such as a token: one for all who ask, got anew when it is about to end. */
 
-interface Passing<Value> {
+interface ExpiringValue<Value> {
   readonly value: Value;
   /** Milliseconds since 1970; undefined when it says nothing of its end. */
   readonly ends: number | undefined;
@@ -9,42 +9,42 @@ interface Passing<Value> {
 /**
  * It is not used any more in its last fifth, nor when it says nothing of its end, after so many milliseconds.
  */
-const share = 0.8;
-const unknownLifetime = 5 * 60_000;
+const refreshFraction = 0.8;
+const defaultLifetimeMs = 5 * 60_000;
 
-export class Renewed<Value> {
-  readonly #make: () => Promise<Passing<Value>>;
-  readonly #failureAge: number;
+export class ExpiringCache<Value> {
+  readonly #load: () => Promise<ExpiringValue<Value>>;
+  readonly #failureTtlMs: number;
   #current: Promise<Value> | undefined;
   /** Milliseconds since 1970; unknown while it is made. */
-  #until = 0;
+  #refreshAtMs = 0;
 
-  /** @param failureAge milliseconds that a failure stands for all who ask */
-  constructor(make: () => Promise<Passing<Value>>, failureAge = 0) {
-    this.#make = make;
-    this.#failureAge = failureAge;
+  /** @param failureTtlMs milliseconds that a failure stands for all who ask */
+  constructor(load: () => Promise<ExpiringValue<Value>>, failureTtlMs = 0) {
+    this.#load = load;
+    this.#failureTtlMs = failureTtlMs;
   }
 
   /** @throws what making it throws; once the failure's time is over, the next call tries again */
   async get(): Promise<Value> {
-    if (this.#current === undefined || Date.now() >= this.#until) {
-      this.#until = Number.POSITIVE_INFINITY;
-      this.#current = this.#renew();
+    if (this.#current === undefined || Date.now() >= this.#refreshAtMs) {
+      this.#refreshAtMs = Number.POSITIVE_INFINITY;
+      this.#current = this.#refresh();
     }
     return await this.#current;
   }
 
-  async #renew(): Promise<Value> {
+  async #refresh(): Promise<Value> {
     try {
-      const { value, ends } = await this.#make();
+      const { value, ends } = await this.#load();
       const now = Date.now();
-      this.#until = now + (ends === undefined ? unknownLifetime : share * (ends - now));
+      this.#refreshAtMs = now + (ends === undefined ? defaultLifetimeMs : refreshFraction * (ends - now));
       return value;
     } catch (error) {
       // By a timer: the clock may be set back.
       setTimeout(() => {
         this.#current = undefined;
-      }, this.#failureAge).unref();
+      }, this.#failureTtlMs).unref();
       throw error;
     }
   }

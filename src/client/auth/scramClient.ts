@@ -12,14 +12,14 @@ interface Credentials {
 }
 
 /** Of RFC 7677; a broker that wants fewer may be somebody who collects passwords. */
-const fewestIterations = 4_096;
+const minIterations = 4_096;
 
 export class ScramClient {
   readonly #password: string;
   readonly #digest: 'sha256' | 'sha512';
   readonly #nonce: string;
-  readonly #bare: string;
-  #signature = Buffer.alloc(0);
+  readonly #clientFirstBare: string;
+  #serverSignature = Buffer.alloc(0);
 
   /** @param nonce printable, without commas, new each time */
   constructor(
@@ -30,17 +30,17 @@ export class ScramClient {
     this.#password = password;
     this.#digest = mechanism === 'SCRAM-SHA-256' ? 'sha256' : 'sha512';
     this.#nonce = nonce;
-    this.#bare = `n=${username.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${nonce}`;
+    this.#clientFirstBare = `n=${username.replaceAll('=', '=3D').replaceAll(',', '=2C')},r=${nonce}`;
   }
 
-  begin(): string {
-    return `n,,${this.#bare}`;
+  clientFirstMessage(): string {
+    return `n,,${this.#clientFirstBare}`;
   }
 
   /** @throws {KafkaError} `AUTHENTICATION` when the challenge is none */
-  async answer(challenge: string): Promise<string> {
+  async clientFinalMessage(challenge: string): Promise<string> {
     const [, nonce = '', salt = '', iterations = ''] = /^r=([^,]+),s=([^,]+),i=(\d+)/.exec(challenge) ?? [];
-    if (!nonce.startsWith(this.#nonce) || Number(iterations) < fewestIterations) {
+    if (!nonce.startsWith(this.#nonce) || Number(iterations) < minIterations) {
       throw localError(
         'AUTHENTICATION',
         'The broker answers the login with a challenge that makes no sense.',
@@ -55,19 +55,22 @@ export class ScramClient {
       this.#digest,
     );
     const withoutProof = `c=biws,r=${nonce}`;
-    const exchanged = `${this.#bare},${challenge},${withoutProof}`;
+    const authMessage = `${this.#clientFirstBare},${challenge},${withoutProof}`;
     const clientKey = this.#hmac(salted, 'Client Key');
     const storedKey = createHash(this.#digest).update(clientKey).digest();
-    const signature = this.#hmac(storedKey, exchanged);
+    const signature = this.#hmac(storedKey, authMessage);
     const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (signature[index] ?? 0)));
-    this.#signature = this.#hmac(this.#hmac(salted, 'Server Key'), exchanged);
+    this.#serverSignature = this.#hmac(this.#hmac(salted, 'Server Key'), authMessage);
     return `${withoutProof},p=${proof.toString('base64')}`;
   }
 
   /** @throws {KafkaError} `AUTHENTICATION` when the broker does not know the password either */
-  check(verdict: string): void {
-    const said = Buffer.from(/^v=([^,]+)/.exec(verdict)?.[1] ?? '', 'base64');
-    if (said.length !== this.#signature.length || !timingSafeEqual(said, this.#signature)) {
+  verifyServerFinal(serverFinal: string): void {
+    const received = Buffer.from(/^v=([^,]+)/.exec(serverFinal)?.[1] ?? '', 'base64');
+    if (
+      received.length !== this.#serverSignature.length ||
+      !timingSafeEqual(received, this.#serverSignature)
+    ) {
       throw localError('AUTHENTICATION', 'The broker cannot show that it knows the password.');
     }
   }

@@ -22,9 +22,9 @@ export function signToken(
   keyId?: string,
 ): string {
   const claims = { ...others, iat: Math.floor(issuedAt / 1_000), exp: Math.ceil(expiresAt / 1_000) };
-  const header = { alg: algorithmOf(key), typ: 'JWT', ...(keyId === undefined ? {} : { kid: keyId }) };
-  const signed = [header, claims].map(encode).join('.');
-  return `${signed}.${key === undefined ? '' : signatureOf(signed, key).toString('base64url')}`;
+  const header = { alg: selectAlgorithm(key), typ: 'JWT', ...(keyId === undefined ? {} : { kid: keyId }) };
+  const signingInput = [header, claims].map(encode).join('.');
+  return `${signingInput}.${key === undefined ? '' : computeSignature(signingInput, key).toString('base64url')}`;
 }
 
 function encode(part: object): string {
@@ -38,7 +38,7 @@ const curves: Readonly<Record<string, string>> = {
 };
 
 /** @throws {RangeError} for a key that tokens are not signed with */
-function algorithmOf(key: KeyObject | undefined): string {
+function selectAlgorithm(key: KeyObject | undefined): string {
   if (key === undefined) return 'none';
   if (key.type === 'secret') return 'HS256';
   const { asymmetricKeyType: type, asymmetricKeyDetails: details } = key;
@@ -48,13 +48,13 @@ function algorithmOf(key: KeyObject | undefined): string {
   return algorithm;
 }
 
-function signatureOf(signed: string, key: KeyObject): Buffer {
-  const algorithm = algorithmOf(key);
-  const data = Buffer.from(signed);
+function computeSignature(signingInput: string, key: KeyObject): Buffer {
+  const algorithm = selectAlgorithm(key);
+  const data = Buffer.from(signingInput);
   if (algorithm === 'HS256') return createHmac('sha256', key).update(data).digest();
   if (algorithm === 'EdDSA') return sign(null, data, key);
-  const how = algorithm.startsWith('ES')
+  const signOptions = algorithm.startsWith('ES')
     ? ({ dsaEncoding: 'ieee-p1363' } as const)
     : { padding: constants.RSA_PKCS1_PADDING };
-  return sign(`sha${algorithm.slice(2)}`, data, { key, ...how });
+  return sign(`sha${algorithm.slice(2)}`, data, { key, ...signOptions });
 }

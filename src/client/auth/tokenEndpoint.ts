@@ -24,14 +24,14 @@ export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | 
  */
 export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   const { tokenEndpoint, clientId, clientSecret, scope, headerUrlencode = true } = endpoint;
-  refuseUnsafe(tokenEndpoint);
+  assertSecureEndpoint(tokenEndpoint);
   const body = new URLSearchParams({
     grant_type: 'client_credentials',
     ...(scope === undefined ? {} : { scope }),
   });
   // RFC 6749 (2.3.1) wants them encoded, many endpoints do not.
-  const written = headerUrlencode ? encodeURIComponent : String;
-  const credentials = `${written(clientId)}:${written(clientSecret)}`;
+  const encode = headerUrlencode ? encodeURIComponent : String;
+  const credentials = `${encode(clientId)}:${encode(clientSecret)}`;
   const response = await fetch(tokenEndpoint, {
     method: 'POST',
     headers: {
@@ -43,30 +43,30 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
     redirect: 'manual',
     signal: AbortSignal.timeout(10_000),
   }).catch((error: unknown) => {
-    throw outOfOrder(`Cannot reach the token endpoint ${tokenEndpoint}.`, error);
+    throw unavailableError(`Cannot reach the token endpoint ${tokenEndpoint}.`, error);
   });
-  const answer = (await response.json().catch(() => ({}))) as {
+  const result = (await response.json().catch(() => ({}))) as {
     readonly access_token?: unknown;
     readonly error_description?: unknown;
     readonly error?: unknown;
   };
-  if (!response.ok || typeof answer.access_token !== 'string') {
-    const reason = answer.error_description ?? answer.error ?? `HTTP ${response.status}`;
+  if (!response.ok || typeof result.access_token !== 'string') {
+    const reason = result.error_description ?? result.error ?? `HTTP ${response.status}`;
     const message = `The token endpoint returned no token: ${String(reason)}`;
     const { status } = response;
     throw status >= 500 || status === tooManyRequests
-      ? outOfOrder(message)
+      ? unavailableError(message)
       : localError('AUTHENTICATION', message);
   }
-  return answer.access_token;
+  return result.access_token;
 }
 
 /** No broker was asked, so that it is no `NETWORK`: another broker would need the same token. */
-function outOfOrder(message: string, cause?: unknown): KafkaError {
+function unavailableError(message: string, cause?: unknown): KafkaError {
   return new KafkaError({ code: -1, name: 'AUTHENTICATION', retriable: true, message }, cause);
 }
 
-function refuseUnsafe(tokenEndpoint: string): void {
+function assertSecureEndpoint(tokenEndpoint: string): void {
   const problem = endpointProblem(tokenEndpoint);
   if (problem === undefined) return;
   const reason =

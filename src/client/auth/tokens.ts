@@ -1,11 +1,11 @@
 /** Tokens for OAUTHBEARER: one for all connections to a cluster, fetched again when it is about to end. */
 import type { SaslOptions } from '../model.ts';
-import { Renewed } from './renewed.ts';
+import { ExpiringCache } from './renewed.ts';
 import { fetchToken } from './tokenEndpoint.ts';
 
 type Bearer = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>;
 
-const fetched = new WeakMap<Bearer, Renewed<string>>();
+const fetched = new WeakMap<Bearer, ExpiringCache<string>>();
 
 /**
  * Milliseconds between two questions to an endpoint that is out of order: every reading tries again and
@@ -18,7 +18,7 @@ export async function tokenOf(sasl: Bearer): Promise<string> {
   if ('token' in sasl) return sasl.token;
   const token =
     fetched.get(sasl) ??
-    new Renewed(async () => {
+    new ExpiringCache(async () => {
       const value = await fetchToken(sasl);
       return { value, ends: endOf(value) };
     }, failureAge);

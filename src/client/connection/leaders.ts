@@ -3,7 +3,7 @@
  * moves meanwhile is asked again; one that fails for good does not keep the others from answering.
  */
 import { pollUntil } from '../../base/retry.ts';
-import type { PartitionFailure, PartitionParts } from '../adminService.ts';
+import type { PartitionFailure, PartitionResults } from '../adminService.ts';
 import { type Operation, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -18,8 +18,8 @@ const leaderNotAvailable = 5;
 export async function askLeaders<Item extends TopicPartition, Answer extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],
-  ask: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionParts<Answer>>,
-): Promise<PartitionParts<Answer>> {
+  ask: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Answer>>,
+): Promise<PartitionResults<Answer>> {
   const answers: Answer[] = [];
   const failures: PartitionFailure[] = [];
   let waiting = items;
@@ -47,8 +47,8 @@ export async function askLeaders<Item extends TopicPartition, Answer extends Top
 async function askOnce<Item extends TopicPartition, Answer extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],
-  ask: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionParts<Answer>>,
-): Promise<PartitionParts<Answer>> {
+  ask: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Answer>>,
+): Promise<PartitionResults<Answer>> {
   const cluster = await open.recent();
   const led = byBroker(items, (item) => leaderOf(cluster, item.topic, item.partition));
   const asked = new Set(led.flatMap((group) => group.items));
@@ -93,7 +93,7 @@ export function partitionParts<Answer, Item extends object>(
   topics: readonly TopicAnswer<Answer>[],
   operation: Operation,
   item: (answer: Answer) => Item,
-): PartitionParts<TopicPartition & Item> {
+): PartitionResults<TopicPartition & Item> {
   const items: (TopicPartition & Item)[] = [];
   const failures: PartitionFailure[] = [];
   for (const { name: topic, partitions } of topics) {

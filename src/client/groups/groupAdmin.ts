@@ -9,7 +9,7 @@ import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
 import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
-import type { MemberIdentity, PartitionParts } from '../adminService.ts';
+import type { MemberIdentity, PartitionResults } from '../adminService.ts';
 import { partitionParts } from '../connection/leaders.ts';
 import { byTopic } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
@@ -26,7 +26,7 @@ export async function alterGroupOffsets(
   wire: Wire,
   groupId: string,
   offsets: readonly PartitionOffset[],
-): Promise<PartitionParts<TopicPartition>> {
+): Promise<PartitionResults<TopicPartition>> {
   const topics = byTopic(offsets).map(({ topic, items }) => ({
     name: topic,
     topicId: zeroUuid,
@@ -51,7 +51,7 @@ export async function deleteGroupOffsets(
   wire: Wire,
   groupId: string,
   partitions: readonly TopicPartition[],
-): Promise<PartitionParts<TopicPartition>> {
+): Promise<PartitionResults<TopicPartition>> {
   const topics = byTopic(partitions).map(({ topic, items }) => ({
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition })),

@@ -6,7 +6,7 @@
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
 import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
-import type { PartitionParts } from '../adminService.ts';
+import type { PartitionResults } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import { partitionParts } from '../connection/leaders.ts';
 import { byTopic } from '../connection/metadata.ts';
@@ -52,7 +52,7 @@ export async function alterShareOffsets(
   wire: Wire,
   groupId: string,
   offsets: readonly PartitionOffset[],
-): Promise<PartitionParts<TopicPartition>> {
+): Promise<PartitionResults<TopicPartition>> {
   const topics = byTopic(offsets).map(({ topic, items }) => ({
     topicName: topic,
     partitions: items.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),

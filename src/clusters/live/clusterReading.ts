@@ -1,7 +1,7 @@
 /**
  * Everything that views show of a cluster, as read at one moment, and how it is read. No VS Code, no drawing.
  */
-import type { AdminService, PartitionMove } from '../../client/adminService.ts';
+import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
 import { type KnownTransactions, readTransactions } from './transactionReading.ts';
@@ -15,7 +15,7 @@ export interface ClusterReading {
   readonly offsets: readonly PartitionOffsets[];
   readonly groups: readonly KnownGroup[];
   /** Partitions on their way to other brokers. */
-  readonly moves?: readonly PartitionMove[];
+  readonly moves?: readonly PartitionReassignmentInfo[];
   readonly transactions?: KnownTransactions;
 }
 
@@ -53,7 +53,7 @@ export async function readParts(
   const [offsets, groups, moves, open] = await Promise.all([
     shown.length === 0 ? [] : service.offsets(shown),
     readGroups(service, before),
-    mayMove(cluster) && hasController(cluster) ? service.admin.describeMoves().catch(() => []) : [],
+    mayMove(cluster) && hasController(cluster) ? service.admin.listReassignments().catch(() => []) : [],
     readTransactions(service, transactions),
   ]);
   return { offsets, groups, moves, transactions: open };

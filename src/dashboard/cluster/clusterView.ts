@@ -2,7 +2,7 @@
  * The cluster's brokers as cards that compare as columns: the same rows for each, whether it runs or not.
  * Pure.
  */
-import type { PartitionMove, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
+import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
 import { brokerIds } from '../../clusters/live/brokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
@@ -31,7 +31,7 @@ export function clusterView(
   cluster: ClusterInfo,
   quorum: QuorumInfo | undefined,
   own: OwnFacts | undefined,
-  moves: readonly PartitionMove[] = [],
+  moves: readonly PartitionReassignmentInfo[] = [],
 ): ClusterView {
   const nodes = own?.nodes;
   const leader = quorum?.leader ?? cluster.controllerId;

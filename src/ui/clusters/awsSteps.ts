@@ -1,8 +1,8 @@
 /** The wizard steps for Amazon MSK with IAM: the source of the credentials, and the region. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import { readProfiles } from '../../client/auth/awsProfiles.ts';
-import { regionOf } from '../../client/auth/mskLogin.ts';
+import { readAwsProfiles } from '../../client/auth/awsProfiles.ts';
+import { parseMskRegion } from '../../client/auth/mskLogin.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { type SavedCluster, usesSasl } from '../../connection/savedCluster.ts';
 import { askChoice, askText, type Choice } from '../common/steps.ts';
@@ -37,7 +37,7 @@ function sourceStep(l10n: Localizer): ClusterStep {
     isNeeded,
     ask: async (draft, position) => {
       // An unreadable profile file is reported later, when the profile is used.
-      const profiles = [...(await readProfiles().catch(() => new Map())).keys()];
+      const profiles = [...(await readAwsProfiles().catch(() => new Map())).keys()];
       const choices: readonly Choice<CredentialSource>[] = [
         {
           label: l10n.t('Environment'),
@@ -69,7 +69,7 @@ function sourceStep(l10n: Localizer): ClusterStep {
 function regionStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded: (draft) =>
-      isNeeded(draft) && draft.saved.bootstrapServers.every((server) => regionOf(server) === undefined),
+      isNeeded(draft) && draft.saved.bootstrapServers.every((server) => parseMskRegion(server) === undefined),
     ask: async (draft, position) => {
       const validate = (text: string) =>
         /^[a-z]+(-[a-z]+)+-\d+$/.test(text) ? undefined : l10n.t('Enter a region, for example eu-west-1.');

@@ -1,7 +1,7 @@
 /** Create ACL and Delete ACL, on any cluster that looks at rights. */
 
 import * as vscode from 'vscode';
-import type { AclHolding } from '../../client/adminService.ts';
+import type { AclTarget } from '../../client/adminService.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { askAcl } from './askAcl.ts';
@@ -29,7 +29,7 @@ async function sayDisabled(isOwn: boolean): Promise<void> {
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.authorizer');
 }
 
-async function isSure({ principal, name, isPrefix }: AclHolding): Promise<boolean> {
+async function isSure({ principal, name, isPrefix }: AclTarget): Promise<boolean> {
   const action = vscode.l10n.t('Delete');
   const question = vscode.l10n.t('Delete the ACL of {0} on {1}?', principal, `${name}${isPrefix ? '*' : ''}`);
   return (await vscode.window.showWarningMessage(question, { modal: true }, action)) === action;

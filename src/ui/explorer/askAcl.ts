@@ -1,6 +1,6 @@
 /** The questions of Create ACL: who, on what, and which operations. */
 import * as vscode from 'vscode';
-import type { AclHolding } from '../../client/adminService.ts';
+import type { AclTarget } from '../../client/adminService.ts';
 import {
   type Answer,
   askChoice,
@@ -13,11 +13,11 @@ import {
   settle,
 } from '../common/steps.ts';
 
-export interface NewAcl extends AclHolding {
+export interface NewAcl extends AclTarget {
   readonly operations: readonly string[];
 }
 
-type Type = AclHolding['type'];
+type Type = AclTarget['type'];
 
 /** What there is to allow, as Kafka has it for each type. */
 const operationsOf: Partial<Readonly<Record<Type, readonly string[]>>> = {

@@ -2,24 +2,24 @@
 
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { PartitionMove } from '../../client/adminService.ts';
+import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { commaList } from '../../sidebar/labels.ts';
 import { readOnlyReason } from '../commands/mayWrite.ts';
 import type { TargetOf } from '../commands/targets.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   const { admin } = target.service;
-  const chosen = await choose(await admin.describeMoves(), target);
+  const chosen = await choose(await admin.listReassignments(), target);
   if (chosen.length === 0) return;
-  const { failures } = await admin.cancelMoves(chosen);
+  const { failures } = await admin.cancelReassignments(chosen);
   if (failures[0] !== undefined) throw failures[0].error;
 }
 
 /** The move of the clicked partition comes first, and is preselected. A read-only cluster only lists them. */
 async function choose(
-  moves: readonly PartitionMove[],
+  moves: readonly PartitionReassignmentInfo[],
   { service, topic, partition, l10n }: TargetOf<'cluster'>,
-): Promise<readonly PartitionMove[]> {
+): Promise<readonly PartitionReassignmentInfo[]> {
   if (moves.length === 0) {
     void vscode.window.showInformationMessage(l10n.t('No partition is being moved.'));
     return [];
@@ -43,7 +43,7 @@ async function choose(
 }
 
 /** The number of replicas may change with a move: then brokers only get them, or only lose them. */
-function routeText({ from, to }: PartitionMove, l10n: FormattingLocalizer): string {
+function routeText({ from, to }: PartitionReassignmentInfo, l10n: FormattingLocalizer): string {
   if (from.length === 0) return l10n.t('new replica on broker {0}', commaList(to));
   return to.length === 0
     ? l10n.t('no longer on broker {0}', commaList(from))

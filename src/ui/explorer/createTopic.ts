@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { configText, parseConfigs } from '../../client/admin/configText.ts';
+import { formatConfigs, parseConfigs } from '../../client/admin/configText.ts';
 import type { NewTopic } from '../../client/model.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
@@ -85,7 +85,7 @@ function configsStep({ l10n, refusal }: CreateTopicOptions): Step<NewTopic> {
         {
           prompt: l10n.t('Topic configs to change. Leave it empty to use the defaults.'),
           placeholder: 'cleanup.policy=compact, retention.ms=3600000',
-          value: configText(topic.configs ?? {}),
+          value: formatConfigs(topic.configs ?? {}),
           problem: (text) =>
             parseConfigs(text) === undefined
               ? l10n.t('Enter configs as name=value, separated by commas.')

@@ -9,7 +9,7 @@ import {
   clientProperties,
   kafkaTopicsCommand,
   strimziTopic,
-  type TopicShape,
+  type TopicDefinition,
   terraformTopic,
 } from '../../client/admin/topicAsCode.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -132,7 +132,7 @@ async function askOffset(
   return answer.kind === 'next' ? Number(answer.value) : undefined;
 }
 
-async function shapeOf({ service, topic }: Chosen): Promise<TopicShape> {
+async function shapeOf({ service, topic }: Chosen): Promise<TopicDefinition> {
   const [partitions, { values }] = await Promise.all([
     partitionsOf(service, topic),
     service.admin.describeTopicConfigs([topic]),
@@ -156,7 +156,11 @@ async function copyText(text: string, l10n: FormattingLocalizer): Promise<void> 
 }
 
 /** What a copied command leaves to the one who runs it. */
-function sayWhatIsMissing(topic: TopicShape, settings: readonly string[], l10n: FormattingLocalizer): void {
+function sayWhatIsMissing(
+  topic: TopicDefinition,
+  settings: readonly string[],
+  l10n: FormattingLocalizer,
+): void {
   const empty = Object.keys(topic.configs).filter((name) => topic.configs[name] === '');
   const sentences = [
     ...(settings.length === 0

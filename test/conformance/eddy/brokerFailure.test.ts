@@ -99,9 +99,9 @@ describe("the product's client when brokers fail", function () {
       topics: [{ name: topic, partitions: [{ partitionIndex: 0, replicas: [goal] }] }],
     });
     const move = { topic, partition: 0, to: [goal], from: [leader] };
-    assert.deepEqual(await client.admin.describeMoves(), [move]);
-    assert.deepEqual((await client.admin.cancelMoves([move])).items, [{ topic, partition: 0 }]);
-    assert.deepEqual(await client.admin.describeMoves(), []);
+    assert.deepEqual(await client.admin.listReassignments(), [move]);
+    assert.deepEqual((await client.admin.cancelReassignments([move])).items, [{ topic, partition: 0 }]);
+    assert.deepEqual(await client.admin.listReassignments(), []);
     await startBrokers(goal);
   });
 

@@ -57,7 +57,7 @@ async function stored(client: ClusterService, topic: string): Promise<readonly S
     return true;
   };
   const ranges = offsets.map(({ partition, low, high }) => ({ topic, partition, offset: low, until: high }));
-  await readRanges(client, ranges, { take, partitionBytes: 1_000_000, answerBytes: 10_000_000 });
+  await readRanges(client, ranges, { take, partitionBytes: 1_000_000, responseBytes: 10_000_000 });
   return found;
 }
 

@@ -1,6 +1,6 @@
 /** What the product's client says to a user with few rights: what is missing, and on what. */
 import assert from 'node:assert/strict';
-import type { PartitionParts, Parts } from '../../../src/client/adminService.ts';
+import type { PartialResult, PartitionResults } from '../../../src/client/adminService.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import type { TopicPartition } from '../../../src/client/model.ts';
@@ -107,11 +107,11 @@ describe('a user with few rights at Apache Kafka', function () {
   }
 });
 
-async function onlyError(parts: Promise<Parts<unknown, unknown>>): Promise<void> {
+async function onlyError(parts: Promise<PartialResult<unknown, unknown>>): Promise<void> {
   fail([...(await parts).errors.values()]);
 }
 
-async function onlyFailure(parts: Promise<PartitionParts<TopicPartition>>): Promise<void> {
+async function onlyFailure(parts: Promise<PartitionResults<TopicPartition>>): Promise<void> {
   fail((await parts).failures.map(({ error }) => error));
 }
 

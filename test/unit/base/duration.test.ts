@@ -1,6 +1,6 @@
 /** Every place that accepts a duration uses the same syntax, with its own limits. */
 import assert from 'node:assert/strict';
-import { parsePlace } from '../../../src/cli/place.ts';
+import { parseReadPosition } from '../../../src/cli/place.ts';
 import { readDuration, readStep } from '../../../src/kafkaFile/steps.ts';
 import { readInterval } from '../../../src/kafkaFile/values.ts';
 import { parseClockAdvance } from '../../../src/server/duration.ts';
@@ -28,7 +28,7 @@ describe('durations', () => {
     it(`${text} ago is the same time in the dashboard and in read --from`, () => {
       for (const typed of [text, `-${text}`, text.replace(/[a-z]/, ' $&')]) {
         assert.equal(parseTime(typed, now), now - ms, typed);
-        assert.deepEqual(parsePlace(typed, '--from', now), { kind: 'time', time: now - ms }, typed);
+        assert.deepEqual(parseReadPosition(typed, '--from', now), { kind: 'time', time: now - ms }, typed);
       }
     });
   }
@@ -37,15 +37,15 @@ describe('durations', () => {
     for (const text of ['', 's', '.5s', '1.s', '1e3s', '10M', '1h30m', '+1s', '--1s', '1 0s', '5m s']) {
       assert.ok('problem' in readInterval(text) && 'problem' in readDuration(text), text);
       assert.throws(() => parseClockAdvance(text), RangeError, text);
-      assert.throws(() => parsePlace(text, '--from', now), /expected an offset/, text);
+      assert.throws(() => parseReadPosition(text, '--from', now), /expected an offset/, text);
       assert.equal(parseTime(text, now), undefined, text);
     }
   });
 
   it('keeps the meaning that a bare number has in each place', () => {
     assert.deepEqual([250, '250', 1.5].map(parseClockAdvance), [250, 250, 2]);
-    assert.deepEqual(parsePlace('250', '--from', now), { kind: 'offset', offset: 250 });
-    assert.deepEqual(parsePlace('-250', '--from', now), { kind: 'newest', count: 250 });
+    assert.deepEqual(parseReadPosition('250', '--from', now), { kind: 'offset', offset: 250 });
+    assert.deepEqual(parseReadPosition('-250', '--from', now), { kind: 'newest', count: 250 });
     assert.ok('problem' in readInterval('250') && 'problem' in readDuration('250'));
   });
 

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { loadLineEncoders } from '../../../src/cli/lineEncoders.ts';
-import { LineReader, type ReadLines } from '../../../src/cli/lineReader.ts';
+import { LineReader, type ParsedLines } from '../../../src/cli/lineReader.ts';
 import { listedRegistry } from '../client/schemas/listedRegistry.ts';
 
 const values = { 'no-schema-id': false, 'value-schema': 'orders-value' };
 const both = { ...values, 'key-schema': 'orders-key' };
 
-async function read(options: typeof values, ...lines: readonly string[]): Promise<ReadLines> {
+async function read(options: typeof values, ...lines: readonly string[]): Promise<ParsedLines> {
   const encoders = await loadLineEncoders(options, 'orders', listedRegistry);
   return new LineReader(undefined, encoders).read(Buffer.from(`${lines.join('\n')}\n`));
 }

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LineReader } from '../../../src/cli/lineReader.ts';
-import { blocksOf, linesIn } from '../../../src/cli/lines.ts';
-import { Publishing } from '../../../src/cli/publishing.ts';
+import { readLineBlocks, splitLines } from '../../../src/cli/lines.ts';
+import { StreamPublisher } from '../../../src/cli/publishing.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';
@@ -15,8 +15,8 @@ async function* chunks(...texts: readonly string[]): AsyncGenerator<Buffer> {
 
 async function linesOf(...texts: readonly string[]): Promise<readonly string[]> {
   const lines: string[] = [];
-  for await (const block of blocksOf(chunks(...texts)))
-    for (const line of linesIn(block)) lines.push(`${line}`);
+  for await (const block of readLineBlocks(chunks(...texts)))
+    for (const line of splitLines(block)) lines.push(`${line}`);
   return lines;
 }
 
@@ -76,7 +76,7 @@ describe('publishing', () => {
       calls.push(records.length);
       return [];
     };
-    const publishing = new Publishing({ produce }, { topic: 'orders', keepsPartition: false });
+    const publishing = new StreamPublisher({ produce }, { topic: 'orders', keepsPartition: false });
     for (let line = 1; line <= 50; line++) await publishing.add([message(line, 200_000)]);
     await publishing.end();
     assert.equal(publishing.sent, 50);
@@ -89,12 +89,12 @@ describe('publishing', () => {
       const first = { topic: 't', partition: 0, offset: 0, inSync: 1, replicas: 1 };
       throw new SendError(reason, 1, [first]);
     };
-    const publishing = new Publishing({ produce }, { topic: 'orders', keepsPartition: false });
+    const publishing = new StreamPublisher({ produce }, { topic: 'orders', keepsPartition: false });
     await publishing.add([message(3), message(5), message(6)]);
     await publishing.end();
     await publishing.add([message(7)]);
     await publishing.end();
-    const { line, first, last, sent } = publishing.refused ?? {};
+    const { line, first, last, sent } = publishing.failure ?? {};
     assert.deepEqual([publishing.sent, line, first, last, sent], [1, 5, 3, 6, 1]);
   });
 });

@@ -1,7 +1,7 @@
 /** The offset ranges that `eddy read` selects. */
 import assert from 'node:assert/strict';
 import type { ReadArguments } from '../../../src/cli/readArguments.ts';
-import { rangesOf } from '../../../src/cli/readPlan.ts';
+import { planRead } from '../../../src/cli/readPlan.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { FakeCluster } from '../dashboard/fakeCluster.ts';
 import { record } from '../dashboard/messages/story.ts';
@@ -22,7 +22,7 @@ describe('the ranges of the read command', () => {
     ]);
   });
 
-  function plan(change: Partial<ReadArguments>): ReturnType<typeof rangesOf> {
+  function plan(change: Partial<ReadArguments>): ReturnType<typeof planRead> {
     const query = { topic: 'orders', from: { kind: 'earliest' }, to: { kind: 'latest' }, ...change };
     const offsetsForTime: ClusterService['offsetsForTime'] = async (partitions, time) =>
       partitions.map(({ topic, partition }) => ({
@@ -32,7 +32,7 @@ describe('the ranges of the read command', () => {
           ?.offset,
       }));
     const service: Partial<ClusterService> = { ...cluster.connection.service, offsetsForTime };
-    return rangesOf(service as ClusterService, query as ReadArguments);
+    return planRead(service as ClusterService, query as ReadArguments);
   }
 
   const cases: readonly (readonly [string, Partial<ReadArguments>, string])[] = [

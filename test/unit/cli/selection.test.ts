@@ -1,11 +1,11 @@
 /** Which messages `read` prints, and when it has read enough. */
 import assert from 'node:assert/strict';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
-import { Selection } from '../../../src/cli/selection.ts';
+import { MessageSelection } from '../../../src/cli/selection.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 
-function select(...args: readonly string[]): Selection {
-  return new Selection(parseReadArguments(['orders', ...args], 0));
+function select(...args: readonly string[]): MessageSelection {
+  return new MessageSelection(parseReadArguments(['orders', ...args], 0));
 }
 
 function records(timestampType: 'CreateTime' | 'LogAppendTime', ...times: readonly number[]): StoredRecord[] {
@@ -31,7 +31,7 @@ describe('the selection of read', () => {
 
   it('finds what was written late, where producers set the timestamps', () => {
     const selection = select(...range);
-    assert.deepEqual(timesOf(selection.of(records('CreateTime', before, inside, after, inside))), [
+    assert.deepEqual(timesOf(selection.select(records('CreateTime', before, inside, after, inside))), [
       inside,
       inside,
     ]);
@@ -40,29 +40,29 @@ describe('the selection of read', () => {
 
   it('ends behind a range where brokers set them', () => {
     const selection = select(...range);
-    assert.deepEqual(timesOf(selection.of(records('LogAppendTime', before, inside))), [inside]);
+    assert.deepEqual(timesOf(selection.select(records('LogAppendTime', before, inside))), [inside]);
     assert.equal(selection.isFull, false);
-    selection.of(records('LogAppendTime', after));
+    selection.select(records('LogAppendTime', after));
     assert.equal(selection.isFull, true);
   });
 
   it('has every new message, whatever its timestamp says', () => {
     const selection = select('--from', '1790000000010', '--follow');
-    assert.deepEqual(timesOf(selection.of(records('CreateTime', before, inside))), [inside]);
+    assert.deepEqual(timesOf(selection.select(records('CreateTime', before, inside))), [inside]);
     selection.follow();
-    assert.deepEqual(timesOf(selection.of(records('CreateTime', before, inside))), [before, inside]);
+    assert.deepEqual(timesOf(selection.select(records('CreateTime', before, inside))), [before, inside]);
   });
 
   it('ends with the last that is wanted', () => {
     const selection = select('--max', '3');
-    assert.equal(selection.of(records('CreateTime', 1, 2)).length, 2);
-    assert.equal(selection.of(records('CreateTime', 3, 4)).length, 1);
+    assert.equal(selection.select(records('CreateTime', 1, 2)).length, 2);
+    assert.equal(selection.select(records('CreateTime', 3, 4)).length, 1);
     assert.equal(selection.isFull, true);
   });
 
   it('counts what could not be evaluated, by reason', () => {
     const selection = select('--where', 'value.at > 1');
-    assert.deepEqual(timesOf(selection.of(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
-    assert.deepEqual(selection.unjudged(), ['2 messages could not be evaluated: value is a text']);
+    assert.deepEqual(timesOf(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
+    assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a text']);
   });
 });

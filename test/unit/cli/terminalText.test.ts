@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { displayWidth, truncateToWidth } from '../../../src/base/textWidth.ts';
-import { messageText } from '../../../src/cli/messageText.ts';
-import { tableText } from '../../../src/cli/table.ts';
+import { createTextFormatter } from '../../../src/cli/messageText.ts';
+import { formatTable } from '../../../src/cli/table.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 
 const screen = { columns: 60, isColoured: false };
@@ -36,7 +36,7 @@ describe('text on a terminal', () => {
       ['a-topic-with-a-long-name', 12, 'x'],
     ];
     assert.deepEqual(
-      tableText(['topic', 'partitions', 'member'], rows, { ...screen, columns: 40 }).split('\n'),
+      formatTable(['topic', 'partitions', 'member'], rows, { ...screen, columns: 40 }).split('\n'),
       [
         'topic                 partitions  member',
         'orders                         3  -',
@@ -44,18 +44,18 @@ describe('text on a terminal', () => {
         '',
       ],
     );
-    assert.equal(tableText(['a', 'member'], [['x', undefined]], screen), 'a  member\nx  -\n');
+    assert.equal(formatTable(['a', 'member'], [['x', undefined]], screen), 'a  member\nx  -\n');
   });
 
   it('has a message on a line that fits', () => {
-    const [line = ''] = messageText(screen)([record('k', '가나다'.repeat(40))]).split('\n');
+    const [line = ''] = createTextFormatter(screen)([record('k', '가나다'.repeat(40))]).split('\n');
     assert.match(line, /^2026-11-22 14:07:21\.047 {2}1:7 {2}k {2}가나다가.*…$/);
     assert.ok(displayWidth(line) <= 60 && displayWidth(line) >= 58, line);
   });
 
   it('fits terminals of any width, and the width as it is now', () => {
     const resized = { ...screen, columns: 200 };
-    const lineOf = messageText(resized);
+    const lineOf = createTextFormatter(resized);
     for (const columns of [200, 60, 59, 40, 20, 5]) {
       resized.columns = columns;
       const [line = ''] = lineOf([record('key', '가나다'.repeat(100))]).split('\n');
@@ -67,24 +67,24 @@ describe('text on a terminal', () => {
 
   it('says nothing of a time that a message does not have', () => {
     const timeless = { ...record('k', 'v'), timestamp: -1 };
-    assert.match(messageText(screen)([timeless]), /^- {24}1:7 {2}k {2}v\n$/);
-    assert.match(messageText({ ...screen, columns: 40 })([timeless]), /^- {9}1:7 {2}k {2}v\n$/);
+    assert.match(createTextFormatter(screen)([timeless]), /^- {24}1:7 {2}k {2}v\n$/);
+    assert.match(createTextFormatter({ ...screen, columns: 40 })([timeless]), /^- {9}1:7 {2}k {2}v\n$/);
   });
 
   it('is coloured without being longer', () => {
     const messages = [record('k', 'a'.repeat(100)), record(null, null)];
-    const coloured = messageText({ ...screen, isColoured: true })(messages);
-    assert.notEqual(coloured, messageText(screen)(messages));
-    assert.equal(stripVTControlCharacters(coloured), messageText(screen)(messages));
+    const coloured = createTextFormatter({ ...screen, isColoured: true })(messages);
+    assert.notEqual(coloured, createTextFormatter(screen)(messages));
+    assert.equal(stripVTControlCharacters(coloured), createTextFormatter(screen)(messages));
   });
 
   it('never gets commands out of a message', () => {
-    const text = messageText(undefined)([record('a\tb', '\x1b]0;title\x07\n\u202edrawkcab')]);
+    const text = createTextFormatter(undefined)([record('a\tb', '\x1b]0;title\x07\n\u202edrawkcab')]);
     assert.equal(
       text.split('\t').slice(3).join(' '),
       'a\\tb 0x 1b 5d 30 3b 74 69 74 6c 65 07 0a e2 80 ae 64 72 61 77 6b 63 61 62\n',
     );
-    assert.match(messageText(undefined)([record('', '\x1b[2J\u202e')]), /\t\\u001b\[2J\\u202e\n$/);
+    assert.match(createTextFormatter(undefined)([record('', '\x1b[2J\u202e')]), /\t\\u001b\[2J\\u202e\n$/);
   });
 });
 
@@ -92,11 +92,11 @@ describe('text for another program', () => {
   it('has whole fields with tabs between them, and no heading', () => {
     const value = 'a'.repeat(500);
     assert.deepEqual(
-      messageText(undefined)([record(null, value)])
+      createTextFormatter(undefined)([record(null, value)])
         .split('\t')
         .slice(1),
       ['1', '7', 'null', `${value}\n`],
     );
-    assert.equal(tableText(['topic', 'partitions'], [['orders', 3]], undefined), 'orders\t3\n');
+    assert.equal(formatTable(['topic', 'partitions'], [['orders', 3]], undefined), 'orders\t3\n');
   });
 });

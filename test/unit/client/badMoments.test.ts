@@ -313,7 +313,7 @@ describe('a client', () => {
           hangUpAfter(() => ({ errorCode: 0, errorMessage: null, responses: [{ name: 't', partitions }] })),
         ),
       );
-      const { failures } = await client.admin.cancelMoves([{ topic: 't', partition: 0 }]);
+      const { failures } = await client.admin.cancelReassignments([{ topic: 't', partition: 0 }]);
       assert.deepEqual(failures, []);
     });
 

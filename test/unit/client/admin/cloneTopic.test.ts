@@ -1,11 +1,11 @@
 /** What goes into one request of a copy. */
 import assert from 'node:assert/strict';
-import { chunksOf } from '../../../../src/client/admin/cloneTopic.ts';
+import { splitIntoChunks } from '../../../../src/client/admin/cloneTopic.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 
 function sizes(records: readonly number[], limit: number): readonly (readonly number[])[] {
   const stored = records.map((size) => ({ size }) as StoredRecord);
-  return [...chunksOf(stored, limit)].map((chunk) => chunk.map(({ size }) => size));
+  return [...splitIntoChunks(stored, limit)].map((chunk) => chunk.map(({ size }) => size));
 }
 
 describe('chunksOf', () => {

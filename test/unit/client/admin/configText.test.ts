@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { configText, parseConfigs } from '../../../../src/client/admin/configText.ts';
+import { formatConfigs, parseConfigs } from '../../../../src/client/admin/configText.ts';
 
 describe('configs as text', () => {
   it('are name=value, separated by commas that are not part of a value', () => {
@@ -18,7 +18,7 @@ describe('configs as text', () => {
 
   it('are read back as they are written', () => {
     const configs = { 'cleanup.policy': 'compact,delete', 'min.insync.replicas': '2' };
-    assert.deepEqual(parseConfigs(configText(configs)), configs);
-    assert.equal(configText({}), '');
+    assert.deepEqual(parseConfigs(formatConfigs(configs)), configs);
+    assert.equal(formatConfigs({}), '');
   });
 });

@@ -1,8 +1,8 @@
 /** Kafka's numbers for sources and types in words. */
 import assert from 'node:assert/strict';
-import { configEntries } from '../../../../src/client/admin/configs.ts';
+import { toConfigEntries } from '../../../../src/client/admin/configs.ts';
 
-type Configs = Parameters<typeof configEntries>[0];
+type Configs = Parameters<typeof toConfigEntries>[0];
 
 function config(change: Partial<Configs[number]>): Configs[number] {
   return {
@@ -20,7 +20,7 @@ function config(change: Partial<Configs[number]>): Configs[number] {
 
 describe('configEntries', () => {
   it('have no documentation where the broker is too old to give any', () => {
-    assert.equal(configEntries([config({ documentation: '' })])[0]?.documentation, undefined);
+    assert.equal(toConfigEntries([config({ documentation: '' })])[0]?.documentation, undefined);
   });
 
   it('names source, type and synonyms, and sorts by name', () => {
@@ -28,7 +28,7 @@ describe('configEntries', () => {
       { name: 'retention.ms', value: '1', source: 1 },
       { name: 'log.retention.ms', value: null, source: 4 },
     ] as Configs[number]['synonyms'];
-    const [first, second] = configEntries([
+    const [first, second] = toConfigEntries([
       config({ synonyms }),
       config({ name: 'cleanup.policy', configType: 7 }),
     ]);
@@ -43,7 +43,7 @@ describe('configEntries', () => {
   it('hides what is not told, and knows what is new as unknown', () => {
     const secret = config({ value: null, isSensitive: true, configSource: 5 });
     const future = config({ name: 'z', configSource: 42 as never, configType: 42 as never });
-    const [hidden, unknown] = configEntries([secret, future]);
+    const [hidden, unknown] = toConfigEntries([secret, future]);
     assert.deepEqual([hidden?.value, hidden?.sensitive, hidden?.isDefault], [undefined, true, true]);
     assert.deepEqual([unknown?.source, unknown?.type, unknown?.isDefault], ['unknown', 'unknown', false]);
   });

@@ -1,6 +1,6 @@
 /** The quorum in our words. */
 import assert from 'node:assert/strict';
-import { quorumInfo } from '../../../../src/client/admin/inspect.ts';
+import { toQuorumInfo } from '../../../../src/client/admin/inspect.ts';
 
 function replica(replicaId: number, logEndOffset: number, lastFetchTimestamp = 5) {
   return { replicaId, replicaDirectoryId: '', logEndOffset, lastFetchTimestamp, lastCaughtUpTimestamp: -1 };
@@ -19,7 +19,7 @@ describe('quorumInfo', () => {
   };
 
   it('counts lag from the end of the leader, and says nothing of what it does not know', () => {
-    const info = quorumInfo(quorum);
+    const info = toQuorumInfo(quorum);
     assert.deepEqual([info.leader, info.epoch, info.highWatermark], [2, 7, 98]);
     assert.deepEqual(
       info.voters.map(({ id, logEndOffset, lag }) => [id, logEndOffset, lag]),

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findKeys } from '../../../../src/client/auth/awsKeys.ts';
-import { readProfiles } from '../../../../src/client/auth/awsProfiles.ts';
+import { resolveAwsKeys } from '../../../../src/client/auth/awsKeys.ts';
+import { readAwsProfiles } from '../../../../src/client/auth/awsProfiles.ts';
 
 describe('AWS keys', () => {
   let folder: string;
@@ -23,7 +23,7 @@ describe('AWS keys', () => {
     writeFile(join(folder, name), text);
   const idOf = async (profile?: string, environment: NodeJS.ProcessEnv = {}): Promise<string> => {
     const sasl = profile === undefined ? {} : { profile };
-    return await findKeys(sasl, { ...files, ...environment }).then(
+    return await resolveAwsKeys(sasl, { ...files, ...environment }).then(
       ({ keys, from }) => `${keys.accessKeyId} ${from}`,
       (error: Error) => error.message,
     );
@@ -33,7 +33,7 @@ describe('AWS keys', () => {
     const written = (id: string) => `aws_access_key_id = ${id}\naws_secret_access_key = s\n`;
     await write('credentials', `[default]\n${written('A')}[dev]\n${written('B')}[ci]\n${written('C')}`);
     const keys = { accessKeyId: 'own', secretAccessKey: 's' };
-    assert.deepEqual(await findKeys({ keys, profile: 'dev' }, files), {
+    assert.deepEqual(await resolveAwsKeys({ keys, profile: 'dev' }, files), {
       keys,
       from: 'stored for this cluster',
     });
@@ -61,9 +61,9 @@ sso_region = eu-west-1
 `,
     );
     await write('credentials', '[ dev ]\n; comment\nAWS_ACCESS_KEY_ID=new\naws_secret_access_key=a=b/+\n');
-    const { keys } = await findKeys({ profile: 'dev' }, files);
+    const { keys } = await resolveAwsKeys({ profile: 'dev' }, files);
     assert.deepEqual(keys, { accessKeyId: 'new', secretAccessKey: 'a=b/+', sessionToken: 't' });
-    assert.deepEqual([...(await readProfiles(files)).keys()], ['default', 'dev', 'my own']);
+    assert.deepEqual([...(await readAwsProfiles(files)).keys()], ['default', 'dev', 'my own']);
   });
 
   it('of a profile that does not exist: the names of those that do are told', async () => {

@@ -1,6 +1,6 @@
 /** Signatures against the worked examples in Amazon's documentation. */
 import assert from 'node:assert/strict';
-import { signatureOf } from '../../../../src/client/auth/awsSignature.ts';
+import { signAwsRequest } from '../../../../src/client/auth/awsSignature.ts';
 
 describe("Amazon's signature", () => {
   it('is that of the presigned URL in the documentation of S3', () => {
@@ -13,7 +13,7 @@ host
 UNSIGNED-PAYLOAD`;
     const scope = ['20130524', 'us-east-1', 's3', 'aws4_request'];
     assert.equal(
-      signatureOf('wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY', scope, '20130524T000000Z', request),
+      signAwsRequest('wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY', scope, '20130524T000000Z', request),
       'aeeed9bbccd4d02ee5c0109b86d86835f995330da4c265957d157751f604d404',
     );
   });
@@ -30,7 +30,7 @@ content-type;host;x-amz-date
 e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855`;
     const scope = ['20150830', 'us-east-1', 'iam', 'aws4_request'];
     assert.equal(
-      signatureOf('wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY', scope, '20150830T123600Z', request),
+      signAwsRequest('wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY', scope, '20150830T123600Z', request),
       '5d672d79c15b13162d9279b0855cfba6789a8edb4c82c400e06b5924a6f2b5d7',
     );
   });

@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { mock } from 'node:test';
-import { regionOf, signedLogin } from '../../../../src/client/auth/mskLogin.ts';
+import { createIamPayload, parseMskRegion } from '../../../../src/client/auth/mskLogin.ts';
 import { Wire } from '../../../../src/client/connection/wire.ts';
 import { diagnose } from '../../../../src/client/doctor.ts';
 import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
@@ -20,22 +20,25 @@ const keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'wJalrXUtnFEMI/K7MDE
 describe('the login to Amazon MSK', () => {
   it("is signed as by Amazon's login module for Java, aws-msk-iam-auth 2.3.2", () => {
     const host = 'b-1.demo.abc123.c2.kafka.eu-west-1.amazonaws.com';
-    assert.deepEqual(JSON.parse(signedLogin(host, 'eu-west-1', keys, new Date('2026-12-24T05:45:58Z'))), {
-      version: '2020_10_22',
-      host,
-      'user-agent': 'eddy',
-      action: 'kafka-cluster:Connect',
-      'x-amz-algorithm': 'AWS4-HMAC-SHA256',
-      'x-amz-credential': 'AKIDEXAMPLE/20261224/eu-west-1/kafka-cluster/aws4_request',
-      'x-amz-date': '20261224T054558Z',
-      'x-amz-expires': '900',
-      'x-amz-signedheaders': 'host',
-      'x-amz-signature': '6d61f626424039e293efb9cd7b4cc7e99cbc32bfdf35308de956200b1f548b59',
-    });
+    assert.deepEqual(
+      JSON.parse(createIamPayload(host, 'eu-west-1', keys, new Date('2026-12-24T05:45:58Z'))),
+      {
+        version: '2020_10_22',
+        host,
+        'user-agent': 'eddy',
+        action: 'kafka-cluster:Connect',
+        'x-amz-algorithm': 'AWS4-HMAC-SHA256',
+        'x-amz-credential': 'AKIDEXAMPLE/20261224/eu-west-1/kafka-cluster/aws4_request',
+        'x-amz-date': '20261224T054558Z',
+        'x-amz-expires': '900',
+        'x-amz-signedheaders': 'host',
+        'x-amz-signature': '6d61f626424039e293efb9cd7b4cc7e99cbc32bfdf35308de956200b1f548b59',
+      },
+    );
     const serverless = 'boot-x1.c1.kafka-serverless.us-gov-west-1.amazonaws.com';
     const temporary = { ...keys, accessKeyId: 'ASIDEXAMPLE', sessionToken: 'IQoJb3/+=x==' };
     const now = new Date('2026-12-24T05:46:00.999Z');
-    const login = JSON.parse(signedLogin(serverless, 'us-gov-west-1', temporary, now));
+    const login = JSON.parse(createIamPayload(serverless, 'us-gov-west-1', temporary, now));
     assert.equal(login['x-amz-security-token'], 'IQoJb3/+=x==');
     assert.equal(
       login['x-amz-signature'],
@@ -51,7 +54,7 @@ describe('the login to Amazon MSK', () => {
       'b-1.demo.abc123.c2.kafka.cn-north-1.amazonaws.com.cn',
       'kafka.example.com',
       '127.0.0.1',
-    ].map(regionOf);
+    ].map(parseMskRegion);
     assert.deepEqual(regions, [
       'eu-west-1',
       'ap-southeast-2',

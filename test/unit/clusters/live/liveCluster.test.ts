@@ -44,7 +44,7 @@ describe('the live cluster', () => {
       asked.push(groupId);
       return { ...billing, state: 'Empty' };
     },
-    admin: { describeMoves: async () => [], describeOpenTransactions: async () => [] },
+    admin: { listReassignments: async () => [], describeOpenTransactions: async () => [] },
   };
 
   beforeEach(() => {
