@@ -1,4 +1,4 @@
-/** What the command line says of rights, read and checked. */
+/** Parses and validates the authorization options of the `broker` command. */
 import type { AuthorizerSettings } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
 
@@ -8,7 +8,10 @@ export interface AuthorizerArguments {
   readonly 'allow-everyone-if-no-acl-found'?: boolean | undefined;
 }
 
-/** undefined = everybody may do everything. @throws UsageError */
+/**
+ * Returns undefined if authorization is off.
+ * @throws {UsageError}
+ */
 export function parseAuthorizer(values: AuthorizerArguments): AuthorizerSettings | undefined {
   const { 'super-user': users = [], 'allow-everyone-if-no-acl-found': allowsWithoutAcl = false } = values;
   if (values.authorizer !== true) {
@@ -24,7 +27,7 @@ export function parseAuthorizer(values: AuthorizerArguments): AuthorizerSettings
   return { superUsers: users.map(toPrincipal), allowsWithoutAcl };
 }
 
-/** As Kafka names it, or the bare name of a user. */
+/** Adds the `User:` prefix to a bare user name. */
 function toPrincipal(user: string): string {
   if (user === '' || user === 'User:') throw new UsageError('--super-user: expected the name of a user');
   return user.startsWith('User:') ? user : `User:${user}`;

@@ -1,4 +1,4 @@
-/** `broker`: a cluster in the foreground, steered by lines on standard input. */
+/** The `broker` command: runs a cluster in the foreground and reads control commands from standard input. */
 
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
@@ -38,7 +38,7 @@ interface BrokerArguments {
   readonly stopsWithInput: boolean;
 }
 
-/** Starts the cluster and returns; it serves until a signal or `quit`. */
+/** Starts the cluster and returns. The cluster runs until it receives a signal or `quit`. */
 export async function brokerCommand(args: readonly string[]): Promise<void> {
   const { storage, security, advertisedHost, enforceNaming, stopsWithInput, schemas, ...parsed } =
     parseBrokerArguments(args);
@@ -97,7 +97,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   });
 }
 
-/** What is broken inside needs its stack; what is wrong outside needs only saying. */
+/** Returns only the message for a storage error. Other errors are bugs, so their stack is included. */
 function formatFailure(error: unknown): string | undefined {
   if (error instanceof StorageError) return error.message;
   return errorStack(error);

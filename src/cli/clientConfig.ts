@@ -1,6 +1,6 @@
 /**
- * `--config client.properties`: the settings of a Java client, read as the editor imports them. Nothing is
- * asked: what is missing is an error.
+ * Reads a Java client's settings for `--config client.properties`, with the same importer as the editor. It
+ * never prompts, so a missing value is an error.
  */
 import { readFile, stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
@@ -23,7 +23,8 @@ import { mergedSecrets, profileOf, usesSasl } from '../connection/savedCluster.t
 import { UsageError } from '../server/usageError.ts';
 
 /**
- * With these the connection would be another one than the file describes. The others are told, and no more.
+ * Notes of these kinds mean that the connection would differ from the one in the file. Other notes are only
+ * warnings.
  */
 const fatalNoteKinds: ReadonlySet<Note['kind']> = new Set([
   'store',
@@ -36,9 +37,9 @@ const fatalNoteKinds: ReadonlySet<Note['kind']> = new Set([
 ]);
 
 /**
- * @param servers in place of those in the file
- * @param warn hears of what was not taken over and may matter
- * @throws {UsageError} when the file does not say all that a connection takes
+ * @param servers overrides the bootstrap servers in the file
+ * @param warn receives a message for each relevant setting that was not imported
+ * @throws {UsageError} if the file lacks a setting that the connection needs
  */
 export async function readClientConfig(
   path: string,
@@ -57,7 +58,10 @@ export async function readClientConfig(
   return await profileOf(saved, secrets, (file) => readFile(file, 'utf8'));
 }
 
-/** What is wrong with the registry's settings leaves the registry out: the brokers can be used without it. */
+/**
+ * Imports the cluster and its schema registry. An invalid registry is skipped, because the brokers work
+ * without it.
+ */
 async function importAll(
   path: string,
   document: Document,
@@ -95,7 +99,7 @@ async function readSettings(path: string): Promise<Map<string, { text: string; w
   const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
     throw new UsageError(`the configuration ${path} cannot be read: ${error.code ?? error.message}`);
   });
-  // Java takes .properties files for ISO 8859-1.
+  // Java reads .properties files as ISO 8859-1.
   const text = decodeText(bytes, 'iso88591')?.text;
   if (text === undefined) throw new UsageError(`the configuration ${path} is not a text file`);
   return new Map(readProperties({ name: basename(path), text }).flatMap((document) => [...document]));

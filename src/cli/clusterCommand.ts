@@ -1,7 +1,4 @@
-/**
- * What all commands have in common that ask a cluster: how they are told of it, and what they say when it
- * does not answer.
- */
+/** Shared code for the commands that connect to a cluster: the connection options and error reporting. */
 
 import { type ParseArgsConfig, parseArgs } from 'node:util';
 import { errorMessage } from '../base/errors.ts';
@@ -22,7 +19,7 @@ import { printError } from './output.ts';
 
 const defaultServers = ['127.0.0.1:9092'];
 
-/** Beside the options of each command. */
+/** The options that every such command accepts in addition to its own. */
 const clusterOptions = {
   'bootstrap-servers': { type: 'string' },
   config: { type: 'string' },
@@ -33,7 +30,7 @@ export interface ClusterArguments {
   readonly 'bootstrap-servers'?: string | undefined;
   readonly 'schema-registry'?: string | undefined;
   readonly config?: string | undefined;
-  /** What `-- @cluster:` calls it. */
+  /** The ID and name that `-- @cluster:` lines are matched against. */
   readonly naming?: Pick<ClusterProfile, 'id' | 'name'>;
 }
 
@@ -51,9 +48,9 @@ export function parseClusterArguments<Options extends NonNullable<ParseArgsConfi
 }
 
 /**
- * The exit code: that of `work`, 2 when it was asked for what is not there, or 3 when the cluster did not do
- * its part. Why is told then.
- * @throws {UsageError} for options that lead to no cluster
+ * Connects, runs `work` and returns its exit code. After a failure, it prints the reason and returns 2 for a
+ * usage error or 3 for a cluster error.
+ * @throws {UsageError} if the connection options are invalid
  */
 export async function withCluster(
   cluster: ClusterArguments,
@@ -89,7 +86,7 @@ async function loadProfile({
   return { id: 'terminal', name: '', bootstrapServers: servers ?? defaultServers };
 }
 
-/** The login of the file goes to no other server than the one that the file names. */
+/** Chooses the registry. Credentials from the config file are sent only to the URL in that file. */
 function resolveRegistry(
   option: string | undefined,
   fromConfig: RegistryProfile | undefined,
@@ -101,7 +98,10 @@ function resolveRegistry(
   return fromConfig?.url === address.url ? { ...fromConfig, ...address } : address;
 }
 
-/** Then there is more to find out. Node.js has many errors for certificates, none of which Kafka knows. */
+/**
+ * Returns true if a connection diagnosis may explain the error. `UNKNOWN` covers the certificate errors of
+ * Node.js.
+ */
 export function isUnreachable({ name }: KafkaError): boolean {
   return ['NETWORK', 'AUTHENTICATION', 'UNKNOWN'].includes(name) || name.includes('SASL');
 }

@@ -1,4 +1,4 @@
-/** Which schemas `read` decodes with, and what it says where it cannot. */
+/** Selects the schemas that `read` decodes with, and reports decoding failures. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { englishLocalizer } from '../base/localizer.ts';
@@ -18,10 +18,13 @@ interface Decoding extends Pick<RecordDecoder, 'forgetSchemas'> {
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
 }
 
-/** Each is told once, with the first message that has it. */
+/** The maximum number of distinct failure reasons to print. Each is printed once, at its first message. */
 const maxReasons = 5;
 
-/** undefined where there is no schema to decode with. @throws {UsageError} */
+/**
+ * Returns undefined if there is nothing to decode with.
+ * @throws {UsageError}
+ */
 export async function createDecoding(
   query: ReadArguments,
   registry: RegistryService | undefined,
@@ -41,7 +44,8 @@ export async function createDecoding(
     return message === undefined ? choice : { ...choice, message };
   };
   const choices = { key: choose('key'), value: choose('value') };
-  // A program that takes JSON or CSV needs no hint at a registry, and gets its messages sooner.
+  // JSON and CSV output is read by programs. They need no hint about a missing registry, and skipping the
+  // decoder is faster.
   if (query.format !== 'text' && (registry ?? choices.key ?? choices.value) === undefined) return undefined;
   const decoder = new RecordDecoder({ registry, choices, l10n: englishLocalizer });
   const reported = new Set<string>();

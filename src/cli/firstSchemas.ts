@@ -1,6 +1,4 @@
-/**
- * `broker --schema`: files that the registry has from the start. What is kept on disk may hold them already.
- */
+/** Registers the files of `broker --schema` at startup. A persistent registry may already contain them. */
 import { errorMessage } from '../base/errors.ts';
 import { registerSource } from '../client/schemas/registerSource.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
@@ -12,8 +10,8 @@ export interface InitialSchema {
 }
 
 /**
- * In their order, so that several files are versions of one subject.
- * @throws an Error that names the argument
+ * Registers the schemas in order, so several files can be versions of one subject.
+ * @throws an Error that names the failed argument
  */
 export async function registerSchemas(url: string, schemas: readonly InitialSchema[]): Promise<void> {
   const registry = new RegistryClient({ url });

@@ -1,13 +1,13 @@
-/** Reads what comes, in the order in which it comes, until somebody presses Ctrl+C. */
+/** Implements `read --follow`: reads new messages in arrival order until the user presses Ctrl+C. */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { KafkaError } from '../client/errors.ts';
 import { printError } from './output.ts';
 import type { BoundedRange, RecordsCallback } from './reading.ts';
 
 /**
- * @param ranges what was read before: it goes on where that ended
- * @param onInterrupted what comes afterwards may be of a cluster that was started anew
- * @throws {KafkaError} when nothing more can be read
+ * @param ranges the ranges that were already read. Reading continues at their ends.
+ * @param onInterrupted called on each error, because later messages may come from a restarted cluster
+ * @throws {KafkaError} if reading cannot continue
  */
 export async function followRanges(
   service: Pick<ClusterService, 'read'>,

@@ -1,7 +1,10 @@
-/** What `--format` may say. */
+/** Parses the `--format` option. */
 import { UsageError } from '../server/usageError.ts';
 
-/** The first one unless told. @throws {UsageError} */
+/**
+ * The first entry of `formats` is the default.
+ * @throws {UsageError}
+ */
 export function parseFormat<Format extends string>(
   text: string | undefined,
   formats: readonly [Format, ...Format[]],

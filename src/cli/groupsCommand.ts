@@ -1,4 +1,4 @@
-/** `groups`: how far each consumer group is, a line a partition. */
+/** The `groups` command: prints the offsets and lag of each consumer group, one row per partition. */
 import { isBeyondEnd } from '../client/groups/lag.ts';
 import type { GroupDetail, GroupPartition } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -7,7 +7,7 @@ import { parseFormat } from './formats.ts';
 import { getTerminal, printError, writeStdout } from './output.ts';
 import { formatTable } from './table.ts';
 
-/** null = nobody says it, or there is none. */
+/** One output row. A field is null if its value is unknown or does not exist. */
 interface GroupRow {
   readonly group: string;
   readonly state: string;
@@ -16,9 +16,9 @@ interface GroupRow {
   readonly committed: number | null;
   readonly end: number | null;
   readonly lag: number | null;
-  /** Removed by retention before the group had read them. */
+  /** The number of messages that retention deleted before the group read them. */
   readonly removed: number;
-  /** Whose the partition is now. */
+  /** The member that the partition is assigned to. */
   readonly member: string | null;
 }
 
@@ -40,7 +40,7 @@ export async function groupsCommand(args: readonly string[]): Promise<number> {
   });
 }
 
-/** Then nobody can say how many messages wait. */
+/** Returns a warning for each committed offset beyond the log end. The lag of such a partition is unknown. */
 function beyondEndWarnings({ groupId, partitions }: GroupDetail): readonly string[] {
   return partitions
     .filter(isBeyondEnd)
@@ -50,7 +50,7 @@ function beyondEndWarnings({ groupId, partitions }: GroupDetail): readonly strin
     );
 }
 
-/** A group that reads nothing and has committed nothing has a line, too. */
+/** A group without assignments or committed offsets still gets one row. */
 function toRows(group: GroupDetail): readonly GroupRow[] {
   const { partitions } = group;
   return partitions.length === 0

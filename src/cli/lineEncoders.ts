@@ -1,5 +1,6 @@
 /**
- * `publish --value-schema`: the schemas that the options name, and the bytes that they make of a line's JSON.
+ * Loads the schemas of `publish --key-schema` and `--value-schema`, and encodes the JSON of each line with
+ * them.
  */
 import { isUtf8 } from 'node:buffer';
 import { englishLocalizer } from '../base/localizer.ts';
@@ -22,7 +23,10 @@ type SchemaOptions = { readonly [Name in `${Side}-${'schema' | 'message'}`]?: st
   readonly 'no-schema-id': boolean;
 };
 
-/** @throws {UsageError} for a schema that is not there, {RegistryError} when the registry does not answer */
+/**
+ * @throws {UsageError} if a schema does not exist
+ * @throws {RegistryError} if the registry does not respond
+ */
 export async function loadLineEncoders(
   options: SchemaOptions,
   topic: string,
@@ -56,7 +60,7 @@ export async function loadLineEncoders(
   return encoders;
 }
 
-/** Of a line that is a value by itself. */
+/** Encodes a line that contains only a value. */
 export function encodeValueLine(line: Buffer, encoders: LineEncoders): EncodedLine {
   const encoder = encoders.get('value');
   if (encoder === undefined || encoders.has('key'))
@@ -67,8 +71,8 @@ export function encodeValueLine(line: Buffer, encoders: LineEncoders): EncodedLi
 }
 
 /**
- * Of a line as `read` writes it: its JSON counts, not the bytes beside that, nor a header that names their
- * schema. Null stays null.
+ * Encodes a line in the output format of `read`. It uses the decoded JSON, and drops the original bytes and
+ * any schema header. A null key or value stays null.
  */
 export function encodeMessageLine(line: string, parsed: MessageToSend, encoders: LineEncoders): EncodedLine {
   let message = parsed;
@@ -101,7 +105,10 @@ function encodeSide(members: ReadonlyMap<string, string>, side: Side, encoder: T
   return { reason: `The ${side} does not match its schema. ${encoded.reason}${hint}` };
 }
 
-/** A string is the value itself, or holds the JSON, as `read` writes that of a topic without a schema. */
+/**
+ * A JSON string is either the value itself or contains the JSON, which is how `read` prints a topic without a
+ * schema. Both are tried.
+ */
 function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
   if (!json.startsWith('"')) return encodeJson(json, encoder);
   const inside: string = JSON.parse(json);
@@ -113,7 +120,10 @@ function encodeMember(json: string, encoder: TopicEncoder): EncodeResult {
 
 type EncodeResult = { readonly bytes: Uint8Array } | { readonly reason: string };
 
-/** A problem may quote a stranger's schema, and goes to a terminal. */
+/**
+ * Escapes control characters in the problems, because they may quote an untrusted schema and are printed to a
+ * terminal.
+ */
 function encodeJson(json: string, encoder: TopicEncoder): EncodeResult {
   const encoded = encoder.encode(json);
   if (encoded.problems === undefined) return encoded;

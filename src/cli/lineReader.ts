@@ -1,4 +1,4 @@
-/** What each line of the input says: a message in JSON, or a value as it stands. Counts the lines. */
+/** Parses input lines as JSON messages or raw values, and tracks the line numbers. */
 import { isUtf8 } from 'node:buffer';
 import { isMessageLine, readJsonLine } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
@@ -9,7 +9,7 @@ import { splitLines } from './lines.ts';
 export type LineFormat = 'json' | 'text';
 
 export interface LineError {
-  /** From 1. */
+  /** The line number, starting at 1. */
   readonly line: number;
   readonly reason: string;
 }
@@ -20,7 +20,7 @@ export interface LineMessage extends MessageToSend {
 
 export interface ParsedLines {
   readonly messages: readonly LineMessage[];
-  /** Behind those messages; nothing was read of what follows. */
+  /** The error in the line after these messages. Later lines were not parsed. */
   readonly fault?: LineError;
 }
 
@@ -29,7 +29,7 @@ export class LineReader {
   #format: LineFormat | undefined;
   #line = 0;
 
-  /** @param format undefined = the first line decides for all */
+  /** @param format if undefined, the format is detected from the first line */
   constructor(format: LineFormat | undefined, encoders: LineEncoders = new Map()) {
     this.#encoders = encoders;
     this.#format = format;
@@ -39,7 +39,7 @@ export class LineReader {
     return this.#line === 0 ? this.#readFirst(block) : this.#readNext(block);
   }
 
-  /** Editors and PowerShell may put a mark of the encoding in front, which is no part of a message. */
+  /** Strips the byte order mark that editors and PowerShell may write. */
   #readFirst(block: Buffer): ParsedLines {
     const isUtf16 = utf16Boms.some((bom) => startsWith(block, bom));
     if (isUtf16 && this.#format !== 'text') return { messages: [], fault: { line: 1, reason: utf16Message } };
@@ -93,7 +93,10 @@ function startsWith(block: Buffer, bom: Buffer): boolean {
   return block.subarray(0, bom.length).equals(bom);
 }
 
-/** Undefined for a line that is no text. All of them become one at once, which takes half the time. */
+/**
+ * Returns undefined for each line that is not UTF-8. Decoding the whole block in one call takes half the
+ * time.
+ */
 function decodeLines(block: Buffer): readonly (string | undefined)[] {
   if (!isUtf8(block))
     return [...splitLines(block)].map((line) => (isUtf8(line) ? line.toString() : undefined));
@@ -107,5 +110,5 @@ function firstLine(block: Buffer): string {
   return line === undefined || !isUtf8(line) ? '' : line.toString();
 }
 
-/** Other bytes than text stand in it as base64. */
+/** A JSON line must be UTF-8. Binary data is written as base64. */
 const notText = { refusal: { template: 'This is not valid UTF-8.', values: [] } } as const;

@@ -1,8 +1,8 @@
-/** The lines of a stream, many at a time and as bytes: a value need not be text. */
+/** Splits a stream into lines. It works on blocks of bytes, because a value does not have to be text. */
 
 const lineFeed = 0x0a;
 
-/** Blocks of whole lines. Only the last may lack its line end. */
+/** Yields blocks of complete lines. Only the last block may lack a line ending. */
 export async function* readLineBlocks(stream: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let pending: Buffer[] = [];
   for await (const chunk of stream) {
@@ -18,7 +18,7 @@ export async function* readLineBlocks(stream: AsyncIterable<Buffer>): AsyncGener
   if (pending.length > 0) yield Buffer.concat(pending);
 }
 
-/** Without their line ends, be they of Unix or of Windows. */
+/** Yields the lines without their LF or CRLF endings. */
 export function* splitLines(block: Buffer): Generator<Buffer> {
   for (let start = 0; start < block.length; ) {
     const lineFeedIndex = block.indexOf(lineFeed, start);

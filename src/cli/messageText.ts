@@ -1,5 +1,6 @@
 /**
- * A message on a line, for a person: when, where, key and value. On a terminal the line fits its width. Pure.
+ * Formats a message as one line of text: time, partition and offset, key, and value. On a terminal, the line
+ * is truncated to fit.
  */
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
@@ -8,14 +9,14 @@ import type { StoredRecord } from '../messages/message.ts';
 import type { TerminalInfo } from './output.ts';
 
 const maxKeyWidth = 24;
-/** Narrower terminals have the time without its date, so that there is room for the value. */
+/** Narrower terminals show the time without the date, to leave room for the value. */
 const minColumnsForDate = 60;
-/** Bytes of a value that is no text. */
+/** The maximum number of bytes shown for a binary value. */
 const maxHexBytes = 64;
 
 type LineFormatter = (record: StoredRecord) => string;
 
-/** A line each. */
+/** Returns a function that formats one line per record. */
 export function createTextFormatter(
   screen: TerminalInfo | undefined,
 ): (records: readonly StoredRecord[]) => string {
@@ -23,7 +24,7 @@ export function createTextFormatter(
   return (records) => records.map((record) => `${formatLine(withDecodedJson(record))}\n`).join('');
 }
 
-/** With the JSON in the place of what was decoded. */
+/** Replaces a decoded key or value with its JSON. */
 function withDecodedJson(record: StoredRecord): StoredRecord {
   const { key, value } = record.decoded ?? {};
   if (key === undefined && value === undefined) return record;
@@ -34,7 +35,7 @@ function withDecodedJson(record: StoredRecord): StoredRecord {
   };
 }
 
-/** With tabs between the fields, which are whole. */
+/** Formats the fields without truncation. */
 function formatTabSeparated({ timestamp, partition, offset, key, value }: StoredRecord): string {
   const fields = [
     formatDateTime(timestamp),
@@ -46,7 +47,7 @@ function formatTabSeparated({ timestamp, partition, offset, key, value }: Stored
   return fields.join('\t');
 }
 
-/** Columns grow with what comes, and never shrink: most lines stand below each other. */
+/** Columns only grow, so most lines stay aligned. */
 function createTerminalFormatter(screen: TerminalInfo): LineFormatter {
   let positionWidth = 0;
   let keyWidth = 0;
@@ -69,15 +70,15 @@ function createTerminalFormatter(screen: TerminalInfo): LineFormatter {
   };
 }
 
-/** @param columns that are shown of it at most */
+/** @param columns the maximum number of columns that will be shown */
 function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSITIVE_INFINITY): string {
   if (bytes === null) return 'null';
-  // A character takes four bytes at most.
+  // A UTF-8 character has at most four bytes.
   const shown = bytes.length > columns * 4 ? wholeCharacters(bytes.subarray(0, columns * 4)) : bytes;
   return isReadable(shown) ? escapeUnprintable(textOf(shown)) : `0x ${hexOf(bytes, maxHexBytes)}`;
 }
 
-/** Of this machine's time zone: `2026-11-22 14:07:21.047`. */
+/** Formats in the local time zone, as in `2026-11-22 14:07:21.047`. */
 function formatDateTime(timestamp: number): string {
   if (timestamp < 0) return '-'.padEnd(23);
   const time = new Date(timestamp);
@@ -88,7 +89,7 @@ function formatDateTime(timestamp: number): string {
   return `${date} ${clock}.${String(time.getMilliseconds()).padStart(3, '0')}`;
 }
 
-/** `14:07:21` */
+/** Formats as in `14:07:21`. */
 function formatClockTime(timestamp: number): string {
   return timestamp < 0 ? '-'.padEnd(8) : formatDateTime(timestamp).slice(11, 19);
 }

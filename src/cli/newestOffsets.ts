@@ -1,6 +1,6 @@
 /**
- * Where the newest messages of a topic begin: so many that exist, whatever compaction and transactions have
- * left out.
+ * Finds where the newest N messages of a topic start. It counts actual messages, so gaps from compaction and
+ * transactions do not matter.
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import { NewestPlan, type RecordMark } from '../client/consume/newestPlan.ts';
@@ -8,7 +8,7 @@ import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
 import { type BoundedRange, readRanges } from './reading.ts';
 
-/** By partition; nothing for one that has none of them. */
+/** Returns the start offsets by partition. Partitions that have none of these messages are omitted. */
 export async function findNewestOffsets(
   service: Pick<ClusterService, 'read'>,
   offsets: readonly PartitionOffsets[],
@@ -29,14 +29,15 @@ export async function findNewestOffsets(
     for (const mark of batch) marks.push(mark);
   }
   const starts = new Map<number, number>();
-  // Within a partition the oldest comes first.
+  // Within a partition, the oldest message comes first.
   for (const { partition, offset } of byAge(marks).slice(-count))
     if (!starts.has(partition)) starts.set(partition, offset);
   return starts;
 }
 
 /**
- * The messages themselves are read once it is known which: there may be more of them than fit into memory.
+ * Collects only positions and timestamps, because the messages may not fit in memory. The caller reads the
+ * selected ones again.
  */
 async function readMarks(
   service: Pick<ClusterService, 'read'>,

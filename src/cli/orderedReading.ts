@@ -1,16 +1,14 @@
-/**
- * Reads ranges of partitions as one sequence, the oldest message first, in bounded memory: see `TimeMerge`.
- */
+/** Reads partition ranges as one sequence, oldest message first, in bounded memory. See `TimeMerge`. */
 import type { ClusterService } from '../client/clusterService.ts';
 import { TimeMerge } from '../messages/timeMerge.ts';
 import { type BoundedRange, type RecordsCallback, readRanges } from './reading.ts';
 
 const responseBytes = 16 * 1024 * 1024;
-/** Of many partitions each brings less at once. */
+/** The fetch size per partition shrinks within these limits as the number of partitions grows. */
 const maxPartitionBytes = 256 * 1024;
 const minPartitionBytes = 16 * 1024;
 
-/** @returns and @throws as `readRanges` */
+/** Returns and throws like `readRanges`. */
 export async function readInOrder(
   service: Pick<ClusterService, 'read'>,
   ranges: readonly BoundedRange[],

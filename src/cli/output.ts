@@ -1,5 +1,5 @@
-/** What a command says, and to whom: results on standard output, everything else on standard error. */
-/** Whoever read the output has seen enough, as `head` does: that is no failure. */
+/** Output of the commands. Results go to standard output, and everything else goes to standard error. */
+/** Exits with code 0 when the reader closes the pipe, as `head` does. */
 export function exitOnBrokenPipe(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
@@ -7,12 +7,14 @@ export function exitOnBrokenPipe(): void {
   });
 }
 
-/** For a command whose exit code is its result: it goes on to its end, though nobody reads. */
+/** Keeps running after the reader closes the pipe. Used by commands whose result is their exit code. */
 export function ignoreBrokenPipe(): void {
   process.stdout.removeAllListeners('error').on('error', () => {});
 }
 
-/** Resolves when it is written: whoever takes it sets the pace, and bytes may be used again. */
+/**
+ * Resolves after the write completes. This applies backpressure, and the caller may then reuse the buffer.
+ */
 export async function writeStdout(text: string | Uint8Array): Promise<void> {
   if (text.length > 0) await new Promise<void>((resolve) => process.stdout.write(text, () => resolve()));
 }
@@ -21,9 +23,9 @@ export function printError(message: string): void {
   process.stderr.write(`eddy: ${message}\n`);
 }
 
-/** A terminal that somebody looks at; undefined for a file or another program. */
+/** An interactive terminal. There is none if the output goes to a file or a pipe. */
 export interface TerminalInfo {
-  /** As it is at the moment: windows change their size. */
+  /** The current width. It changes when the window is resized. */
   readonly columns: number;
   readonly isColoured: boolean;
 }
@@ -35,7 +37,7 @@ export function getTerminal(): TerminalInfo | undefined {
     get columns() {
       return stdout.columns || 80;
     },
-    // Without colours where NO_COLOR says so.
+    // `hasColors` respects NO_COLOR.
     isColoured: stdout.hasColors(),
   };
 }

@@ -1,6 +1,5 @@
 /**
- * Where a reading begins or ends, as it is typed: `earliest`, an offset, a time, or the newest so many
- * messages. Pure.
+ * Parses the value of `--from` and `--to`: `earliest`, `latest`, an offset, a time, or the newest N messages.
  */
 import { parseTimeAgo } from '../base/duration.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -16,7 +15,7 @@ export type ReadPosition =
 export function parseReadPosition(text: string, option: string, now: number): ReadPosition {
   if (text === 'earliest' || text === 'latest') return { kind: text };
   if (/^-\d{1,9}$/.test(text)) return { kind: 'newest', count: -Number(text) };
-  // As `read` writes timestamps; no partition has so many messages.
+  // A 13-digit number is a timestamp as `read` prints it. No partition has an offset that large.
   const isTimestamp = /^\d{13}$/.test(text);
   if (/^\d{1,16}$/.test(text) && !isTimestamp) return { kind: 'offset', offset: Number(text) };
   const time = isTimestamp ? Number(text) : (parseTimeAgo(text, now) ?? parseTime(text, now));
@@ -26,7 +25,7 @@ export function parseReadPosition(text: string, option: string, now: number): Re
   );
 }
 
-/** In the time zone of this machine, unless the text names another. */
+/** Uses the local time zone unless the text specifies one. */
 function parseTime(text: string, now: number): number | undefined {
   const [, date, clock, zone = ''] =
     /^(\d{4}-\d\d-\d\d)?(?:(?:^|[T ])(\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?)(Z|[+-]\d\d:?\d\d)?)?$/.exec(text) ??
@@ -36,7 +35,7 @@ function parseTime(text: string, now: number): number | undefined {
   return Number.isNaN(time) || (date !== undefined && !isValidDate(date)) ? undefined : time;
 }
 
-/** JavaScript takes the 30th of February for the 2nd of March. */
+/** JavaScript parses February 30 as March 2, so the date is checked by a round trip. */
 function isValidDate(date: string): boolean {
   return new Date(`${date}T00:00Z`).toISOString().startsWith(date);
 }

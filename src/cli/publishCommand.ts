@@ -1,6 +1,6 @@
 /**
- * `publish`: a message for each line of a file or of standard input, in order. What cannot be sent ends it,
- * and is told.
+ * The `publish` command: sends one message per line of a file or standard input, in order. It stops at the
+ * first failure and reports it.
  */
 import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
@@ -18,13 +18,13 @@ import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from '
 import { schemaOptions } from './schemaOptions.ts';
 
 interface PublishArguments extends PublishTarget {
-  /** undefined = standard input. */
+  /** If undefined, standard input is read. */
   readonly file: string | undefined;
-  /** undefined = the first line decides. */
+  /** If undefined, the format is detected from the first line. */
   readonly format: LineFormat | undefined;
 }
 
-/** As shells have it for Ctrl+C. */
+/** The exit code that shells use for Ctrl+C. */
 const interruptedExitCode = 130;
 
 const options = {
@@ -57,14 +57,14 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   });
 }
 
-/** What is no file on a disk, such as a pipe, can be read once. */
+/** Other inputs, such as pipes, can be read only once. */
 async function isRegularFile(file: string): Promise<boolean> {
   const stats = await stat(file).catch(() => undefined);
   if (stats === undefined || stats.isDirectory()) throw new UsageError(`there is no file ${file}`);
   return stats.isFile();
 }
 
-/** A file is looked through first: of one that has a fault nothing is sent. */
+/** Validates a file before sending, so that nothing is sent from a file with an invalid line. */
 async function findLineError(file: string, reader: LineReader): Promise<LineError | undefined> {
   for await (const block of readLineBlocks(createReadStream(file))) {
     const { fault: lineError } = reader.read(block);
@@ -89,7 +89,7 @@ async function publish(
   });
   if (file === undefined && process.stdin.isTTY) printError('each line becomes a message; Ctrl+D ends it');
   const lineError = await publishAll(input, reader, publisher).catch((error: unknown) => {
-    // The input ends before its end.
+    // Destroying the input on Ctrl+C causes a premature close error, which is expected.
     if (!interrupt.signal.aborted) throw error;
     return undefined;
   });
@@ -105,7 +105,7 @@ async function publish(
   return failure === undefined && lineError === undefined ? 0 : 1;
 }
 
-/** @returns what ended it before its end */
+/** Returns the invalid line that stopped publishing, if any. */
 async function publishAll(
   input: AsyncIterable<Buffer>,
   reader: LineReader,
@@ -119,13 +119,13 @@ async function publishAll(
   return undefined;
 }
 
-/** As for `read`, that is a mistake of who called. */
+/** As in `read`, an invalid or unknown topic is a usage error. */
 function isWrongTopic({ error }: StreamPublishFailure): boolean {
   return error.name === 'INVALID_TOPIC_EXCEPTION' || error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
 }
 
 function formatFailure({ error, line, first, last, sent }: StreamPublishFailure, topic: string): string {
-  // The topic is there where a line is refused: it lacks the partition.
+  // If a specific line was rejected, the topic exists and only the partition is missing.
   const isPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
   const message = isPartition ? error.message : failureOf(error, topic, englishLocalizer).message;
   const text = line === undefined ? message : `line ${line}: ${message}`;

@@ -1,6 +1,6 @@
 /**
- * Sends what a stream brings, in order: while some messages are under way, the next ones gather, up to a
- * bound.
+ * Publishes a stream of messages in order. While one batch is in flight, the next messages are buffered up to
+ * a limit.
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { KafkaError } from '../client/errors.ts';
@@ -8,17 +8,17 @@ import { Publisher } from '../client/produce/publisher.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import type { LineMessage } from './lineReader.ts';
 
-/** Bytes that gather; then the input waits. */
+/** Reading the input pauses above this limit. */
 const maxBufferedBytes = 2 * 1024 * 1024;
-/** What a message takes beside its bytes, about. */
+/** The approximate memory use of a message in addition to its key and value. */
 const messageOverheadBytes = 100;
 
-/** What the cluster did not take. */
+/** A batch that the cluster did not accept. */
 export interface StreamPublishFailure {
   readonly error: KafkaError;
-  /** The line that it refuses, where that is known. */
+  /** The rejected line, if known. */
   readonly line: number | undefined;
-  /** Of the lines from `first` to `last`, which went together, so many were acknowledged. */
+  /** The batch contained the lines from `first` to `last`, and `sent` of them were acknowledged. */
   readonly first: number;
   readonly last: number;
   readonly sent: number;
@@ -26,7 +26,7 @@ export interface StreamPublishFailure {
 
 export interface PublishTarget {
   readonly topic: string;
-  /** Else the key decides. */
+  /** If false, the key determines the partition. */
   readonly keepsPartition: boolean;
 }
 
@@ -38,10 +38,10 @@ export class StreamPublisher {
   #buffered: NumberedRecord[] = [];
   #bufferedBytes = 0;
   #sending: Promise<void> | undefined;
-  /** What is under way. */
+  /** The batch that is being sent. */
   #inFlight: Promise<void> | undefined;
 
-  /** @param signal ends the waiting for what is under way, and nothing more is sent */
+  /** @param signal cancels the wait for the batch in flight and stops further sends */
   constructor(service: Pick<ClusterService, 'produce'>, target: PublishTarget, signal?: AbortSignal) {
     // `add` limits the size of a batch. Smaller batches would cost round trips.
     this.#publisher = new Publisher(service, {
@@ -63,7 +63,7 @@ export class StreamPublisher {
     return { error, line: rejected?.line, first: batch[0]?.line ?? 0, last: batch.at(-1)?.line ?? 0, sent };
   }
 
-  /** Resolves when there is room for more. After something was refused nothing is sent any more. */
+  /** Resolves when the buffer has room again. After a failure, it does nothing. */
   async add(messages: readonly LineMessage[]): Promise<void> {
     if (messages.length === 0 || this.failure !== undefined) return;
     const { topic, keepsPartition } = this.#target;
@@ -76,12 +76,12 @@ export class StreamPublisher {
     while (this.#bufferedBytes > maxBufferedBytes && this.failure === undefined) await this.#inFlight;
   }
 
-  /** Resolves once everything was sent, or refused. */
+  /** Resolves when all messages were sent or sending failed. */
   async end(): Promise<void> {
     await this.#sending;
   }
 
-  /** One call after the other, each with all that has gathered. */
+  /** Sends one batch at a time, each with all buffered messages. */
   async #send(): Promise<void> {
     while (this.#buffered.length > 0 && this.failure === undefined) {
       const messages = this.#buffered;

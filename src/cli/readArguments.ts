@@ -1,4 +1,4 @@
-/** What `read` is asked for. */
+/** Parses the arguments of the `read` command. */
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type RecordsFilter } from '../messages/filter.ts';
 import type { Side } from '../schema/wire.ts';
@@ -12,22 +12,22 @@ export interface ReadArguments {
   readonly cluster: ClusterArguments;
   readonly topic: string;
   readonly from: ReadPosition;
-  /** It ends right before. */
+  /** The end position (exclusive). */
   readonly to: ReadPosition;
-  /** undefined = all. */
+  /** If undefined, all partitions are read. */
   readonly partitions: ReadonlySet<number> | undefined;
-  /** All of them must be true. */
+  /** A message must pass all of these filters. */
   readonly tests: readonly RecordTest[];
   readonly max: number;
   readonly follow: boolean;
   readonly format: 'text' | 'json' | 'csv';
-  /** Nothing is decoded. */
+  /** If true, messages are not decoded. */
   readonly raw: boolean;
   readonly schemas: Readonly<Record<Side, NamedSchema>>;
 }
 
 interface NamedSchema {
-  /** A file, or a subject with its version. */
+  /** A file path, or a subject with an optional version. */
   readonly schema: string | undefined;
   readonly message: string | undefined;
 }
@@ -76,7 +76,7 @@ export function parseReadArguments(args: readonly string[], now: number): ReadAr
   };
 }
 
-/** Node.js takes what begins with a dash for another option unless it is written behind a `=`. */
+/** Rewrites `--from -10m` as `--from=-10m`. Otherwise Node.js parses the value as another option. */
 function joinNegativeValues(args: readonly string[]): readonly string[] {
   const result: string[] = [];
   for (const [index, argument] of args.entries()) {

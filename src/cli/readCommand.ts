@@ -1,6 +1,6 @@
 /**
- * `read`: the messages of a topic, the oldest first, up to where the topic ends now; with `--follow` those
- * that come, too.
+ * The `read` command: prints the messages of a topic, oldest first, up to its current end. With `--follow`,
+ * it also prints new messages.
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
@@ -31,7 +31,7 @@ async function read(
   const { ranges, leaderless } = await planRead(service, query);
   const selection = new MessageSelection(query);
   const formatRecords = createFormatter(query.format, decoding !== undefined);
-  // The same as an export: with the mark, Excel reads every language.
+  // As in an export, the byte order mark makes Excel read the file as UTF-8.
   if (query.format === 'csv')
     await writeStdout(`\uFEFF${decoding === undefined ? csvHead : decodedCsvHead}\r\n`);
   const print = async (records: readonly StoredRecord[]): Promise<boolean> => {

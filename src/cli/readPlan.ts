@@ -1,4 +1,4 @@
-/** Which offsets of which partitions `read` reads. */
+/** Determines the partitions and offset ranges for the `read` command. */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -9,15 +9,18 @@ import type { BoundedRange } from './reading.ts';
 
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];
-  /** Partitions that nobody leads: nothing is known of them. */
+  /** Partitions without a leader. Their offsets are unknown. */
   readonly leaderless: readonly number[];
 }
 
-/** As the partitions are now. @throws {UsageError} for a topic or partition that does not exist */
+/**
+ * Uses the current offsets of the partitions.
+ * @throws {UsageError} if the topic or a partition does not exist
+ */
 export async function planRead(service: ClusterService, query: ReadArguments): Promise<ReadPlan> {
   const { topic, from, to } = query;
   const partitions = await selectPartitions(service, query);
-  // Where a transaction is open, it ends there: what follows is not committed yet.
+  // A range ends at the first open transaction, because later messages are not committed yet.
   const allOffsets = await service.offsets([topic], { isolation: 'read_committed' });
   const offsets = allOffsets.filter(({ partition }) => partitions.includes(partition));
   const starts = await resolveStartOffsets(service, offsets, from);
@@ -44,7 +47,10 @@ async function selectPartitions(
   return all.filter((partition) => requested?.has(partition) !== false);
 }
 
-/** Where to begin in each partition; nothing for one that has nothing so late. */
+/**
+ * Returns the start offset by partition. A partition is omitted if it has no messages at or after the
+ * position.
+ */
 async function resolveStartOffsets(
   service: ClusterService,
   offsets: readonly PartitionOffsets[],

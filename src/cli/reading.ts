@@ -1,29 +1,29 @@
-/** Reads ranges of partitions to their ends. What passes is waited for, but not for ever. */
+/** Reads partition ranges to their ends. Retriable errors are tolerated for a limited time. */
 import type { ClusterService, ReadHandlers } from '../client/clusterService.ts';
 import type { KafkaError } from '../client/errors.ts';
 import type { PartitionOffset } from '../client/model.ts';
 import type { StoredRecord } from '../messages/message.ts';
 
 export interface BoundedRange extends PartitionOffset {
-  /** It ends right before. */
+  /** The end offset (exclusive). */
   readonly until: number;
 }
 
-/** False = that is enough. */
+/** Returns false to stop reading. */
 export type RecordsCallback = (records: readonly StoredRecord[]) => Promise<boolean> | boolean;
 
 interface ReadingOptions extends Pick<ReadHandlers, 'wants' | 'onEnd'> {
   readonly take: RecordsCallback;
-  /** What one partition, and what all together may bring at once, about. */
+  /** The approximate fetch limits per partition and per response. */
   readonly partitionBytes: number;
   readonly responseBytes: number;
 }
 
-/** So long (ms) without a message, while brokers report failures, is too long. */
+/** Reading fails if brokers keep reporting errors and no message arrives for this long. */
 const stallTimeoutMs = 30_000;
 
 /**
- * @returns false when some messages were removed from the topic before they could be read.
+ * @returns false if some messages were deleted before they could be read
  * @throws {KafkaError}
  */
 export async function readRanges(
@@ -40,7 +40,7 @@ export async function readRanges(
       ...handlers,
       onRecords: async (records) => {
         if (!(await take(records))) void reading.close();
-        // Whoever takes the output may have let it wait.
+        // The time is taken after the callback, because a slow output may have blocked it.
         progressAt = Date.now();
       },
       onError: (error) => {

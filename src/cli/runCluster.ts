@@ -1,5 +1,5 @@
 /**
- * The cluster that `run` starts when it is told of none: in memory, with a schema registry, and open to
+ * The cluster that `run` starts if none is specified. It is in memory, has a schema registry and supports
  * faults.
  */
 import { errorStack } from '../base/errors.ts';
@@ -38,7 +38,7 @@ export interface RunCluster extends Brokers {
   close(): Promise<unknown>;
 }
 
-/** @throws {UsageError}, or an Error that says why it did not start */
+/** @throws {UsageError} for invalid options, or an Error that explains why the cluster did not start */
 export async function startRunCluster(values: StartOptionValues): Promise<RunCluster> {
   const schemas = (values.schema ?? []).map(parseSchema);
   const options = {

@@ -1,6 +1,6 @@
 /**
- * `run`: runs `.kafka` files on a cluster of its own or on any other, and says whether their expectations are
- * met.
+ * The `run` command: runs `.kafka` files against an embedded or external cluster and reports whether their
+ * expectations are met.
  */
 
 import { mkdir, writeFile } from 'node:fs/promises';
@@ -33,7 +33,7 @@ export async function runCommand(args: readonly string[]): Promise<number> {
   ignoreBrokenPipe();
   return await run(args).catch((error: unknown) => {
     if (error instanceof UsageError) throw error;
-    // Exit code 1 is for expectations alone.
+    // Exit code 1 is reserved for failed expectations.
     printError(errorMessage(error));
     return 3;
   });

@@ -1,5 +1,5 @@
 /**
- * The files that `run` is given, each with its variables and schemas. All are read before the first one runs.
+ * Loads the files for `run` with their variables and schemas. All files are loaded before the first one runs.
  */
 import { readdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
@@ -20,14 +20,17 @@ import { findNearestChoices } from './schemaOptions.ts';
 export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'folder'> {
   readonly path: string;
   readonly file: KafkaFile;
-  /** The names after its `-- @cluster:` lines. */
+  /** The cluster names in the file's `-- @cluster:` lines. */
   readonly clusters: readonly string[];
   readonly hasEnvironment: boolean;
 }
 
 const templates = new Templates();
 
-/** @param name of the environment @throws {UsageError} */
+/**
+ * @param name the name of the environment
+ * @throws {UsageError}
+ */
 export async function readInputs(
   targets: readonly string[],
   name: string | undefined,
@@ -94,7 +97,7 @@ async function findKafkaFiles(folder: string): Promise<readonly string[]> {
   return paths.sort();
 }
 
-/** The error does not repeat the text, which may be a secret. */
+/** The error omits the text, because it may contain a secret. */
 function parseAssignment(text: string): readonly [string, string] {
   const [, name = '', value = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
   if (!isVariableName(name))

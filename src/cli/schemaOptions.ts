@@ -1,4 +1,4 @@
-/** How `read` and `publish` are told of schemas: by options, and by the team's file. */
+/** The schema sources of `read` and `publish`: command-line options and the team's schema choices file. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
@@ -15,7 +15,7 @@ export const schemaOptions = {
   'value-message': { type: 'string' },
 } as const;
 
-/** Of this folder, or the first above it that has some. */
+/** Reads the schema choices file of this folder or of its nearest ancestor that has one. */
 export async function findNearestChoices(folder = process.cwd()): Promise<TopicChoices> {
   if (existsSync(join(folder, choicesPath))) return await readTopicChoices([folder]);
   return dirname(folder) === folder ? noChoices : await findNearestChoices(dirname(folder));

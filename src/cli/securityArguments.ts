@@ -1,6 +1,6 @@
 /**
- * What the command line says of TLS, logins and rights, read and checked: whatever is wrong is said with the
- * next step.
+ * Parses and validates the TLS, SASL and authorization options. Each error message explains how to fix the
+ * problem.
  */
 
 import { readFileSync } from 'node:fs';
@@ -27,7 +27,10 @@ const mechanisms: Readonly<Record<string, SaslMechanismName>> = {
   oauthbearer: 'OAUTHBEARER',
 };
 
-/** undefined = everybody on this machine, in plain text. @throws UsageError */
+/**
+ * Returns undefined for a plaintext listener without authentication or authorization.
+ * @throws {UsageError}
+ */
 export function parseSecurity(values: SecurityArguments): ListenerSecurity | undefined {
   const tls = parseTls(values);
   const sasl = parseSasl(values);

@@ -1,8 +1,11 @@
-/** Which of the messages that are read are wanted, and of how many that could not be told. */
+/**
+ * Applies the time range, the filters and `--max` to the messages of `read`. It counts the messages that a
+ * filter could not evaluate.
+ */
 import type { StoredRecord } from '../messages/message.ts';
 import type { ReadArguments } from './readArguments.ts';
 
-/** Reasons that are told apart; the others are counted together. */
+/** The maximum number of distinct error reasons. Further reasons are counted together. */
 const maxReasons = 5;
 
 export class MessageSelection {
@@ -17,12 +20,12 @@ export class MessageSelection {
     this.#remaining = query.max;
   }
 
-  /** Nothing more is wanted. */
+  /** True if no more messages will be selected. */
   get isFull(): boolean {
     return this.#remaining === 0 || this.#isPastEnd;
   }
 
-  /** From now on messages are new, whatever their timestamps say. */
+  /** Stops applying the start time. All later messages are new, whatever their timestamps are. */
   follow(): void {
     this.#isFollowing = true;
   }
@@ -36,7 +39,7 @@ export class MessageSelection {
     return selected;
   }
 
-  /** A sentence for each reason. */
+  /** Returns one warning per error reason. */
   filterWarnings(): readonly string[] {
     return [...this.#filterErrorCounts].map(
       ([reason, count]) =>
@@ -44,12 +47,15 @@ export class MessageSelection {
     );
   }
 
-  /** Clocks differ: between two times stands also what neither begins nor ends there. */
+  /**
+   * Checks each timestamp. Producer clocks differ, so an offset range can contain messages outside the time
+   * range.
+   */
   #matches(record: StoredRecord): boolean {
     const { from, to, tests } = this.#query;
     if (from.kind === 'time' && !this.#isFollowing && record.timestamp < from.time) return false;
     if (to.kind === 'time' && record.timestamp >= to.time) {
-      // Where brokers set the timestamps, all that follows is later still.
+      // With LogAppendTime, all following messages are later too.
       this.#isPastEnd ||= record.batch.timestampType === 'LogAppendTime';
       return false;
     }

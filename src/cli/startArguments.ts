@@ -1,4 +1,4 @@
-/** What `broker` and `run` start a cluster with: ports, topics and schemas. */
+/** Parses the cluster options that `broker` and `run` share: ports, topics and schemas. */
 import { PortInUseError } from '../server/portInUse.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -27,8 +27,9 @@ export function parseSchema(text: string): InitialSchema {
 }
 
 /**
- * @returns its URL, if one was asked for
- * @throws when its port is taken or a schema is refused; the cluster is closed then
+ * Registers the initial schemas.
+ * @returns the registry's URL, or undefined if the registry is off
+ * @throws if the port is in use or a schema is rejected. The cluster is closed first.
  */
 export async function prepareRegistry(
   server: KafkaServer,

@@ -1,15 +1,15 @@
-/** Rows of a list: in columns on a terminal, with tabs between whole fields for any other reader. Pure. */
+/** Formats a table: aligned columns on a terminal, and untruncated tab-separated fields elsewhere. */
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
 import type { TerminalInfo } from './output.ts';
 
 const gap = 2;
-/** The first column names the row: it is cut last. */
+/** The first column identifies the row, so it does not shrink below this width. */
 const minFirstColumnWidth = 16;
 
 export type Cell = string | number | undefined;
 
-/** With a line end behind each row. */
+/** Every row ends with a newline. */
 export function formatTable(
   heading: readonly string[],
   rows: readonly (readonly Cell[])[],

@@ -1,4 +1,4 @@
-/** Which tokens the command line lets in by OAUTHBEARER, read and checked. */
+/** Parses and validates the options that define which OAUTHBEARER tokens the cluster accepts. */
 
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../base/decodeText.ts';
@@ -17,7 +17,7 @@ export interface TokenArguments {
   readonly 'token-scope-claim'?: string | undefined;
 }
 
-/** As `parseArgs` takes them. */
+/** The option definitions for `parseArgs`. */
 export const tokenOptions = {
   'token-keys': { type: 'string', multiple: true },
   'token-secret': { type: 'string', multiple: true },
@@ -28,13 +28,13 @@ export const tokenOptions = {
   'token-scope-claim': { type: 'string' },
 } as const;
 
-/** The first option about tokens that was given, for whoever has no use for it. */
+/** Returns the first token option that is set, so that the caller can reject it when OAUTHBEARER is off. */
 export function findTokenOption(values: TokenArguments): string | undefined {
   const names = Object.keys(tokenOptions) as (keyof TokenArguments)[];
   return names.find((name) => values[name] !== undefined);
 }
 
-/** @throws UsageError */
+/** @throws {UsageError} */
 export function parseTokens(values: TokenArguments): TokenSettings {
   const { 'token-keys': files = [], 'token-secret': secrets = [] } = values;
   const keys = [
@@ -49,7 +49,7 @@ export function parseTokens(values: TokenArguments): TokenSettings {
     principalClaim: values['token-principal-claim'],
     scopeClaim: values['token-scope-claim'],
   };
-  // What is left out is Kafka's default.
+  // Omitted settings use Kafka's defaults.
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
 }
 

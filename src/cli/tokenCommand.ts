@@ -1,4 +1,4 @@
-/** `token`: prints a token for a test, as an identity provider would issue it. */
+/** The `token` command: prints a test token like one from an identity provider. */
 
 import { createPrivateKey, createSecretKey, type KeyObject } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -25,7 +25,7 @@ export async function tokenCommand(args: readonly string[]): Promise<number> {
   const { user, issuer, audience, scope, claim = [] } = values;
   if (user === undefined || user === '') throw new UsageError('token needs --user NAME');
   const lifetimeSeconds = Number(values.lifetime);
-  // A negative one makes a token that has expired: applications have to cope with these, too.
+  // A negative lifetime creates an expired token, which is useful for testing applications.
   if (!Number.isInteger(lifetimeSeconds))
     throw new UsageError('--lifetime: expected a whole number of seconds');
   const issuedAt = Date.now() + Math.min(0, lifetimeSeconds - 1) * 1_000;

@@ -1,4 +1,4 @@
-/** `topics`: every topic but Kafka's own, with the messages it can have. */
+/** The `topics` command: lists all non-internal topics with an upper bound on their message counts. */
 import { byTopic } from '../client/connection/metadata.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -12,7 +12,7 @@ interface TopicRow {
   readonly partitions: number;
   readonly replicas: number;
   /**
-   * The distance of its offsets: what compaction and transactions leave out is counted, too. null = a
+   * The sum of end offset minus start offset, which includes gaps from compaction and transactions. Null if a
    * partition has no leader.
    */
   readonly messages: number | null;
@@ -38,7 +38,7 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
   });
 }
 
-/** @param offsetSpans of the partitions whose offsets are known */
+/** @param offsetSpans the end offset minus the start offset of each partition whose offsets are known */
 export function toTopicRow({ name, partitions }: TopicInfo, offsetSpans: readonly number[]): TopicRow {
   const isKnown = offsetSpans.length === partitions.length;
   const messages = isKnown ? offsetSpans.reduce((sum, span) => sum + span, 0) : null;

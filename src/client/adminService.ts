@@ -1,67 +1,69 @@
 /**
- * What an administrator asks of a cluster, embedded and remote alike. Types only. A call rejects with a
- * `KafkaError` when nothing of it could be done; where only parts fail, the parts that work are answered and
- * the others stand beside them with their errors.
+ * The types of the admin API for embedded and remote clusters. A call rejects with a `KafkaError` if it fails
+ * completely. After a partial failure, it returns the successful results together with the errors.
  */
 import type { KafkaError } from './errors.ts';
 import type { PartitionOffset, TopicPartition } from './model.ts';
 
 export interface AdminService {
   /**
-   * Every config of each topic, sorted by name. Asked in pieces, so that 10,000 topics stay small answers.
-   * `values` and `errors` are by topic name; e.g. `UNKNOWN_TOPIC_OR_PARTITION`.
+   * Returns the configs of each topic, sorted by name. Requests are chunked, so responses stay small even for
+   * 10,000 topics. Results and errors, such as `UNKNOWN_TOPIC_OR_PARTITION`, are keyed by topic name.
    */
   describeTopicConfigs(
     topics: readonly string[],
     options?: DescribeConfigsOptions,
   ): Promise<PartialResult<string, readonly ConfigEntry[]>>;
 
-  /** Every config of each broker, by node id; each broker is asked itself. */
+  /** Returns the configs of each broker by node ID. Each broker is queried directly. */
   describeBrokerConfigs(
     brokers: readonly number[],
     options?: DescribeConfigsOptions,
   ): Promise<PartialResult<number, readonly ConfigEntry[]>>;
 
-  /** Every config of a group, which it may never have had a member for. */
+  /** Returns the configs of a group. The group does not have to exist. */
   describeGroupConfigs(groupId: string, options?: DescribeConfigsOptions): Promise<readonly ConfigEntry[]>;
 
   /**
-   * Sets and removes (so that the default holds again) configs of a topic; all others stay (KIP-339).
-   * @throws {KafkaError} `INVALID_CONFIG`, `UNKNOWN_TOPIC_OR_PARTITION` …; then nothing was changed
+   * Sets configs of a topic or resets them to their defaults. Other configs are unchanged (KIP-339).
+   * @throws {KafkaError} e.g. `INVALID_CONFIG` or `UNKNOWN_TOPIC_OR_PARTITION`. Nothing is changed in that
+   * case.
    */
   alterTopicConfigs(topic: string, change: ConfigChange, options?: ValidateOption): Promise<void>;
 
   /**
-   * As `alterTopicConfigs`, for one broker or, with `'all'`, the dynamic default of all brokers.
-   * @throws {KafkaError} `INVALID_REQUEST` for a config that brokers read only when they start
+   * Like `alterTopicConfigs`, for one broker. `'all'` changes the cluster-wide dynamic default.
+   * @throws {KafkaError} `INVALID_REQUEST` for a config that brokers read only at startup
    */
   alterBrokerConfigs(broker: number | 'all', change: ConfigChange, options?: ValidateOption): Promise<void>;
 
   /**
-   * Partitions are only ever added: `total` is how many there are afterwards.
-   * @throws {KafkaError} `INVALID_PARTITIONS` when the topic has as many or more
+   * Increases the partition count to `total`.
+   * @throws {KafkaError} `INVALID_PARTITIONS` if the topic already has at least that many
    */
   createPartitions(topic: string, total: number, options?: ValidateOption): Promise<void>;
 
   /**
-   * Deletes what lies before each offset; -1 = everything up to the high watermark. Answers the new starts of
-   * the logs.
+   * Deletes the records before each offset. An offset of -1 means the high watermark. Returns the new log
+   * start offsets.
    */
   deleteRecords(offsets: readonly PartitionOffset[]): Promise<PartitionResults<LowWatermark>>;
 
-  /** Partitions on their way to other brokers. */
+  /** Returns the partition reassignments in progress. */
   listReassignments(): Promise<readonly PartitionReassignmentInfo[]>;
 
-  /** Calls their moves off: they stay where they were. */
+  /** Cancels reassignments. The partitions keep their original replicas. */
   cancelReassignments(partitions: readonly TopicPartition[]): Promise<PartitionResults<TopicPartition>>;
 
   /**
-   * Leadership goes back to the first replica of each partition, of one topic or of all. Answers those that
-   * have another leader now, and those whose preferred leader cannot lead; nothing of the others.
+   * Moves leadership back to the first replica of each partition, for one topic or all topics. The result
+   * lists only partitions whose leader changed or whose preferred leader is unavailable.
    */
   electPreferredLeaders(topic?: string): Promise<PartitionResults<TopicPartition>>;
 
-  /** The first record at or after a time, or a special place, of each partition. */
+  /**
+   * Returns each partition's first offset at or after a timestamp, or a special offset such as `earliest`.
+   */
   offsetsForTimes(
     partitions: readonly TopicPartition[],
     time: OffsetTime,
@@ -69,36 +71,41 @@ export interface AdminService {
   ): Promise<PartitionResults<TimedOffset>>;
 
   /**
-   * Commits offsets for a group from outside. Creates the group when there is none.
-   * A group that has members refuses: the error is `UNKNOWN_MEMBER_ID` and says so in words.
+   * Commits offsets on behalf of a group, and creates the group if necessary. If the group has members, the
+   * error is `UNKNOWN_MEMBER_ID` with an explanatory message.
    */
   alterGroupOffsets(
     groupId: string,
     offsets: readonly PartitionOffset[],
   ): Promise<PartitionResults<TopicPartition>>;
 
-  /** Forgets committed offsets. `GROUP_SUBSCRIBED_TO_TOPIC` for a topic that members of the group read. */
+  /**
+   * Deletes committed offsets. Fails with `GROUP_SUBSCRIBED_TO_TOPIC` for a topic that members subscribe to.
+   */
   deleteGroupOffsets(
     groupId: string,
     partitions: readonly TopicPartition[],
   ): Promise<PartitionResults<TopicPartition>>;
 
-  /** Sets the start offsets of a share group. One that has members refuses: `NON_EMPTY_GROUP`. */
+  /** Sets the start offsets of a share group. Fails with `NON_EMPTY_GROUP` if the group has members. */
   alterShareOffsets(
     groupId: string,
     offsets: readonly PartitionOffset[],
   ): Promise<PartitionResults<TopicPartition>>;
 
-  /** A share group without members forgets how far it was in these topics. */
+  /** Deletes the offsets of an empty share group for these topics. */
   deleteShareOffsets(groupId: string, topics: readonly string[]): Promise<void>;
 
-  /** Answers the groups that could not be deleted: `NON_EMPTY_GROUP`, `GROUP_ID_NOT_FOUND` … */
+  /**
+   * Returns an error, such as `NON_EMPTY_GROUP` or `GROUP_ID_NOT_FOUND`, for each group that could not be
+   * deleted.
+   */
   deleteGroups(groupIds: readonly string[]): Promise<ReadonlyMap<string, KafkaError>>;
 
   /**
-   * Makes members leave, as if they had asked to. A member that is alive joins again by itself.
-   * Answers those that could not be removed, in the order of `members`; e.g. `UNKNOWN_MEMBER_ID`.
-   * @throws {KafkaError} when the group as a whole refuses
+   * Removes members from a group. A member that is still running rejoins automatically. Returns the members
+   * that could not be removed (e.g. `UNKNOWN_MEMBER_ID`), in the order of `members`.
+   * @throws {KafkaError} if the whole request is rejected
    */
   removeMembers(
     groupId: string,
@@ -107,46 +114,52 @@ export interface AdminService {
   ): Promise<readonly (MemberIdentity & { readonly error: KafkaError })[]>;
 
   /**
-   * Who may do what, by resource; undefined where nobody looks at rights (`SECURITY_DISABLED`).
-   * @throws {KafkaError} `CLUSTER_AUTHORIZATION_FAILED` without the right to describe the cluster
+   * Returns the ACLs by resource, or undefined if the cluster has no authorizer (`SECURITY_DISABLED`).
+   * @throws {KafkaError} `CLUSTER_AUTHORIZATION_FAILED` without the Describe permission on the cluster
    */
   describeAcls(): Promise<readonly AclResource[] | undefined>;
 
-  /** Adds to what is there. @throws {KafkaError} `SECURITY_DISABLED` where nobody looks at rights */
+  /**
+   * Adds one ACL per operation.
+   * @throws {KafkaError} `SECURITY_DISABLED` if the cluster has no authorizer
+   */
   createAcls(target: AclTarget, operations: readonly string[]): Promise<void>;
 
-  /** Whatever the user was given, or denied, from there. */
+  /** Deletes the target's ACLs for all operations. */
   deleteAcls(target: AclTarget): Promise<void>;
 
-  /** Of a feature such as `group.version`: 0 where it is off, undefined where brokers do not know it. */
+  /**
+   * Returns the level of a feature such as `group.version`: 0 if it is off, undefined if the brokers do not
+   * support it.
+   */
   featureLevel(feature: string): Promise<number | undefined>;
 
-  /** @throws {KafkaError} `UNSUPPORTED` where there is no quorum to ask (before Kafka 3.3, ZooKeeper) */
+  /** @throws {KafkaError} `UNSUPPORTED` before Kafka 3.3 and on ZooKeeper clusters */
   describeQuorum(): Promise<QuorumInfo>;
 
-  /** What lies in each broker's directories; all topics unless told. By node id. */
+  /** Returns each broker's log directories by node ID. By default, all topics are included. */
   describeLogDirs(topics?: readonly string[]): Promise<PartialResult<number, readonly LogDir[]>>;
 
   /**
-   * Who has produced to each partition lately, with idempotence or in transactions; asked from the leaders.
+   * Returns the recent idempotent and transactional producers of each partition, as reported by its leader.
    */
   describeProducers(partitions: readonly TopicPartition[]): Promise<PartitionResults<PartitionProducers>>;
 
   /**
-   * Transactions that began at least so long ago (ms) and have not ended, the oldest first. Kafka leaves out
-   * those that the user may not describe.
+   * Returns the open transactions that are at least `minAgeMs` old, oldest first. Kafka omits those that the
+   * user may not describe.
    * @throws {KafkaError} `UNSUPPORTED` before Kafka 3.0
    */
   describeOpenTransactions(minAgeMs: number): Promise<readonly OpenTransaction[]>;
 
   /**
-   * Ends it without its messages, and fences the producer: it can write nothing more with that transactional
-   * id. Resolves when readers go on.
+   * Aborts the transaction and fences its producer, which can no longer write with that transactional ID.
+   * Resolves when consumers are unblocked.
    */
   abortTransaction(transactionalId: string): Promise<void>;
 }
 
-/** What worked and what did not, by key; every key that was asked for is in one of the two. */
+/** Results and errors by key. Every requested key is in exactly one of the maps. */
 export interface PartialResult<Key, Value> {
   readonly values: ReadonlyMap<Key, Value>;
   readonly errors: ReadonlyMap<Key, KafkaError>;
@@ -156,16 +169,16 @@ export interface PartitionFailure extends TopicPartition {
   readonly error: KafkaError;
 }
 
-/** What worked and what did not; every partition that was asked for is in one of the two. */
+/** Results and errors by partition. Every requested partition is in exactly one of the lists. */
 export interface PartitionResults<Item extends TopicPartition> {
   readonly items: readonly Item[];
   readonly failures: readonly PartitionFailure[];
 }
 
 export interface DescribeConfigsOptions {
-  /** Only these; every config unless told. */
+  /** The configs to return. Defaults to all. */
   readonly names?: readonly string[] | undefined;
-  /** Kafka's English documentation of each config; false unless told, since it is long. */
+  /** Whether to include Kafka's English documentation. Defaults to false, because it is long. */
   readonly documentation?: boolean | undefined;
 }
 
@@ -174,21 +187,21 @@ export interface ValidateOption {
   readonly validateOnly?: boolean | undefined;
 }
 
-/** `read_committed` sees nothing of transactions that are open or were aborted. */
+/** `read_committed` hides the records of open and aborted transactions. */
 export type Isolation = 'read_uncommitted' | 'read_committed';
 
 export interface IsolationOption {
-  /** `read_uncommitted` unless told. */
+  /** Defaults to `read_uncommitted`. */
   readonly isolation?: Isolation | undefined;
 }
 
 export interface ConfigChange {
   readonly set?: Readonly<Record<string, string>> | undefined;
-  /** Back to the default. */
+  /** The configs to reset to their defaults. */
   readonly delete?: readonly string[] | undefined;
 }
 
-/** Where a value comes from; the first of these that has one wins, from above. */
+/** The source of a config value, in order of precedence. */
 export type ConfigSource =
   | 'dynamic-topic'
   | 'dynamic-broker-logger'
@@ -220,15 +233,15 @@ export interface ConfigSynonym {
 
 export interface ConfigEntry {
   readonly name: string;
-  /** undefined for sensitive configs, and where there is no value. */
+  /** Undefined if the config is sensitive or has no value. */
   readonly value: string | undefined;
   readonly source: ConfigSource;
-  /** Nobody has set it: its source is `default`. */
+  /** True if the source is `default`. */
   readonly isDefault: boolean;
   readonly sensitive: boolean;
   readonly readOnly: boolean;
   readonly type: ConfigType;
-  /** Every place that has a value, the one that wins first. */
+  /** The values from all sources, in order of precedence. */
   readonly synonyms: readonly ConfigSynonym[];
   readonly documentation: string | undefined;
 }
@@ -238,21 +251,21 @@ export interface LowWatermark extends TopicPartition {
 }
 
 /**
- * Milliseconds since the epoch, or a place; `max-timestamp` is the record with the latest timestamp (Kafka
- * 3.0).
+ * Milliseconds since the epoch, or a special offset. `max-timestamp` selects the record with the highest
+ * timestamp (Kafka 3.0).
  */
 export type OffsetTime = number | 'earliest' | 'latest' | 'max-timestamp';
 
 export interface TimedOffset extends TopicPartition {
-  /** undefined when no record is that late, or there is none at all. */
+  /** Undefined if the partition has no record at or after the timestamp. */
   readonly offset: number | undefined;
-  /** Of that record; undefined for `earliest` and `latest`. */
+  /** The record's timestamp. Undefined for `earliest` and `latest`. */
   readonly timestamp: number | undefined;
-  /** Epoch of the leader that wrote the record; undefined when the broker does not know. */
+  /** The epoch of the leader that wrote the record, if the broker knows it. */
   readonly leaderEpoch: number | undefined;
 }
 
-/** A static member is named by its instance id alone, any other by its member id. */
+/** A static member is identified by its instance ID, and a dynamic member by its member ID. */
 export interface MemberIdentity {
   readonly memberId?: string | undefined;
   readonly groupInstanceId?: string | undefined;
@@ -269,12 +282,12 @@ export interface AclResource {
     | 'any'
     | 'unknown';
   readonly name: string;
-  /** All resources are meant whose names begin like that. */
+  /** If true, the rules apply to all resources whose names start with `name`. */
   readonly isPrefix: boolean;
   readonly rules: readonly AclRule[];
 }
 
-/** Whose rights are meant, on what. */
+/** An ACL without its operation: resource, principal, host and permission type. */
 export interface AclTarget
   extends Pick<AclResource, 'type' | 'name' | 'isPrefix'>,
     Omit<AclRule, 'operation'> {}
@@ -282,7 +295,7 @@ export interface AclTarget
 export interface AclRule {
   /** E.g. `User:alice`. */
   readonly principal: string;
-  /** An address; `*` is any. */
+  /** An IP address, or `*` for any host. */
   readonly host: string;
   /** E.g. `DescribeConfigs`. */
   readonly operation: string;
@@ -291,11 +304,11 @@ export interface AclRule {
 
 export interface QuorumReplica {
   readonly id: number;
-  /** The end of its metadata log as the leader knows it; undefined when it does not. */
+  /** The end offset of the replica's metadata log, if the leader knows it. */
   readonly logEndOffset: number | undefined;
-  /** Records behind the leader. */
+  /** The number of records that the replica is behind the leader. */
   readonly lag: number | undefined;
-  /** Milliseconds since the epoch; undefined before the first fetch, and from before Kafka 3.5. */
+  /** Milliseconds since the epoch. Undefined before the first fetch and before Kafka 3.5. */
   readonly lastFetchTimestamp: number | undefined;
   readonly lastCaughtUpTimestamp: number | undefined;
 }
@@ -310,25 +323,25 @@ export interface QuorumInfo {
 
 export interface LogDir {
   readonly path: string;
-  /** This directory cannot be read, e.g. `KAFKA_STORAGE_ERROR`; then it has no replicas here. */
+  /** Set if the directory is unreadable, e.g. `KAFKA_STORAGE_ERROR`. `replicas` is then empty. */
   readonly error: KafkaError | undefined;
-  /** Bytes of the disk; undefined before Kafka 3.3. */
+  /** The size of the volume. Undefined before Kafka 3.3. */
   readonly totalBytes: number | undefined;
   readonly usableBytes: number | undefined;
   readonly replicas: readonly ReplicaSize[];
 }
 
 export interface PartitionReassignmentInfo extends TopicPartition {
-  /** Brokers that get a replica, and those that lose one. */
+  /** `to` lists the brokers that gain a replica, and `from` those that lose one. */
   readonly to: readonly number[];
   readonly from: readonly number[];
 }
 
 export interface ReplicaSize extends TopicPartition {
   readonly bytes: number;
-  /** How far (offsets) this replica is behind the high watermark. */
+  /** The number of offsets that the replica is behind the high watermark. */
   readonly lag: number;
-  /** It is being moved here from another directory. */
+  /** True if the replica is being moved here from another directory. */
   readonly future: boolean;
 }
 
@@ -337,7 +350,7 @@ export interface ActiveProducer {
   readonly producerEpoch: number;
   readonly lastSequence: number;
   readonly lastTimestamp: number;
-  /** First offset of its open transaction; undefined without one. */
+  /** The first offset of the producer's open transaction, if any. */
   readonly transactionStart: number | undefined;
 }
 
@@ -347,10 +360,10 @@ export interface PartitionProducers extends TopicPartition {
 
 export interface OpenTransaction {
   readonly transactionalId: string;
-  /** Committed or aborted, it stays open until every partition has been told. */
+  /** A committed or aborted transaction stays open until every partition has its marker. */
   readonly state: 'open' | 'committing' | 'aborting';
-  /** Milliseconds since the epoch, by the clock of its coordinator. */
+  /** Milliseconds since the epoch, by the coordinator's clock. */
   readonly startedAt: number;
-  /** What it has written to; those that the user may not describe are left out. */
+  /** The partitions that the transaction wrote to. Topics that the user may not describe are omitted. */
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }

@@ -1,4 +1,4 @@
-/** Who may do what on which resource, where the cluster looks at rights at all. */
+/** Describes, creates and deletes ACLs. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
@@ -6,7 +6,7 @@ import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { AclResource, AclTarget } from '../adminService.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
-/** Kafka's numbers (ResourceType, PatternType, AclOperation, AclPermissionType). */
+/** The codes of Kafka's ResourceType, PatternType, AclOperation and AclPermissionType. */
 const matchAny = 1;
 const [literal, prefixed] = [3, 4] as const;
 const [denied, allowed] = [2, 3] as const;

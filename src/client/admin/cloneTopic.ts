@@ -1,6 +1,6 @@
 /**
- * Copies a topic with its messages to another topic, of the same cluster or of another. What is copied is
- * what the topic holds, committed, when the copying begins: it ends even while others go on producing.
+ * Copies a topic and its records to a new topic on the same or another cluster. Only records that are
+ * committed at the start are copied, so the copy finishes even while producers keep writing.
  */
 import type { RecordToSend, StoredRecord } from '../../messages/message.ts';
 import type { ConfigEntry, PartitionFailure } from '../adminService.ts';
@@ -17,41 +17,41 @@ export interface CloneOptions {
   readonly source: ClusterTopic;
   /** Must not exist yet. */
   readonly target: ClusterTopic;
-  /** As the source's unless told, and never more than the target has brokers. */
+  /** Defaults to the source's. It is capped at the number of brokers in the target cluster. */
   readonly replicationFactor?: number | undefined;
-  /** Stops after what is under way; what has been copied stays. */
+  /** Stops the copy after the current request. Records that were already copied remain. */
   readonly signal?: AbortSignal | undefined;
   onProgress?(progress: CloneProgress): void;
 }
 
 export interface CloneProgress {
-  /** Copied so far. */
+  /** The number of records copied so far. */
   readonly records: number;
-  /** Of their keys, values and headers. */
+  /** The total size of their keys, values and headers. */
   readonly bytes: number;
-  /** Offsets there were at the start: as many records or, after compaction and transactions, fewer. */
+  /** The number of offsets at the start. Compaction and transactions can make the record count lower. */
   readonly total: number;
 }
 
 export interface CloneResult extends CloneProgress {
   readonly cancelled: boolean;
-  /** Partitions that had no leader to read from; all others were copied. */
+  /** Partitions that had no leader and were skipped. All others were copied. */
   readonly failures: readonly PartitionFailure[];
 }
 
-/** A request must not outgrow the target's largest batch; a record's own overhead is less than this. */
+/** An upper bound on the overhead per record. It keeps a request within the target's maximum batch size. */
 const recordOverheadBytes = 70;
 const chunkBytes = 512 * 1024;
-/** So long (ms) without a record, while the source reports failures, is too long. */
+/** The copy fails if the source keeps reporting errors and no record arrives for this long. */
 const stallTimeoutMs = 30_000;
-/** These name replicas of the source's brokers. */
+/** These configs refer to broker IDs of the source cluster. */
 const notCopied = /\.replication\.throttled\.replicas$/;
 
 /**
- * Partition, key, value, headers and timestamp of every record stay; offsets begin at 0 and have no gaps.
- * Where the topic stamps by the broker's clock, so does the copy. Only configs that were set are set again.
- * @throws {KafkaError} what keeps the topic from being created, read or written, e.g. `TOPIC_ALREADY_EXISTS`,
- * `INVALID_CONFIG`; what was copied until then stays
+ * Preserves the partition, key, value, headers and timestamp of each record. Offsets start at 0 and have no
+ * gaps. With LogAppendTime, the target assigns new timestamps. Only config overrides are copied.
+ * @throws {KafkaError} if the topic cannot be created, read or written, e.g. `TOPIC_ALREADY_EXISTS` or
+ * `INVALID_CONFIG`. Records that were already copied remain.
  */
 export async function cloneTopic(options: CloneOptions): Promise<CloneResult> {
   const { source, signal } = options;
@@ -74,7 +74,7 @@ interface CopyRange extends PartitionOffset {
   readonly until: number;
 }
 
-/** What every partition holds now. */
+/** Returns the current offset range of each partition. */
 async function snapshotRanges({ service, topic }: ClusterTopic): Promise<{
   readonly ranges: readonly CopyRange[];
   readonly failures: readonly PartitionFailure[];
@@ -177,12 +177,15 @@ async function copy(
   return { records, bytes };
 }
 
-/** Reading goes on after these: leaders move, and retention may take records away meanwhile. */
+/**
+ * Reading continues after these errors, because leaders can move and retention can delete records during the
+ * copy.
+ */
 function isRecoverable(error: KafkaError): boolean {
   return error.retriable || error.name === 'OFFSET_OUT_OF_RANGE';
 }
 
-/** In order, each at most `limit` bytes or a single record. */
+/** Splits the records in order. Each chunk has at most `limit` bytes, or a single record. */
 export function* splitIntoChunks(
   records: readonly StoredRecord[],
   limit: number,

@@ -1,4 +1,4 @@
-/** The administrator's calls over the connections of a client; each call is made in a file of its own. */
+/** Implements `AdminService` by delegating each call to a module in this folder or in `groups/`. */
 
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import type { AdminService } from '../adminService.ts';
@@ -14,7 +14,7 @@ import * as moves from './moves.ts';
 import * as topics from './topicAdmin.ts';
 import * as transactions from './transactions.ts';
 
-/** @param open the connections; opens them at the first call */
+/** @param open returns the client's connections, and opens them on first use */
 export function createAdminService(open: () => OpenCluster): AdminService {
   return {
     describeTopicConfigs: async (...args) => await configs.describeTopicConfigs(open(), ...args),

@@ -1,12 +1,10 @@
-/** Configs as a person types them: `cleanup.policy=compact,delete, retention.ms=1000`. Pure. */
+/** Parses and formats configs as users type them: `cleanup.policy=compact,delete, retention.ms=1000`. */
 
-/**
- * A comma begins another config only where a name and a `=` come after it: values have commas of their own.
- */
+/** Values can contain commas, so a comma is a separator only if a name and `=` follow it. */
 const separator = /[,;]\s*(?=[a-z][a-z0-9.]*\s*=)/i;
 const configPattern = /^\s*([a-z][a-z0-9.]*)\s*=\s*(.*?)\s*[,;]?\s*$/i;
 
-/** @returns undefined when it is not understood, or names a config twice; no configs for an empty text */
+/** Returns undefined if the text is invalid or repeats a config. An empty text gives an empty object. */
 export function parseConfigs(text: string): Readonly<Record<string, string>> | undefined {
   if (text.trim() === '') return {};
   const configs = new Map<string, string>();

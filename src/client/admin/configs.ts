@@ -1,4 +1,4 @@
-/** Configs of topics and brokers: what holds, where it comes from, and how to change it. */
+/** Describes and alters the configs of topics, brokers and groups. */
 import { pollUntil } from '../../base/retry.ts';
 import { describeConfigsApi } from '../../protocol/messages/describeConfigs.ts';
 import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
@@ -17,17 +17,15 @@ import type { Wire } from '../connection/wire.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
-/** Milliseconds until a change is taken as seen, whatever the brokers say. */
+/** The maximum time to wait until a change is visible on the brokers. */
 const propagationTimeoutMs = 1_000;
 const resourceTypes = { topic: 2, broker: 4, group: 32 } as const;
 const operations = { set: 0, delete: 1 } as const;
 const minDocumentationVersion = 3;
-/**
- * Topics a request asks for: a broker describes all 35 configs of each in one go, whatever it was asked for.
- */
+/** Limits the work per request: a broker builds all 35 configs of each topic, even if fewer are requested. */
 const topicsPerRequest = 100;
 
-/** Kafka's numbers (ConfigEntry.ConfigSource, ConfigEntry.ConfigType). */
+/** Indexed by the codes of Kafka's ConfigEntry.ConfigSource and ConfigEntry.ConfigType. */
 const sources: readonly ConfigSource[] = [
   'unknown',
   'dynamic-topic',
@@ -75,7 +73,7 @@ export async function describeTopicConfigs(
     } catch (reason) {
       const error = toKafkaError(reason);
       if (values.size === 0 && errors.size === 0) throw error;
-      // Nobody answers any more: the rest would wait for the same failure.
+      // The cluster stopped responding, so the remaining requests would fail in the same way.
       for (const name of topics.slice(start)) errors.set(name, error);
       break;
     }
@@ -133,7 +131,7 @@ export async function alterBrokerConfigs(
   change: ConfigChange,
   options: ValidateOption = {},
 ): Promise<void> {
-  // Only the broker itself knows what it can change while it runs.
+  // Only the broker itself can validate a dynamic change to its own configs.
   const destination = broker === 'all' ? 'any' : await brokerAddress(open, broker);
   const resourceName = broker === 'all' ? '' : `${broker}`;
   await alter(open.wire, destination, { resourceType: resourceTypes.broker, resourceName }, change, options);
@@ -141,7 +139,7 @@ export async function alterBrokerConfigs(
 
 type DescribeResult = Decoded<typeof describeConfigsApi.response>['results'][number];
 
-/** Kafka's configs as ours, sorted by name. */
+/** Converts the configs of a response and sorts them by name. */
 export function toConfigEntries(configs: DescribeResult['configs']): readonly ConfigEntry[] {
   return configs
     .map((config) => ({
@@ -171,7 +169,7 @@ async function describe(
 ): Promise<readonly DescribeResult[]> {
   const configurationKeys = options.names === undefined ? null : [...options.names];
   const resources = names.map((resourceName) => ({ resourceType, resourceName, configurationKeys }));
-  // Brokers before 2.6 have no documentation to give.
+  // Brokers before Kafka 2.6 do not return documentation.
   const includeDocumentation =
     options.documentation === true &&
     (await wire.version(describeConfigsApi, destination)) >= minDocumentationVersion;
@@ -186,7 +184,7 @@ async function describe(
 type Resource = Pick<DescribeResult, 'resourceType' | 'resourceName'>;
 type Alteration = Encodable<typeof incrementalAlterConfigsApi.request>['resources'][number];
 
-/** Resolves when the broker that is asked next sees the change. */
+/** Resolves when the change is visible to the next describe request. */
 async function alter(
   wire: Wire,
   destination: BrokerAddress | 'any',
@@ -210,7 +208,7 @@ async function alter(
   const permission = { operation: 'AlterConfigs', topic: resource.resourceName } as const;
   wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
   if (!validateOnly) {
-    // It is done; who cannot see that yet will see it later.
+    // The change succeeded, so a failure to confirm it is ignored.
     await waitForPropagation(
       wire,
       resource.resourceType === resourceTypes.topic ? 'any' : destination,
@@ -221,8 +219,8 @@ async function alter(
 }
 
 /**
- * A change is the controller's, and reaches the brokers a moment later. Kafka may write a value otherwise:
- * then time ends it.
+ * Polls until the controller's change has reached the broker. Kafka may normalize a value, in which case the
+ * wait ends at the timeout.
  */
 async function waitForPropagation(
   wire: Wire,

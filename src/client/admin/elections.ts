@@ -1,4 +1,4 @@
-/** Leadership goes back to the preferred leaders, the first replicas, on request (KIP-460). */
+/** Triggers a preferred leader election, which moves leadership back to the first replica (KIP-460). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import type { PartitionResults } from '../adminService.ts';

@@ -1,4 +1,4 @@
-/** What lies below topics: the metadata quorum, directories, producers, and offsets by time. Reads only. */
+/** Read-only admin calls for the metadata quorum, log directories, producers and offsets by timestamp. */
 import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -23,9 +23,9 @@ import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
-/** Kafka's special timestamps. */
+/** The special timestamps of ListOffsets. */
 const specialTimestamps = { latest: -1, earliest: -2, 'max-timestamp': -3 } as const;
-/** Older brokers take the mark for a time long ago. */
+/** Older brokers treat the special value as an ordinary, very early timestamp. */
 const minMaxTimestampVersion = 7;
 const describeCluster = { operation: 'Describe' } as const;
 const metadataTopic = '__cluster_metadata';
@@ -78,7 +78,7 @@ export async function describeQuorum(open: OpenCluster): Promise<QuorumInfo> {
 
 type Quorum = Decoded<typeof describeQuorumApi.response>['topics'][number]['partitions'][number];
 
-/** Replicas by id; lag is counted from the leader's own log. */
+/** Sorts the replicas by ID. Lag is measured against the leader's log end offset. */
 export function toQuorumInfo(quorum: Quorum): QuorumInfo {
   const end = nonNegative(
     quorum.currentVoters.find(({ replicaId }) => replicaId === quorum.leaderId)?.logEndOffset,
@@ -182,7 +182,7 @@ function toLogDir(
   };
 }
 
-/** Kafka's -1, and what an older version does not have, is nothing. */
+/** Maps Kafka's -1, and fields that older versions lack, to undefined. */
 function nonNegative(value: number | undefined): number | undefined {
   return value === undefined || value < 0 ? undefined : value;
 }

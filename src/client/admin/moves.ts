@@ -1,4 +1,4 @@
-/** Partitions on their way to other brokers (KIP-455), and how to call that off. */
+/** Lists and cancels partition reassignments (KIP-455). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';

@@ -1,4 +1,4 @@
-/** What changes topics: create, delete, more partitions, fewer records. */
+/** Admin calls that create and delete topics, add partitions and delete records. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';
 import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
@@ -10,10 +10,10 @@ import { byTopic, topicInfoOf } from '../connection/metadata.ts';
 import type { NewTopic, PartitionOffset, TopicInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
-/** Milliseconds a controller or leader may take. */
+/** The request timeout for the controller or leader. */
 const timeoutMs = 10_000;
 
-/** Resolves when the topic can be seen and has leaders. */
+/** Resolves when the topic appears in the metadata and has leaders. */
 export async function createTopic(
   open: OpenCluster,
   topic: NewTopic,
@@ -44,7 +44,8 @@ export async function createTopic(
 }
 
 /**
- * Resolves when none of them can be seen; one that a client has created again since is another, by its id.
+ * Resolves when the topics have disappeared from the metadata. A topic that a client recreated has a new ID
+ * and is ignored.
  */
 export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
   const ids = new Map((await open.recent()).topics.map(({ name, id }) => [name, id]));
@@ -63,7 +64,7 @@ export async function deleteTopics(open: OpenCluster, names: readonly string[]):
   await open.settled((cluster) => !cluster.topics.some(stillExists));
 }
 
-/** Resolves when the new partitions can be seen and have leaders. */
+/** Resolves when the new partitions appear in the metadata and have leaders. */
 export async function createPartitions(
   open: OpenCluster,
   topic: string,
@@ -103,7 +104,7 @@ export async function deleteRecords(
   });
 }
 
-/** `count` may be -1: as many as the cluster gives by default. */
+/** A `count` of -1 stands for the cluster's default partition count. */
 async function waitForPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
   await open.settled((cluster) => {
     const partitions = topicInfoOf(cluster, topic)?.partitions ?? [];

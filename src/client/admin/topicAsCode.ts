@@ -1,6 +1,6 @@
 /**
- * A topic as what would create it elsewhere: a `kafka-topics.sh` command, a Strimzi resource, a Terraform
- * resource. Pure; only configs that were set are written.
+ * Generates code that creates a topic: a `kafka-topics.sh` command, a Strimzi resource or a Terraform
+ * resource. Only config overrides are included.
  */
 import type { ClusterProfile, ClusterSecurity } from '../model.ts';
 
@@ -8,7 +8,7 @@ export interface TopicDefinition {
   readonly name: string;
   readonly partitions: number;
   readonly replicationFactor: number;
-  /** By name. */
+  /** The config overrides by name. */
   readonly configs: Readonly<Record<string, string>>;
 }
 
@@ -22,7 +22,7 @@ export function kafkaTopicsCommand(
     `--create --topic ${shellQuote(topic.name)}`,
     `--partitions ${topic.partitions}`,
     `--replication-factor ${topic.replicationFactor}`,
-    // The tool refuses those without a value.
+    // The tool rejects configs with an empty value.
     ...sortedEntries(topic.configs).flatMap(([name, value]) =>
       value === '' ? [] : [`--config ${shellQuote(`${name}=${value}`)}`],
     ),
@@ -31,8 +31,8 @@ export function kafkaTopicsCommand(
 }
 
 /**
- * What Kafka's tools need to know to get into a cluster: settings with their values, those that hold secrets
- * or files without.
+ * Lists the properties that Kafka's tools need to connect to a cluster. Properties that hold secrets or file
+ * paths are listed without a value.
  */
 export function clientProperties({ tls, sasl }: ClusterSecurity): readonly string[] {
   if (tls === undefined && sasl === undefined) return [];
@@ -51,7 +51,7 @@ export function clientProperties({ tls, sasl }: ClusterSecurity): readonly strin
   ];
 }
 
-/** Strimzi's KafkaTopic; `cluster` names the Kafka resource that it belongs to. */
+/** Generates a Strimzi KafkaTopic. `cluster` is the name of the Kafka resource that it belongs to. */
 export function strimziTopic(topic: TopicDefinition, cluster: string): string {
   const name = kubernetesName(topic.name);
   const configs = sortedEntries(topic.configs);
@@ -63,7 +63,7 @@ export function strimziTopic(topic: TopicDefinition, cluster: string): string {
     '  labels:',
     `    strimzi.io/cluster: ${yamlName(kubernetesName(cluster))}`,
     'spec:',
-    // Names of Kafka may hold what those of Kubernetes may not.
+    // Kafka allows characters in names that Kubernetes does not.
     ...(name === topic.name ? [] : [`  topicName: ${JSON.stringify(topic.name)}`]),
     `  partitions: ${topic.partitions}`,
     `  replicas: ${topic.replicationFactor}`,
@@ -73,7 +73,7 @@ export function strimziTopic(topic: TopicDefinition, cluster: string): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** A `kafka_topic` of the provider Mongey/kafka. */
+/** Generates a `kafka_topic` resource for the Mongey/kafka provider. */
 export function terraformTopic(topic: TopicDefinition): string {
   const configs = sortedEntries(topic.configs);
   const lines = [
@@ -102,7 +102,10 @@ function shellQuote(text: string): string {
   return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-/** RFC 1123: lower case, digits, dots and dashes, at most 253 of them, and none of these two at the ends. */
+/**
+ * Converts to an RFC 1123 name: at most 253 lowercase letters, digits, dots and dashes, with no dot or dash
+ * at either end.
+ */
 function kubernetesName(name: string): string {
   const allowed = name
     .toLowerCase()
@@ -113,12 +116,12 @@ function kubernetesName(name: string): string {
   return allowed === '' ? 'topic' : allowed;
 }
 
-/** A name of Kubernetes: quoted where YAML might take it for a number, a date or a boolean. */
+/** Quotes a Kubernetes name if YAML could parse it as a number, date or boolean. */
 function yamlName(name: string): string {
   return /^(?!(?:y|n|yes|no|on|off|true|false|null)$)[a-z]/.test(name) ? name : JSON.stringify(name);
 }
 
-/** Numbers and booleans stay what they are; anything else is quoted as JSON, which YAML reads. */
+/** Leaves numbers and booleans unquoted. Other values become JSON strings, which are valid YAML. */
 function yamlValue(value: string): string {
   return /^(-?(0|[1-9]\d{0,14})|true|false)$/.test(value) ? value : JSON.stringify(value);
 }
@@ -128,7 +131,7 @@ function hclIdentifier(name: string): string {
   return /^[A-Za-z_]/.test(allowed) ? allowed : `_${allowed}`;
 }
 
-/** JSON's escapes are HCL's; `${` and `%{` begin templates there. */
+/** HCL uses JSON's escapes. In addition, `${` and `%{` must be escaped because they start templates. */
 function hclString(text: string): string {
   return JSON.stringify(text).replaceAll(/[$%](?=\{)/g, (sign) => sign + sign);
 }

@@ -1,7 +1,4 @@
-/**
- * Transactions that have not ended: which there are, told by their coordinators, and how one is ended from
- * outside.
- */
+/** Lists open transactions from their coordinators, and aborts a transaction on behalf of its producer. */
 import { retry } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
@@ -14,19 +11,19 @@ import { toKafkaError } from '../errors.ts';
 import type { BrokerInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
-/** Kafka's names of the states that hold up readers. */
+/** The Kafka transaction states that block `read_committed` consumers. */
 const states: ReadonlyMap<string, OpenTransaction['state']> = new Map([
   ['Ongoing', 'open'],
   ['PrepareCommit', 'committing'],
   ['PrepareAbort', 'aborting'],
 ]);
-/** Of ListTransactions; before, brokers cannot leave out those that have just begun. */
+/** The first version of ListTransactions that can filter by duration. */
 const minDurationFilterVersion = 1;
-/** Kafka's number of what FindCoordinator is asked for. */
+/** The FindCoordinator key type for transactions. */
 const transactionKeyType = 1;
 /**
- * Of the producer that takes the place of the old one, and never writes. So long Kafka's coordinator also
- * waits for its own log.
+ * The timeout of the fencing producer, which never writes. Kafka's coordinator also uses it for writes to its
+ * own log.
  */
 const transactionTimeoutMs = 30_000;
 
@@ -62,7 +59,7 @@ async function listOpenTransactions(
   const described = await wire.request(describeTransactionsApi, broker, { transactionalIds });
   return described.transactionStates.flatMap((transaction) => {
     const state = states.get(transaction.transactionState);
-    // It may have ended since it was listed.
+    // The transaction may have ended since it was listed.
     if (transaction.errorCode !== errorCodes.NONE || state === undefined) return [];
     const { transactionalId, transactionStartTimeMs: startedAt, topics } = transaction;
     if (!canFilter && Date.now() - startedAt < minAgeMs) return [];
@@ -71,8 +68,8 @@ async function listOpenTransactions(
 }
 
 /**
- * As Kafka's `forceTerminateTransaction`: a new producer begins with the transactional id, which ends what
- * the old one has left.
+ * Works like Kafka's `forceTerminateTransaction`: initializing a new producer with the transactional ID ends
+ * the old producer's transaction.
  */
 export async function abortTransaction({ wire }: OpenCluster, transactionalId: string): Promise<void> {
   // The coordinator returns CONCURRENT_TRANSACTIONS until every partition has the transaction marker.

@@ -1,7 +1,7 @@
 /**
- * Keys for Amazon's services, from where Amazon's own tools take them: the environment, or a profile in their
- * files. They end, and so they are looked up for each login. No service of Amazon is asked: a profile that
- * needs that names a program that does it.
+ * Resolves AWS credentials like the AWS tools do, from the environment or a profile. Credentials expire, so
+ * they are resolved for each login. No AWS service is called: a profile that needs one must use
+ * `credential_process`.
  */
 
 import { localError } from '../errors.ts';
@@ -11,11 +11,11 @@ import { getProcessCredentials } from './credentialProcess.ts';
 
 export interface ResolvedAwsKeys {
   readonly keys: AwsKeys;
-  /** Whose they are, behind "the AWS credentials". */
+  /** The source of the credentials, worded to follow "the AWS credentials" in a message. */
   readonly from: string;
 }
 
-/** @throws {KafkaError} `AUTHENTICATION`, with what to do about it */
+/** @throws {KafkaError} `AUTHENTICATION`, with a suggested fix */
 export async function resolveAwsKeys(
   { keys, profile }: Pick<IamOptions, 'keys' | 'profile'>,
   environment: NodeJS.ProcessEnv = process.env,
@@ -41,7 +41,7 @@ export async function resolveAwsKeys(
 async function resolveProfileKeys(name: string, settings: AwsProfile): Promise<AwsKeys> {
   const accessKeyId = settings.get('aws_access_key_id');
   const secretAccessKey = settings.get('aws_secret_access_key');
-  // The keys of such a profile only serve to get those of the role.
+  // The keys of a role profile are only used to assume the role.
   const isRole = settings.has('role_arn');
   if (!isRole && accessKeyId && secretAccessKey) {
     return { accessKeyId, secretAccessKey, sessionToken: settings.get('aws_session_token') };
@@ -59,7 +59,7 @@ async function resolveProfileKeys(name: string, settings: AwsProfile): Promise<A
   );
 }
 
-/** The environment of the editor stays as it was at its start. */
+/** The editor's environment is fixed at startup, so credentials in it are never refreshed. */
 function assertNotExpired(expiration = ''): void {
   if (!(Date.parse(expiration) <= Date.now())) return;
   throw localError(

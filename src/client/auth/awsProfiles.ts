@@ -1,17 +1,14 @@
-/**
- * The profiles in the files that Amazon's tools share, `~/.aws/config` and `~/.aws/credentials`. They are
- * only read.
- */
+/** Reads the AWS profiles in `~/.aws/config` and `~/.aws/credentials`. The files are never modified. */
 import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { localError } from '../errors.ts';
 
-/** By name, such as `aws_access_key_id`. */
+/** The settings of a profile by name, such as `aws_access_key_id`. */
 export type AwsProfile = ReadonlyMap<string, string>;
 
 /**
- * By name. A file that is not there has none.
- * @throws {KafkaError} `AUTHENTICATION` when one cannot be read
+ * Returns the profiles by name. A missing file counts as empty.
+ * @throws {KafkaError} `AUTHENTICATION` if a file is unreadable
  */
 export async function readAwsProfiles(
   environment: NodeJS.ProcessEnv = process.env,
@@ -21,13 +18,13 @@ export async function readAwsProfiles(
   const texts = await Promise.all([AWS_CONFIG_FILE, AWS_SHARED_CREDENTIALS_FILE].map(readOptionalFile));
   const [config = [], credentials = []] = texts.map(parseIniSections);
   const configProfiles = config.flatMap(([name, profile]): [string, AwsProfile][] => {
-    // Other sections say how to log in by SSO, for example.
+    // Other sections, such as SSO sessions, are not profiles.
     const [, profileName = name === 'default' ? name : undefined] =
       /^profile\s+["']?(.+?)["']?$/.exec(name) ?? [];
     return profileName === undefined ? [] : [[profileName, profile]];
   });
   const profiles = new Map<string, AwsProfile>();
-  // What both say counts as the credentials have it.
+  // The credentials file overrides the config file.
   for (const [name, profile] of [...configProfiles, ...credentials]) {
     profiles.set(name, new Map([...(profiles.get(name) ?? []), ...profile]));
   }

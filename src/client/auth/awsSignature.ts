@@ -1,15 +1,12 @@
-/**
- * Amazon's signature of a request (Signature Version 4): it proves that one knows a secret key, which is
- * never sent.
- */
+/** AWS Signature Version 4. The signature proves knowledge of the secret key without sending it. */
 import { createHash, createHmac } from 'node:crypto';
 
 export const signatureAlgorithm = 'AWS4-HMAC-SHA256';
 
 /**
- * @param scope where the signature holds: day, region, service, and `aws4_request`
- * @param time as `20130524T000000Z`
- * @param request in Amazon's canonical form
+ * @param scope the credential scope: date, region, service and `aws4_request`
+ * @param time in the format `20130524T000000Z`
+ * @param request the canonical request
  */
 export function signAwsRequest(
   secretAccessKey: string,

@@ -1,6 +1,6 @@
 /**
- * AWS keys from a program that the user's own profile names (`credential_process`), run as Amazon's tools run
- * it: by the shell.
+ * Gets AWS credentials from a profile's `credential_process`. The command runs in a shell, as with the AWS
+ * tools.
  */
 import { exec } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -8,13 +8,16 @@ import { localError } from '../errors.ts';
 import type { AwsKeys } from '../model.ts';
 import { ExpiringCache } from './renewed.ts';
 
-/** Milliseconds. It may ask the user something. */
+/** The timeout is long because the command may prompt the user. */
 const processTimeoutMs = 60_000;
 
-/** By command: it may be slow, and every connection needs keys. */
+/** Results are cached because the command may be slow and every connection needs credentials. */
 const cacheByCommand = new Map<string, ExpiringCache<AwsKeys>>();
 
-/** @throws {KafkaError} `AUTHENTICATION`, with what the program says; the next call runs it again */
+/**
+ * @throws {KafkaError} `AUTHENTICATION`, with the command's error output. The next call runs the command
+ * again.
+ */
 export async function getProcessCredentials(command: string, profile: string): Promise<AwsKeys> {
   const keys = cacheByCommand.get(command) ?? new ExpiringCache(() => run(command, profile));
   cacheByCommand.set(command, keys);
@@ -31,7 +34,7 @@ async function run(command: string, profile: string): Promise<{ value: AwsKeys; 
       throw createError(stderr.trim().split('\n').at(-1) || fallbackReason);
     },
   );
-  // What is no such answer may still hold secrets: it is not shown.
+  // Invalid output may still contain secrets, so it is never shown.
   const output = parse(stdout);
   if (!output?.AccessKeyId || !output.SecretAccessKey)
     throw createError('it did not print credentials in JSON.');

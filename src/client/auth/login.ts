@@ -1,7 +1,4 @@
-/**
- * The client's side of each SASL mechanism: what it says, and what it makes of the answers. Knows no
- * connection.
- */
+/** The client side of each SASL mechanism, independent of the connection. */
 import { randomBytes } from 'node:crypto';
 import { localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
@@ -10,13 +7,15 @@ import { ScramClient } from './scramClient.ts';
 import { tokenOf } from './tokens.ts';
 
 /**
- * Sends the client's bytes.
- * @returns the broker's
- * @throws {KafkaError} `AUTHENTICATION` when it refuses them
+ * Sends the client's bytes and returns the broker's response.
+ * @throws {KafkaError} `AUTHENTICATION` if the broker rejects them
  */
 export type SaslExchange = (bytes: Buffer) => Promise<Buffer>;
 
-/** @param host the broker's name @throws {KafkaError} `AUTHENTICATION` */
+/**
+ * @param host the broker's host name
+ * @throws {KafkaError} `AUTHENTICATION`
+ */
 export async function logIn(sasl: SaslOptions, host: string, exchange: SaslExchange): Promise<void> {
   if (sasl.mechanism === 'OAUTHBEARER') {
     await authenticateWithToken(await tokenOf(sasl), sasl.extensions ?? {}, exchange);
@@ -33,8 +32,8 @@ export async function logIn(sasl: SaslOptions, host: string, exchange: SaslExcha
 }
 
 /**
- * RFC 7628: a broker that refuses says why in an answer without an error code, and ends the login when that
- * is confirmed.
+ * As RFC 7628 specifies, a broker rejects a token with a challenge that has no error code. It fails the login
+ * after the client acknowledges that challenge.
  */
 async function authenticateWithToken(
   token: string,
@@ -49,12 +48,12 @@ async function authenticateWithToken(
     () => rejection,
     (error: Error) => error.message,
   );
-  // Kafka says the same twice, others say more the second time.
+  // Kafka sends the same reason twice. Other brokers add detail in the second message.
   const reasons = new Set([rejection, finalMessage].map(parseErrorStatus));
   throw localError('AUTHENTICATION', `The broker refuses the token: ${[...reasons].join('. ')}.`);
 }
 
-/** The status of a refusal in JSON, e.g. `invalid_token`; any other text as it is. */
+/** Returns the status of a JSON error, e.g. `invalid_token`. Other text is returned unchanged. */
 function parseErrorStatus(text: string): string {
   try {
     const { status } = JSON.parse(text) as { readonly status?: unknown };

@@ -1,6 +1,6 @@
 /**
- * Amazon MSK's own mechanism, AWS_MSK_IAM: the client signs the question whether it may connect, and the
- * broker has that checked. What is sent is what Amazon's login module for Java sends.
+ * The AWS_MSK_IAM mechanism of Amazon MSK. The client signs a `kafka-cluster:Connect` request, and the broker
+ * has IAM verify it. The payload matches that of Amazon's Java login module.
  */
 
 import { localError } from '../errors.ts';
@@ -9,10 +9,12 @@ import { resolveAwsKeys } from './awsKeys.ts';
 import { sha256, signAwsRequest, signatureAlgorithm } from './awsSignature.ts';
 import type { SaslExchange } from './login.ts';
 
-/** Seconds that the signature holds. */
 const signatureLifetimeSeconds = 900;
 
-/** @param host the broker's name @throws {KafkaError} `AUTHENTICATION`, with what to do about it */
+/**
+ * @param host the broker's host name
+ * @throws {KafkaError} `AUTHENTICATION`, with a suggested fix
+ */
 export async function authenticateWithIam(
   sasl: IamOptions,
   host: string,
@@ -29,7 +31,7 @@ export async function authenticateWithIam(
     await exchange(Buffer.from(createIamPayload(host, region, keys, now)));
   } catch (error) {
     const { message } = error as Error;
-    // This is all that brokers say, whatever is wrong with the signature.
+    // Brokers return only this message, whatever is wrong with the signature.
     if (!message.includes('Access denied')) throw error;
     throw localError(
       'AUTHENTICATION',
@@ -40,18 +42,18 @@ export async function authenticateWithIam(
 }
 
 /**
- * The region in the name of a broker, such as `b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com`; others do not
- * have one.
+ * Extracts the region from a host name such as `b-1.demo.x1.c2.kafka.eu-west-1.amazonaws.com`. Returns
+ * undefined for other names.
  */
 export function parseMskRegion(host: string): string | undefined {
   return /\.kafka(?:-serverless)?\.([a-z]+(?:-[a-z]+)+-\d+)\./i.exec(host)?.[1]?.toLowerCase();
 }
 
-/** What the client says to the broker of this name, in JSON. */
+/** Creates the signed JSON payload for a broker. */
 export function createIamPayload(host: string, region: string, keys: AwsKeys, now: Date): string {
   const time = now.toISOString().replaceAll(/[-:]|\.\d+/g, '');
   const scope = [time.slice(0, 8), region, 'kafka-cluster', 'aws4_request'];
-  // In the order of their names, as they are signed.
+  // The signature requires the parameters in alphabetical order.
   const query = {
     Action: 'kafka-cluster:Connect',
     'X-Amz-Algorithm': signatureAlgorithm,

@@ -1,13 +1,17 @@
-/** Something that ends by itself, such as a token: one for all who ask, got anew when it is about to end. */
+/**
+ * Caches a value that expires, such as a token. All callers share the value, and it is reloaded shortly
+ * before it expires.
+ */
 
 interface ExpiringValue<Value> {
   readonly value: Value;
-  /** Milliseconds since 1970; undefined when it says nothing of its end. */
+  /** The expiry time in milliseconds since the epoch, if known. */
   readonly ends: number | undefined;
 }
 
 /**
- * It is not used any more in its last fifth, nor when it says nothing of its end, after so many milliseconds.
+ * A value is reloaded after this fraction of its lifetime, or after `defaultLifetimeMs` if it has no expiry
+ * time.
  */
 const refreshFraction = 0.8;
 const defaultLifetimeMs = 5 * 60_000;
@@ -16,16 +20,16 @@ export class ExpiringCache<Value> {
   readonly #load: () => Promise<ExpiringValue<Value>>;
   readonly #failureTtlMs: number;
   #current: Promise<Value> | undefined;
-  /** Milliseconds since 1970; unknown while it is made. */
+  /** Milliseconds since the epoch. Infinite while the value is loading. */
   #refreshAtMs = 0;
 
-  /** @param failureTtlMs milliseconds that a failure stands for all who ask */
+  /** @param failureTtlMs how long a failure is cached */
   constructor(load: () => Promise<ExpiringValue<Value>>, failureTtlMs = 0) {
     this.#load = load;
     this.#failureTtlMs = failureTtlMs;
   }
 
-  /** @throws what making it throws; once the failure's time is over, the next call tries again */
+  /** @throws the error of `load`. The first call after `failureTtlMs` tries again. */
   async get(): Promise<Value> {
     if (this.#current === undefined || Date.now() >= this.#refreshAtMs) {
       this.#refreshAtMs = Number.POSITIVE_INFINITY;
@@ -41,7 +45,7 @@ export class ExpiringCache<Value> {
       this.#refreshAtMs = now + (ends === undefined ? defaultLifetimeMs : refreshFraction * (ends - now));
       return value;
     } catch (error) {
-      // By a timer: the clock may be set back.
+      // A timer is used because the system clock may be set back.
       setTimeout(() => {
         this.#current = undefined;
       }, this.#failureTtlMs).unref();

@@ -1,6 +1,6 @@
 /**
- * The client's side of SCRAM (RFC 5802, 7677): it proves that it knows the password, and checks that the
- * broker does.
+ * The client side of SCRAM (RFC 5802, RFC 7677). It proves that it knows the password and verifies the
+ * broker's proof.
  */
 import { createHash, createHmac, pbkdf2, timingSafeEqual } from 'node:crypto';
 import { promisify } from 'node:util';
@@ -11,7 +11,7 @@ interface Credentials {
   readonly password: string;
 }
 
-/** Of RFC 7677; a broker that wants fewer may be somebody who collects passwords. */
+/** The minimum from RFC 7677. A broker that requests fewer iterations may be trying to crack passwords. */
 const minIterations = 4_096;
 
 export class ScramClient {
@@ -21,7 +21,7 @@ export class ScramClient {
   readonly #clientFirstBare: string;
   #serverSignature = Buffer.alloc(0);
 
-  /** @param nonce printable, without commas, new each time */
+  /** @param nonce a fresh, printable string without commas */
   constructor(
     mechanism: 'SCRAM-SHA-256' | 'SCRAM-SHA-512',
     { username, password }: Credentials,
@@ -37,7 +37,7 @@ export class ScramClient {
     return `n,,${this.#clientFirstBare}`;
   }
 
-  /** @throws {KafkaError} `AUTHENTICATION` when the challenge is none */
+  /** @throws {KafkaError} `AUTHENTICATION` if the challenge is invalid */
   async clientFinalMessage(challenge: string): Promise<string> {
     const [, nonce = '', salt = '', iterations = ''] = /^r=([^,]+),s=([^,]+),i=(\d+)/.exec(challenge) ?? [];
     if (!nonce.startsWith(this.#nonce) || Number(iterations) < minIterations) {
@@ -64,7 +64,7 @@ export class ScramClient {
     return `${withoutProof},p=${proof.toString('base64')}`;
   }
 
-  /** @throws {KafkaError} `AUTHENTICATION` when the broker does not know the password either */
+  /** @throws {KafkaError} `AUTHENTICATION` if the server signature is wrong */
   verifyServerFinal(serverFinal: string): void {
     const received = Buffer.from(/^v=([^,]+)/.exec(serverFinal)?.[1] ?? '', 'base64');
     if (

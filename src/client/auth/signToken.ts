@@ -1,6 +1,6 @@
 /**
- * JSON Web Tokens for tests: with a secret, with a private key, or without a signature, as Kafka's own
- * unsecured ones.
+ * Creates JSON Web Tokens for tests. They are signed with a secret or a private key, or unsigned like Kafka's
+ * unsecured tokens.
  */
 import { constants, createHmac, type KeyObject, sign } from 'node:crypto';
 
@@ -8,13 +8,13 @@ export interface TokenClaims {
   /** Milliseconds since the epoch. */
   readonly issuedAt: number;
   readonly expiresAt: number;
-  /** `sub`, `iss`, `aud`, `scope` and whatever else. */
+  /** The remaining claims, such as `sub`, `iss`, `aud` and `scope`. */
   readonly others: Readonly<Record<string, unknown>>;
 }
 
 /**
- * @param key a secret (HS256), or an RSA, EC or Ed25519 key; without one the token has no signature
- * @param keyId by which a JWKS names the key (`kid`)
+ * @param key a secret (HS256), or an RSA, EC or Ed25519 key. Without a key, the token is unsigned.
+ * @param keyId the key's ID in a JWKS (`kid`)
  */
 export function signToken(
   { issuedAt, expiresAt, others }: TokenClaims,
@@ -37,7 +37,7 @@ const curves: Readonly<Record<string, string>> = {
   secp521r1: 'ES512',
 };
 
-/** @throws {RangeError} for a key that tokens are not signed with */
+/** @throws {RangeError} if the key type is not supported */
 function selectAlgorithm(key: KeyObject | undefined): string {
   if (key === undefined) return 'none';
   if (key.type === 'secret') return 'HS256';

@@ -8,8 +8,8 @@ const tooManyRequests = 429;
 type TokenEndpoint = Extract<SaslOptions, { readonly tokenEndpoint: string }>;
 
 /**
- * What keeps an address from being asked: RFC 6749 (3.2) demands TLS, since the client's secret goes there
- * and the token comes back in plain text. On this machine nobody is in between.
+ * Returns the reason why an endpoint cannot be used, if any. RFC 6749 (3.2) requires TLS, because the client
+ * secret and the token are otherwise sent in plain text. Loopback addresses are exempt.
  */
 export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | undefined {
   const url = URL.canParse(address) ? new URL(address) : undefined;
@@ -19,8 +19,8 @@ export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | 
 }
 
 /**
- * @throws {KafkaError} `AUTHENTICATION`, with what the endpoint says, or why it is not asked; retriable while
- * it is out of order
+ * @throws {KafkaError} `AUTHENTICATION` if the endpoint is insecure or returns no token. The error is
+ * retriable if the endpoint is unavailable.
  */
 export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   const { tokenEndpoint, clientId, clientSecret, scope, headerUrlencode = true } = endpoint;
@@ -29,7 +29,7 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
     grant_type: 'client_credentials',
     ...(scope === undefined ? {} : { scope }),
   });
-  // RFC 6749 (2.3.1) wants them encoded, many endpoints do not.
+  // RFC 6749 (2.3.1) requires URL encoding, but many endpoints do not support it.
   const encode = headerUrlencode ? encodeURIComponent : String;
   const credentials = `${encode(clientId)}:${encode(clientSecret)}`;
   const response = await fetch(tokenEndpoint, {
@@ -39,7 +39,7 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
       accept: 'application/json',
     },
     body,
-    // Nobody has looked at where a redirect leads to.
+    // The target of a redirect has not been validated.
     redirect: 'manual',
     signal: AbortSignal.timeout(10_000),
   }).catch((error: unknown) => {
@@ -61,7 +61,7 @@ export async function fetchToken(endpoint: TokenEndpoint): Promise<string> {
   return result.access_token;
 }
 
-/** No broker was asked, so that it is no `NETWORK`: another broker would need the same token. */
+/** The error is not `NETWORK`, because trying another broker would need the same token. */
 function unavailableError(message: string, cause?: unknown): KafkaError {
   return new KafkaError({ code: -1, name: 'AUTHENTICATION', retriable: true, message }, cause);
 }
