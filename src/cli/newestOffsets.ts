@@ -6,7 +6,7 @@ import type { ClusterService } from '../client/clusterService.ts';
 import { NewestPlan, type RecordMark } from '../client/consume/newestPlan.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { byAge } from '../messages/recordList.ts';
-import { type BoundedRange, readRanges } from './reading.ts';
+import { type BoundedRange, readRanges } from './readRanges.ts';
 
 /** Returns the start offsets by partition. Partitions that have none of these messages are omitted. */
 export async function findNewestOffsets(

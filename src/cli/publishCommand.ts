@@ -14,8 +14,8 @@ import { loadLineEncoders } from './lineEncoders.ts';
 import { type LineError, type LineFormat, LineReader } from './lineReader.ts';
 import { readLineBlocks } from './lines.ts';
 import { printError, writeStdout } from './output.ts';
-import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './publishing.ts';
 import { schemaOptions } from './schemaOptions.ts';
+import { type PublishTarget, StreamPublisher, type StreamPublishFailure } from './streamPublisher.ts';
 
 interface PublishArguments extends PublishTarget {
   /** If undefined, standard input is read. */

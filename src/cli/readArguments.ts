@@ -5,7 +5,7 @@ import type { Side } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
-import { parseReadPosition, type ReadPosition } from './place.ts';
+import { parseReadPosition, type ReadPosition } from './readPosition.ts';
 import { schemaOptions } from './schemaOptions.ts';
 
 export interface ReadArguments {

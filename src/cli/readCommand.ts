@@ -9,13 +9,13 @@ import { JsonLines } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
-import { followRanges } from './following.ts';
+import { followRanges } from './followRanges.ts';
+import { MessageSelection } from './messageSelection.ts';
 import { createTextFormatter } from './messageText.ts';
-import { readInOrder } from './orderedReading.ts';
 import { getTerminal, printError, writeStdout } from './output.ts';
 import { parseReadArguments, type ReadArguments } from './readArguments.ts';
+import { readInOrder } from './readInOrder.ts';
 import { planRead } from './readPlan.ts';
-import { MessageSelection } from './selection.ts';
 
 export async function readCommand(args: readonly string[]): Promise<number> {
   const query = parseReadArguments(args, Date.now());

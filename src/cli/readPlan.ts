@@ -3,9 +3,9 @@ import type { ClusterService } from '../client/clusterService.ts';
 import type { PartitionOffsets } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { findNewestOffsets } from './newestOffsets.ts';
-import type { ReadPosition } from './place.ts';
 import type { ReadArguments } from './readArguments.ts';
-import type { BoundedRange } from './reading.ts';
+import type { ReadPosition } from './readPosition.ts';
+import type { BoundedRange } from './readRanges.ts';
 
 export interface ReadPlan {
   readonly ranges: readonly BoundedRange[];

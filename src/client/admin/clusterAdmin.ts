@@ -10,7 +10,7 @@ import * as acls from './acls.ts';
 import * as configs from './configs.ts';
 import * as elections from './elections.ts';
 import * as inspect from './inspect.ts';
-import * as moves from './moves.ts';
+import * as moves from './reassignments.ts';
 import * as topics from './topicAdmin.ts';
 import * as transactions from './transactions.ts';
 

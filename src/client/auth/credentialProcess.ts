@@ -6,7 +6,7 @@ import { exec } from 'node:child_process';
 import { promisify } from 'node:util';
 import { localError } from '../errors.ts';
 import type { AwsKeys } from '../model.ts';
-import { ExpiringCache } from './renewed.ts';
+import { ExpiringCache } from './expiringCache.ts';
 
 /** The timeout is long because the command may prompt the user. */
 const processTimeoutMs = 60_000;

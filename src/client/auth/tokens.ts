@@ -1,6 +1,6 @@
 /** Tokens for OAUTHBEARER: one for all connections to a cluster, fetched again when it is about to end. */
 import type { SaslOptions } from '../model.ts';
-import { ExpiringCache } from './renewed.ts';
+import { ExpiringCache } from './expiringCache.ts';
 import { fetchToken } from './tokenEndpoint.ts';
 
 type Bearer = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>;

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import fc from 'fast-check';
-import { readRanges } from '../../../src/cli/reading.ts';
+import { readRanges } from '../../../src/cli/readRanges.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
 import { anyMessage, bytesOfMessage } from '../../unit/messages/randomMessages.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LineReader } from '../../../src/cli/lineReader.ts';
 import { readLineBlocks, splitLines } from '../../../src/cli/lines.ts';
-import { StreamPublisher } from '../../../src/cli/publishing.ts';
+import { StreamPublisher } from '../../../src/cli/streamPublisher.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';

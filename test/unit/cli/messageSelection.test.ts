@@ -1,7 +1,7 @@
 /** Which messages `read` prints, and when it has read enough. */
 import assert from 'node:assert/strict';
+import { MessageSelection } from '../../../src/cli/messageSelection.ts';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
-import { MessageSelection } from '../../../src/cli/selection.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 
 function select(...args: readonly string[]): MessageSelection {

@@ -2,7 +2,7 @@
 import type { ClusterService } from '../client/clusterService.ts';
 import type { KafkaError } from '../client/errors.ts';
 import { printError } from './output.ts';
-import type { BoundedRange, RecordsCallback } from './reading.ts';
+import type { BoundedRange, RecordsCallback } from './readRanges.ts';
 
 /**
  * @param ranges the ranges that were already read. Reading continues at their ends.
