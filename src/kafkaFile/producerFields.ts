@@ -51,7 +51,7 @@ export function fieldsOf(block: ProducerBlock, report: Report): ProducerFields {
       ...headersInLine(property('headers')),
       ...block.pragmas
         .filter(({ name }) => name.text === 'header')
-        .flatMap((found) => read('headers', readHeader(found))),
+        .flatMap((header) => read('headers', readHeader(header))),
     ],
     keyFormat: property('key-format'),
     valueFormat: property('value-format'),
