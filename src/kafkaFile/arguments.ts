@@ -3,16 +3,16 @@
  * `{{helpers.arrayElement(['a','b'])}}` is a list and not the text of one.
  */
 
-export interface Arguments {
+export interface ParsedArguments {
   readonly values: readonly unknown[];
   /** Offset after the closing parenthesis. */
   readonly end: number;
 }
 
-const deepest = 32;
+const maxDepth = 32;
 
 /** Arguments from the offset after "(" to the matching ")"; undefined when they are not written as values. */
-export function readArguments(text: string, start: number): Arguments | undefined {
+export function readArguments(text: string, start: number): ParsedArguments | undefined {
   const list = readList({ text, at: start, depth: 0 }, ')');
   return list === undefined ? undefined : { values: list.values, end: list.at };
 }
@@ -24,21 +24,21 @@ interface Cursor {
   readonly depth: number;
 }
 
-interface Value {
+interface ParsedValue {
   readonly value: unknown;
   readonly at: number;
 }
 
-const blank = /[ \t\r\n]*/y;
+const whitespace = /[ \t\r\n]*/y;
 const scalar = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|true\b|false\b|null\b/y;
 const quoted = /"(?:[^"\\]|\\[\s\S])*"|'(?:[^'\\]|\\[\s\S])*'/y;
 const bareKey = /[A-Za-z_$][\w$]*/y;
 
-function readValue(cursor: Cursor): Value | undefined {
-  if (cursor.depth > deepest) {
+function readValue(cursor: Cursor): ParsedValue | undefined {
+  if (cursor.depth > maxDepth) {
     return undefined;
   }
-  const { text, at, depth } = skipBlanks(cursor);
+  const { text, at, depth } = skipWhitespace(cursor);
   const inner = { text, at: at + 1, depth: depth + 1 };
   switch (text[at]) {
     case '[': {
@@ -51,8 +51,8 @@ function readValue(cursor: Cursor): Value | undefined {
     case "'":
       return readString({ text, at, depth });
     default: {
-      const found = matchAt(scalar, text, at);
-      return found === undefined ? undefined : { value: JSON.parse(found), at: at + found.length };
+      const match = matchAt(scalar, text, at);
+      return match === undefined ? undefined : { value: JSON.parse(match), at: at + match.length };
     }
   }
 }
@@ -62,10 +62,10 @@ function readList(
   close: string,
 ): { readonly values: readonly unknown[]; readonly at: number } | undefined {
   const values: unknown[] = [];
-  let cursor = skipBlanks(start);
+  let cursor = skipWhitespace(start);
   while (cursor.text[cursor.at] !== close) {
     const value = readValue(cursor);
-    const next = value === undefined ? undefined : afterItem({ ...cursor, at: value.at }, close);
+    const next = value === undefined ? undefined : skipSeparator({ ...cursor, at: value.at }, close);
     if (value === undefined || next === undefined) {
       return undefined;
     }
@@ -75,14 +75,14 @@ function readList(
   return { values, at: cursor.at + 1 };
 }
 
-function readObject(start: Cursor): Value | undefined {
+function readObject(start: Cursor): ParsedValue | undefined {
   const entries: [string, unknown][] = [];
-  let cursor = skipBlanks(start);
+  let cursor = skipWhitespace(start);
   while (cursor.text[cursor.at] !== '}') {
     const key = readKey(cursor);
-    const colon = key === undefined ? undefined : skipBlanks({ ...cursor, at: key.at });
+    const colon = key === undefined ? undefined : skipWhitespace({ ...cursor, at: key.at });
     const value = colon?.text[colon.at] === ':' ? readValue({ ...colon, at: colon.at + 1 }) : undefined;
-    const next = value === undefined ? undefined : afterItem({ ...cursor, at: value.at }, '}');
+    const next = value === undefined ? undefined : skipSeparator({ ...cursor, at: value.at }, '}');
     if (key === undefined || value === undefined || next === undefined) {
       return undefined;
     }
@@ -92,19 +92,21 @@ function readObject(start: Cursor): Value | undefined {
   return { value: Object.fromEntries(entries), at: cursor.at + 1 };
 }
 
-function readKey(cursor: Cursor): Value | undefined {
+function readKey(cursor: Cursor): ParsedValue | undefined {
   const bare = matchAt(bareKey, cursor.text, cursor.at);
   return bare === undefined ? readString(cursor) : { value: bare, at: cursor.at + bare.length };
 }
 
-function readString({ text, at }: Cursor): Value | undefined {
-  const found = matchAt(quoted, text, at);
-  return found === undefined ? undefined : { value: unescaped(found.slice(1, -1)), at: at + found.length };
+function readString({ text, at }: Cursor): ParsedValue | undefined {
+  const match = matchAt(quoted, text, at);
+  return match === undefined
+    ? undefined
+    : { value: unescapeString(match.slice(1, -1)), at: at + match.length };
 }
 
 const escapes: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' };
 
-export function unescaped(text: string): string {
+export function unescapeString(text: string): string {
   return text.replace(
     /\\(?:u([0-9a-fA-F]{4})|([\s\S]))/g,
     (_, code: string | undefined, character: string) =>
@@ -113,16 +115,16 @@ export function unescaped(text: string): string {
 }
 
 /** After a value: past the comma, or at the closing character. */
-function afterItem(cursor: Cursor, close: string): Cursor | undefined {
-  const here = skipBlanks(cursor);
-  if (here.text[here.at] === ',') {
-    return skipBlanks({ ...here, at: here.at + 1 });
+function skipSeparator(cursor: Cursor, close: string): Cursor | undefined {
+  const next = skipWhitespace(cursor);
+  if (next.text[next.at] === ',') {
+    return skipWhitespace({ ...next, at: next.at + 1 });
   }
-  return here.text[here.at] === close ? here : undefined;
+  return next.text[next.at] === close ? next : undefined;
 }
 
-function skipBlanks(cursor: Cursor): Cursor {
-  return { ...cursor, at: cursor.at + (matchAt(blank, cursor.text, cursor.at)?.length ?? 0) };
+function skipWhitespace(cursor: Cursor): Cursor {
+  return { ...cursor, at: cursor.at + (matchAt(whitespace, cursor.text, cursor.at)?.length ?? 0) };
 }
 
 function matchAt(pattern: RegExp, text: string, at: number): string | undefined {

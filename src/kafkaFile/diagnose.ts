@@ -3,70 +3,73 @@
  * something else than it looks like. Topic names are the linter's business.
  */
 import { expectationProblems } from './expectation.ts';
-import { takenGuards, trailingGuards } from './guards.ts';
-import { looseLines, meantHeader } from './looseLines.ts';
-import { lostPragma } from './pragmaProblems.ts';
-import { type Plan, planConsumer, planProducer } from './record.ts';
+import { misattachedGuardProblems, trailingGuardProblems } from './guards.ts';
+import { checkMistypedHeader, orphanLineProblems } from './looseLines.ts';
+import { checkMalformedPragma } from './pragmaProblems.ts';
+import { type PlanResult, planConsumer, planProducer } from './record.ts';
 import { stepProblems } from './steps.ts';
-import { strayLines } from './strayLines.ts';
+import { strayLineProblems } from './strayLines.ts';
 import {
+  type BlockDiagnostics,
+  type BlockProperty,
   type ConsumerBlock,
-  changeTo,
-  type Examined,
+  createProblem,
+  findProperty,
   type KafkaFile,
   type KafkaFileBlock,
-  type Problem,
+  type KafkaFileProblem,
   type ProblemCode,
   type ProducerBlock,
-  type Property,
-  problem,
-  propertyOf,
-  shifted,
-  type Text,
+  replacementFix,
+  shiftProblem,
+  type TextSpan,
 } from './syntax.ts';
 import type { TemplateFunctions } from './template.ts';
-import { meantName, readNamedLine } from './typed.ts';
+import { findSimilarName, readNamedLine } from './typed.ts';
 import { valueProblems } from './valueProblems.ts';
 import { readHeaders, readPartitions } from './values.ts';
 import { variableProblems } from './variables/problems.ts';
 import { consumerProperties } from './vocabulary.ts';
 
 /** Problems in the order of the text. With template functions, calls of functions that do not exist, too. */
-export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readonly Problem[] {
-  const problems: Problem[] = [];
+export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readonly KafkaFileProblem[] {
+  const problems: KafkaFileProblem[] = [];
   for (const { start, block } of file.blocks) {
-    for (const found of examine(block, functions)) problems.push(shifted(found, start));
+    for (const problem of diagnoseBlock(block, functions)) problems.push(shiftProblem(problem, start));
   }
-  const loose = [
-    ...looseLines(file),
-    ...takenGuards(file),
-    ...trailingGuards(file),
+  const fileProblems = [
+    ...orphanLineProblems(file),
+    ...misattachedGuardProblems(file),
+    ...trailingGuardProblems(file),
     ...stepProblems(file),
     ...variableProblems(file, functions),
   ];
-  return loose.length === 0 ? problems : inOrder([...problems, ...loose]);
+  return fileProblems.length === 0 ? problems : sortByPosition([...problems, ...fileProblems]);
 }
 
 /** One object for all blocks without problems, which are most. */
-let faultless: Examined = { functions: undefined, problems: [] };
+let noProblems: BlockDiagnostics = { functions: undefined, problems: [] };
 
 /**
  * Problems of a block alone, at their places in it. They are remembered: a block that an edit has not touched
  * is the same object after it, and a large file may be gone through beforehand, piece by piece.
  */
-export function examine(block: KafkaFileBlock, functions?: TemplateFunctions): readonly Problem[] {
-  const known = block.examined;
-  if (known !== undefined && known.functions === functions) {
-    return known.problems;
+export function diagnoseBlock(
+  block: KafkaFileBlock,
+  functions?: TemplateFunctions,
+): readonly KafkaFileProblem[] {
+  const cached = block.diagnostics;
+  if (cached !== undefined && cached.functions === functions) {
+    return cached.problems;
   }
-  const found = block.kind === 'producer' ? producerProblems(block, functions) : consumerProblems(block);
-  if (found.length === 0) {
-    if (faultless.functions !== functions) faultless = { functions, problems: [] };
-    block.examined = faultless;
-    return faultless.problems;
+  const unsorted = block.kind === 'producer' ? producerProblems(block, functions) : consumerProblems(block);
+  if (unsorted.length === 0) {
+    if (noProblems.functions !== functions) noProblems = { functions, problems: [] };
+    block.diagnostics = noProblems;
+    return noProblems.problems;
   }
-  const problems = found.length < 2 ? found : inOrder(found);
-  block.examined = { functions, problems };
+  const problems = unsorted.length < 2 ? unsorted : sortByPosition(unsorted);
+  block.diagnostics = { functions, problems };
   return problems;
 }
 
@@ -74,12 +77,12 @@ export function examine(block: KafkaFileBlock, functions?: TemplateFunctions): r
  * What goes out with the message, though it looks as if it were not meant to: to be seen before the block is
  * run.
  */
-export function sentByMistake(block: KafkaFileBlock): readonly Problem[] {
-  const problems = block.examined?.problems ?? examine(block);
-  return problems.filter(({ code }) => mistakes.has(code));
+export function findAccidentalContent(block: KafkaFileBlock): readonly KafkaFileProblem[] {
+  const problems = block.diagnostics?.problems ?? diagnoseBlock(block);
+  return problems.filter(({ code }) => accidentalContentCodes.has(code));
 }
 
-const mistakes: ReadonlySet<ProblemCode> = new Set([
+const accidentalContentCodes: ReadonlySet<ProblemCode> = new Set([
   'block-not-separated',
   'comment-misplaced',
   'pragma-in-value',
@@ -87,7 +90,7 @@ const mistakes: ReadonlySet<ProblemCode> = new Set([
   'value-quotes',
 ]);
 
-function inOrder(problems: readonly Problem[]): readonly Problem[] {
+function sortByPosition(problems: readonly KafkaFileProblem[]): readonly KafkaFileProblem[] {
   return problems.toSorted((a, b) => a.start - b.start || a.end - b.end);
 }
 
@@ -99,81 +102,83 @@ export function callsFunctions(file: KafkaFile): boolean {
 function producerProblems(
   block: ProducerBlock,
   functions: TemplateFunctions | undefined,
-): readonly Problem[] {
+): readonly KafkaFileProblem[] {
   return [
     // A wrong interval only shows when the block is run, as in "Tools for Apache Kafka".
-    ...problemsOfPlan(planProducer(block, functions)).filter(({ code }) => code !== 'interval'),
-    ...duplicates(block.properties),
-    ...headerProblems(propertyOf(block, 'headers')?.value),
-    ...strayLines(block),
+    ...planProblems(planProducer(block, functions)).filter(({ code }) => code !== 'interval'),
+    ...duplicateProblems(block.properties),
+    ...headerProblems(findProperty(block, 'headers')?.value),
+    ...strayLineProblems(block),
     ...valueProblems(block),
   ];
 }
 
-function consumerProblems(block: ConsumerBlock): readonly Problem[] {
+function consumerProblems(block: ConsumerBlock): readonly KafkaFileProblem[] {
   return [
-    ...problemsOfPlan(planConsumer(block)),
-    ...block.properties.flatMap(consumerProperty),
-    ...duplicates(block.properties),
+    ...planProblems(planConsumer(block)),
+    ...block.properties.flatMap(checkConsumerProperty),
+    ...duplicateProblems(block.properties),
     ...expectationProblems(block),
-    ...emptyPartitions(propertyOf(block, 'partitions')?.value),
+    ...emptyPartitionProblems(findProperty(block, 'partitions')?.value),
   ];
 }
 
-function problemsOfPlan(planned: Plan<unknown>): readonly Problem[] {
+function planProblems(planned: PlanResult<unknown>): readonly KafkaFileProblem[] {
   return 'plan' in planned ? planned.warnings : planned.problems;
 }
 
-function consumerProperty(property: Property): readonly Problem[] {
+function checkConsumerProperty(property: BlockProperty): readonly KafkaFileProblem[] {
   const { name, colon } = property;
-  const lost = lostPragma({
+  const malformed = checkMalformedPragma({
     start: property.start,
     end: name.end,
     text: ' '.repeat(name.start - property.start) + name.text,
   });
-  if (lost !== undefined) return [lost];
+  if (malformed !== undefined) return [malformed];
   if (colon === undefined) {
-    const header = meantHeader(name);
+    const header = checkMistypedHeader(name);
     const template = 'Missing ":" after "{0}".';
     return [
       header ?? {
-        ...problem('property-colon', 'error', name, template, name.text),
+        ...createProblem('property-colon', 'error', name, template, name.text),
         ...colonFix(name),
-        ...(readNamedLine(name.text) && fixOf(name)),
+        ...(readNamedLine(name.text) && propertyNameFix(name)),
       },
     ];
   }
   if (name.text === '') {
-    return [problem('property-name', 'error', property, 'Write the name of a property before ":".')];
+    return [createProblem('property-name', 'error', property, 'Write the name of a property before ":".')];
   }
-  return consumerProperties.some((known) => known === name.text)
+  return consumerProperties.some((cached) => cached === name.text)
     ? []
     : [
         {
-          ...problem('property-unknown', 'warning', name, 'Unknown property "{0}".', name.text),
-          ...fixOf(name),
+          ...createProblem('property-unknown', 'warning', name, 'Unknown property "{0}".', name.text),
+          ...propertyNameFix(name),
         },
       ];
 }
 
 /** The property that is meant by `Topic`, `topic：a` or `form = latest`. */
-function fixOf({ text, start, end }: Text): Pick<Problem, 'fix'> {
+function propertyNameFix({ text, start, end }: TextSpan): Pick<KafkaFileProblem, 'fix'> {
   const named = readNamedLine(text);
-  const meant = meantName(named?.name ?? text, consumerProperties)?.name;
-  if (meant === undefined) return {};
-  const newText = named === undefined ? meant : `${meant}:`;
+  const intended = findSimilarName(named?.name ?? text, consumerProperties)?.name;
+  if (intended === undefined) return {};
+  const newText = named === undefined ? intended : `${intended}:`;
   const span = { start, end: named === undefined ? end : start + named.end };
-  return { fix: changeTo(span, newText) };
+  return { fix: replacementFix(span, newText) };
 }
 
 /** For `from` and `from earliest`. */
-function colonFix({ text, start }: Text): Pick<Problem, 'fix'> {
+function colonFix({ text, start }: TextSpan): Pick<KafkaFileProblem, 'fix'> {
   const [word = ''] = text.split(/\s/, 1);
-  const meant = meantName(word, consumerProperties)?.name;
-  return meant === undefined ? {} : { fix: changeTo({ start, end: start + word.length }, `${meant}:`) };
+  const intended = findSimilarName(word, consumerProperties)?.name;
+  return intended === undefined
+    ? {}
+    : { fix: replacementFix({ start, end: start + word.length }, `${intended}:`) };
 }
 
-function duplicates(properties: readonly Property[]): readonly Problem[] {
+function duplicateProblems(properties: readonly BlockProperty[]): readonly KafkaFileProblem[] {
   if (properties.length < 2 || new Set(properties.map(({ name }) => name.text)).size === properties.length) {
     return [];
   }
@@ -184,7 +189,7 @@ function duplicates(properties: readonly Property[]): readonly Problem[] {
   return properties
     .filter(({ name }) => name.text !== '' && (counts.get(name.text) ?? 0) > 1)
     .map(({ name }) =>
-      problem(
+      createProblem(
         'property-duplicate',
         'warning',
         name,
@@ -194,22 +199,22 @@ function duplicates(properties: readonly Property[]): readonly Problem[] {
     );
 }
 
-function headerProblems(headers: Text | undefined): readonly Problem[] {
+function headerProblems(headers: TextSpan | undefined): readonly KafkaFileProblem[] {
   if (headers === undefined) {
     return [];
   }
   const template = 'Header "{0}" is ignored because it has no "=". Write it as name=value.';
   return readHeaders(headers.text).dropped.map((text) =>
-    shifted(problem('header', 'warning', text, template, text.text), headers.start),
+    shiftProblem(createProblem('header', 'warning', text, template, text.text), headers.start),
   );
 }
 
-function emptyPartitions(partitions: Text | undefined): readonly Problem[] {
-  const read =
+function emptyPartitionProblems(partitions: TextSpan | undefined): readonly KafkaFileProblem[] {
+  const parsed =
     partitions === undefined || partitions.text === '' ? undefined : readPartitions(partitions.text);
-  return partitions !== undefined && read !== undefined && 'value' in read && read.value.length === 0
+  return partitions !== undefined && parsed !== undefined && 'value' in parsed && parsed.value.length === 0
     ? [
-        problem(
+        createProblem(
           'partitions',
           'warning',
           partitions,

@@ -2,32 +2,34 @@
  * Functions of older releases of faker, which files of "Tools for Apache Kafka" still call, and what took
  * their place.
  */
-import { changeTo, type Problem, problem, type Span } from './syntax.ts';
+import { createProblem, type KafkaFileProblem, replacementFix, type Span } from './syntax.ts';
 
-interface Call {
+interface FunctionCall {
   readonly module: string;
   readonly method: string;
   readonly values: readonly unknown[];
 }
 
-export interface Successor {
+export interface FunctionReplacement {
   readonly module: string;
   readonly method: string;
   /** What makes it behave as the former function did without arguments. */
   readonly defaults: readonly unknown[];
   /** It can be called in place of the former function. */
-  readonly fits: boolean;
+  readonly isDropIn: boolean;
 }
 
-type Names = Readonly<Record<string, string | readonly [name: string, ...defaults: readonly unknown[]]>>;
+type ReplacementTable = Readonly<
+  Record<string, string | readonly [name: string, ...defaults: readonly unknown[]]>
+>;
 
-const modules = new Map([
+const renamedModules = new Map([
   ['name', 'person'],
   ['address', 'location'],
 ]);
 
 /** With the same arguments. */
-const renamed: Names = {
+const renamed: ReplacementTable = {
   'company.bs': 'company.buzzPhrase',
   'company.bsAdjective': 'company.buzzAdjective',
   'company.bsBuzz': 'company.buzzVerb',
@@ -59,7 +61,7 @@ const images =
   'abstract animals business cats city fashion food image imageUrl nature nightlife people sports technics transport urlPlaceholder';
 
 /** With other arguments, so only a call without any still runs. */
-const changed: Names = {
+const changed: ReplacementTable = {
   ...Object.fromEntries(images.split(' ').map((name) => [`image.${name}`, 'image.url'])),
   'commerce.color': 'color.human',
   'company.companyName': 'company.name',
@@ -74,7 +76,7 @@ const changed: Names = {
 };
 
 /** With another kind of result. */
-const replaced: Names = {
+const replaced: ReplacementTable = {
   'company.companySuffix': 'company.name',
   'company.suffixes': 'company.name',
   'finance.mask': 'finance.accountNumber',
@@ -84,49 +86,49 @@ const replaced: Names = {
   'random.locale': 'location.language',
 };
 
-const writeJson = '"{0}" no longer exists. Write the JSON itself, with a template for each value.';
+const writeJsonHint = '"{0}" no longer exists. Write the JSON itself, with a template for each value.';
 
 /** What to do instead. */
-export const withoutSuccessor: ReadonlyMap<string, string> = new Map([
-  ['datatype.array', writeJson],
-  ['datatype.json', writeJson],
+export const removedFunctionHints: ReadonlyMap<string, string> = new Map([
+  ['datatype.array', writeJsonHint],
+  ['datatype.json', writeJsonHint],
   ['helpers.unique', '"{0}" no longer exists. Use string.uuid for unique values.'],
 ]);
 
-export const formerNames: readonly string[] = Object.keys({ ...renamed, ...changed, ...replaced });
+export const legacyFunctionNames: readonly string[] = Object.keys({ ...renamed, ...changed, ...replaced });
 
 /** undefined for a function that exists, and for one that never did. */
-export function successorOf(
-  call: Call,
+export function findReplacement(
+  call: FunctionCall,
   functions: { readonly modules: ReadonlyMap<string, ReadonlySet<string>> },
-): Successor | undefined {
+): FunctionReplacement | undefined {
   if (functions.modules.get(call.module)?.has(call.method)) return undefined;
-  const former = `${modules.get(call.module) ?? call.module}.${call.method}`;
-  const entry = renamed[former] ?? changed[former] ?? replaced[former] ?? former;
+  const legacyName = `${renamedModules.get(call.module) ?? call.module}.${call.method}`;
+  const entry = renamed[legacyName] ?? changed[legacyName] ?? replaced[legacyName] ?? legacyName;
   const [name, ...defaults] = typeof entry === 'string' ? [entry] : entry;
   const [module = '', method = ''] = name.split('.');
-  const isBare = call.values.length === 0;
-  const fits = !(former in replaced) && (isBare || !(former in changed));
+  const hasNoArguments = call.values.length === 0;
+  const isDropIn = !(legacyName in replaced) && (hasNoArguments || !(legacyName in changed));
   return functions.modules.get(module)?.has(method)
-    ? { module, method, defaults: isBare ? defaults : [], fits }
+    ? { module, method, defaults: hasNoArguments ? defaults : [], isDropIn }
     : undefined;
 }
 
 /** @param text of the template that the call stands in */
-export function formerCall(
-  call: Call & Span,
-  { module, method, defaults, fits }: Successor,
+export function legacyCallProblem(
+  call: FunctionCall & Span,
+  { module, method, defaults, isDropIn }: FunctionReplacement,
   text: string,
-): Problem {
-  const [former, now] = [`${call.module}.${call.method}`, `${module}.${method}`];
-  const span = { start: call.start + 2, end: call.start + 2 + former.length };
+): KafkaFileProblem {
+  const [legacyName, newName] = [`${call.module}.${call.method}`, `${module}.${method}`];
+  const span = { start: call.start + 2, end: call.start + 2 + legacyName.length };
   const values =
     defaults.length === 0 || text[span.end] === '(' ? '' : `(${JSON.stringify(defaults).slice(1, -1)})`;
-  const template = fits
+  const template = isDropIn
     ? '"{0}" was renamed to "{1}".'
     : '"{0}" no longer exists. Use "{1}", and check its arguments.';
   return {
-    ...problem('template', fits ? 'information' : 'error', span, template, former, now),
-    fix: changeTo(span, now + values),
+    ...createProblem('template', isDropIn ? 'information' : 'error', span, template, legacyName, newName),
+    fix: replacementFix(span, newName + values),
   };
 }

@@ -5,20 +5,23 @@
 import type { Span } from './syntax.ts';
 
 /** The longest there is: what is longer is written in pieces. */
-const longest = 300;
+const maxLiteralLength = 300;
 
 /**
  * `string.uuid}}` without its opening. Finds the braces first and then looks back, so that the many of nested
  * JSON cost nothing.
  */
-export const lostCall =
+export const unopenedCall =
   /\}\}(?<=(?<![\w.$-])([a-z]\w{0,99}\.[a-z]\w{0,99}(?:\([^{}]{0,500}\))?|\$timestamp|\$date\.(?:now|iso|unix))\}\})/g;
 
 /** Whole calls where they can be, else the braces alone. */
-const braces = new RegExp(String.raw`\{\{(?:(?:[^{}'\r\n]|'(?!\}\})){0,200}\}\})?|${lostCall.source}`, 'g');
+const braces = new RegExp(
+  String.raw`\{\{(?:(?:[^{}'\r\n]|'(?!\}\})){0,200}\}\})?|${unopenedCall.source}`,
+  'g',
+);
 
 /** The text as a template that gives it back. */
-export function asLiteral(text: string): string {
+export function escapeTemplate(text: string): string {
   return text.replace(braces, "{{'$&'}}");
 }
 
@@ -26,7 +29,7 @@ export function asLiteral(text: string): string {
 export function literalAt(text: string, open: number): (Span & { readonly text: string }) | undefined {
   const inside = open + 3;
   if (!/^\{\{'(?:\{\{|\}\})/.test(text.slice(open, inside + 2))) return undefined;
-  const length = text.slice(inside + 2, inside + longest).indexOf("'}}");
+  const length = text.slice(inside + 2, inside + maxLiteralLength).indexOf("'}}");
   if (length === -1) return undefined;
   const close = inside + 2 + length;
   return { text: text.slice(inside, close), start: open, end: close + 3 };

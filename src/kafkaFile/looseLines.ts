@@ -1,9 +1,17 @@
 /** Lines outside of all blocks that were meant to begin one, or to belong to one: nothing of them runs. */
 
 import { readPragma } from './parse.ts';
-import { lostPragma, pragmaProblems } from './pragmaProblems.ts';
-import { type KafkaFile, type Problem, placed, problem, shifted, shortened, type Text } from './syntax.ts';
-import { meantName, plain, readNamedLine } from './typed.ts';
+import { checkMalformedPragma, pragmaProblems } from './pragmaProblems.ts';
+import {
+  createProblem,
+  type KafkaFile,
+  type KafkaFileProblem,
+  shiftProblem,
+  shiftSpan,
+  type TextSpan,
+  truncateText,
+} from './syntax.ts';
+import { findSimilarName, normalizeLookalikes, readNamedLine } from './typed.ts';
 import { consumerProperties, producerProperties } from './vocabulary.ts';
 
 const keywords = ['PRODUCER', 'CONSUMER'] as const;
@@ -13,67 +21,67 @@ const properties = [...new Set([...producerProperties, ...consumerProperties])];
  * Notes may stand outside of blocks: a stretch without such a word, or full-width letters, is not looked at
  * closely.
  */
-const mayBeMeant = /produc|consum|ducer|sumer|topic|@|[\uff21-\uff5a]/i;
+const suspiciousText = /produc|consum|ducer|sumer|topic|@|[\uff21-\uff5a]/i;
 
-export function looseLines({ text, blocks }: KafkaFile): readonly Problem[] {
-  const problems: Problem[] = [];
+export function orphanLineProblems({ text, blocks }: KafkaFile): readonly KafkaFileProblem[] {
+  const problems: KafkaFileProblem[] = [];
   let at = 0;
-  const look = (end: number): void => {
-    const stretch = text.slice(at, end);
-    if (mayBeMeant.test(stretch)) {
-      for (const found of problemsIn(stretch)) problems.push(shifted(found, at));
+  const checkGap = (end: number): void => {
+    const gap = text.slice(at, end);
+    if (suspiciousText.test(gap)) {
+      for (const gapProblem of gapProblems(gap)) problems.push(shiftProblem(gapProblem, at));
     }
   };
   for (const { start, end } of blocks) {
-    if (start - at >= keywords[0].length) look(start);
+    if (start - at >= keywords[0].length) checkGap(start);
     at = end;
   }
-  look(text.length);
+  checkGap(text.length);
   return problems;
 }
 
-function problemsIn(stretch: string): readonly Problem[] {
-  const problems: Problem[] = [];
-  let header: Problem | undefined;
+function gapProblems(gap: string): readonly KafkaFileProblem[] {
+  const problems: KafkaFileProblem[] = [];
+  let header: KafkaFileProblem | undefined;
   let isInBlock = false;
-  for (const { index, 0: text } of stretch.matchAll(/[^\r\n\uFEFF]+/g)) {
+  for (const { index, 0: text } of gap.matchAll(/[^\r\n\uFEFF]+/g)) {
     const line = { text, start: index, end: index + text.length };
-    const pragma = readPragma(stretch, line.start, line.end);
-    const lost = lostPragma(line);
+    const pragma = readPragma(gap, line.start, line.end);
+    const malformed = checkMalformedPragma(line);
     if (pragma !== undefined) problems.push(...pragmaProblems([pragma], 'outside'));
-    else if (lost !== undefined) problems.push(lost);
+    else if (malformed !== undefined) problems.push(malformed);
     if (text.startsWith('--') || text.trim() === '') continue;
-    const meant = meantHeader(line);
+    const mistypedHeader = checkMistypedHeader(line);
     // Prose does not begin so. Any other spelling counts only above a property.
-    const isCertain = meant !== undefined && /^[A-Z]{7}/.test(text);
-    if (isCertain) problems.push(meant);
-    const name = meant === undefined ? readNamedLine(text)?.name : undefined;
-    const isProperty = name !== undefined && meantName(name, properties)?.isCertain === true;
+    const isCertain = mistypedHeader !== undefined && /^[A-Z]{7}/.test(text);
+    if (isCertain) problems.push(mistypedHeader);
+    const name = mistypedHeader === undefined ? readNamedLine(text)?.name : undefined;
+    const isProperty = name !== undefined && findSimilarName(name, properties)?.isCertain === true;
     if (isProperty && !isInBlock) {
-      const found = header ?? (text.startsWith('topic:') ? outside(line) : undefined);
-      if (found !== undefined) problems.push(found);
+      const missingHeader = header ?? (text.startsWith('topic:') ? outsideBlockProblem(line) : undefined);
+      if (missingHeader !== undefined) problems.push(missingHeader);
     }
     isInBlock = isProperty || isCertain;
-    header = meant;
+    header = mistypedHeader;
   }
   return problems;
 }
 
 /** `producer x`, `  PRODUCER`, `### PRODUCER`: the start of a block, but for how it is written. */
-export function meantHeader(line: Text): Problem | undefined {
-  const match = /^(###)?\W*([a-z]+)/i.exec(plain(line.text.slice(0, 100)));
-  const [written, separator, word] = match ?? [];
-  const keyword = word === undefined ? undefined : meantName(word, keywords)?.name;
-  if (written === undefined || keyword === undefined) return undefined;
-  const span = placed({ start: 0, end: written.length }, line.start);
+export function checkMistypedHeader(line: TextSpan): KafkaFileProblem | undefined {
+  const match = /^(###)?\W*([a-z]+)/i.exec(normalizeLookalikes(line.text.slice(0, 100)));
+  const [matched, separator, word] = match ?? [];
+  const keyword = word === undefined ? undefined : findSimilarName(word, keywords)?.name;
+  if (matched === undefined || keyword === undefined) return undefined;
+  const span = shiftSpan({ start: 0, end: matched.length }, line.start);
   const template =
     'No block starts here, so it cannot be run: write "{0}" in capital letters at the start of the line.';
   const newText = separator === undefined ? keyword : `###\n${keyword}`;
   const fix = { ...span, newText, title: 'Change to {0}', values: [keyword] };
-  return { ...problem('block-keyword', 'error', span, template, keyword), fix };
+  return { ...createProblem('block-keyword', 'error', span, template, keyword), fix };
 }
 
-function outside(line: Text): Problem {
+function outsideBlockProblem(line: TextSpan): KafkaFileProblem {
   const template = '"{0}" is outside of a block. Write PRODUCER or CONSUMER above it.';
   const fix = {
     start: line.start,
@@ -82,5 +90,8 @@ function outside(line: Text): Problem {
     title: 'Insert PRODUCER above',
     values: [],
   };
-  return { ...problem('block-keyword', 'warning', line, template, shortened(line.text.trim())), fix };
+  return {
+    ...createProblem('block-keyword', 'warning', line, template, truncateText(line.text.trim())),
+    fix,
+  };
 }

@@ -11,9 +11,9 @@ import type { KafkaFile, Pragma } from './syntax.ts';
  */
 export function pragmasAbove({ text, blocks }: KafkaFile, index: number): readonly Pragma[] {
   const start = blocks[index - 1]?.end ?? (text.startsWith('\uFEFF') ? 1 : 0);
-  const stretch = text.slice(start, blocks[index]?.start);
-  if (!stretch.includes('@')) return [];
-  return [...stretch.matchAll(/[^\r\n]+/g)].flatMap(
+  const gap = text.slice(start, blocks[index]?.start);
+  if (!gap.includes('@')) return [];
+  return [...gap.matchAll(/[^\r\n]+/g)].flatMap(
     ({ index: at, 0: line }) => readPragma(text, start + at, start + at + line.length) ?? [],
   );
 }

@@ -2,29 +2,29 @@
  * Reads a `.kafka` file into blocks, agreeing with "Tools for Apache Kafka" on what is a block, a property
  * and a value. It reports nothing: whatever the text is, it has a parse; see `diagnose.ts`.
  */
-import { unchangedPart } from './reparse.ts';
+import { findUnchangedBlocks } from './reparse.ts';
 import type {
+  BlockDiagnostics,
+  BlockProperty,
   ConsumerBlock,
-  Examined,
   KafkaFile,
   KafkaFileBlock,
-  PlacedBlock,
+  PositionedBlock,
   Pragma,
   ProducerBlock,
-  Property,
   Span,
-  Text,
+  TextSpan,
 } from './syntax.ts';
 import { producerProperties } from './vocabulary.ts';
 
 /** With the parse of an earlier text, blocks that an edit has not touched are the same objects again. */
-export function parseKafkaFile(text: string, before?: KafkaFile): KafkaFile {
-  const known = before === undefined ? undefined : unchangedPart(before, text);
-  const blocks: PlacedBlock[] = [...(known?.above ?? [])];
+export function parseKafkaFile(text: string, previous?: KafkaFile): KafkaFile {
+  const unchanged = previous === undefined ? undefined : findUnchangedBlocks(previous, text);
+  const blocks: PositionedBlock[] = [...(unchanged?.above ?? [])];
   let at = blocks.at(-1)?.end ?? 0;
   for (;;) {
-    const start = nextLine(blockStart, text, at);
-    const below = start === -1 ? [] : known?.below(start);
+    const start = findLineStartingWith(blockStart, text, at);
+    const below = start === -1 ? [] : unchanged?.below(start);
     if (below !== undefined) {
       return { text, blocks: blocks.concat(below) };
     }
@@ -44,7 +44,7 @@ const consumerEnd = /###|PRODUCER|CONSUMER/g;
  * Where the next line begins that starts with the pattern, -1 without one. VS Code ends lines at `\r\n`, `\n`
  * and `\r`.
  */
-function nextLine(pattern: RegExp, text: string, from: number): number {
+function findLineStartingWith(pattern: RegExp, text: string, from: number): number {
   pattern.lastIndex = from;
   for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
     if (isLineStart(text, match.index)) {
@@ -61,30 +61,32 @@ function isLineStart(text: string, at: number): boolean {
   return at === 0 || before === '\n' || before === '\r' || (at === 1 && before === byteOrderMark);
 }
 
-function readBlock(text: string, start: number): PlacedBlock {
+function readBlock(text: string, start: number): PositionedBlock {
   const isProducer = text.startsWith('PRODUCER', start);
-  const next = nextLine(isProducer ? producerEnd : consumerEnd, text, start + keywordLength);
+  const next = findLineStartingWith(isProducer ? producerEnd : consumerEnd, text, start + keywordLength);
   const end = next === -1 ? text.length : next - (text.startsWith('\r\n', next - 2) ? 2 : 1);
   const whole = text.slice(start, end);
-  const source = copyOf(isProducer ? whole : withoutLeadIn(whole, next !== -1 && text[next] !== '#'));
+  const source = detachString(
+    isProducer ? whole : trimTrailingPragmas(whole, next !== -1 && text[next] !== '#'),
+  );
   return {
     start,
     end: start + source.length,
-    block: isProducer ? new Producer(source) : new Consumer(source),
+    block: isProducer ? new LazyProducerBlock(source) : new LazyConsumerBlock(source),
   };
 }
 
 /**
  * A consumer ends above the steps below it, and above the variables that stand directly on the next header.
  */
-function withoutLeadIn(source: string, isBeforeHeader: boolean): string {
+function trimTrailingPragmas(source: string, isBeforeHeader: boolean): string {
   if (!/@(?:do|var)/.test(source)) return source;
   let end = source.length;
-  let isOnHeader = isBeforeHeader;
+  let isAdjacentToHeader = isBeforeHeader;
   for (const { index, 1: line = '' } of [...source.matchAll(/(?:\r\n|\n|\r)([^\r\n]*)/g)].reverse()) {
     const name = readPragma(line, 0, line.length)?.name.text;
-    if (name === 'do' || (name === 'var' && isOnHeader)) end = index;
-    else if (line.trim() === '') isOnHeader = false;
+    if (name === 'do' || (name === 'var' && isAdjacentToHeader)) end = index;
+    else if (line.trim() === '') isAdjacentToHeader = false;
     else if (name !== undefined || !line.startsWith('--')) break;
   }
   return source.slice(0, end);
@@ -94,7 +96,7 @@ function withoutLeadIn(source: string, isBeforeHeader: boolean): string {
  * Blocks outlive the text they were read from. A plain slice would keep all of it in memory, for every edit
  * anew.
  */
-function copyOf(slice: string): string {
+function detachString(slice: string): string {
   return ` ${slice}`.slice(1);
 }
 
@@ -104,9 +106,9 @@ function copyOf(slice: string): string {
  * keep.
  */
 abstract class LazyBlock<Parts extends KafkaFileBlock> {
-  static #lastRead: LazyBlock<KafkaFileBlock> | undefined;
+  static #lastParsed: LazyBlock<KafkaFileBlock> | undefined;
   readonly source: string;
-  declare examined?: Examined;
+  declare examined?: BlockDiagnostics;
   #parts: Parts | undefined;
 
   constructor(source: string) {
@@ -117,8 +119,8 @@ abstract class LazyBlock<Parts extends KafkaFileBlock> {
 
   protected get parts(): Parts {
     if (this.#parts === undefined) {
-      if (LazyBlock.#lastRead !== undefined) LazyBlock.#lastRead.#parts = undefined;
-      LazyBlock.#lastRead = this;
+      if (LazyBlock.#lastParsed !== undefined) LazyBlock.#lastParsed.#parts = undefined;
+      LazyBlock.#lastParsed = this;
       this.#parts = this.read();
     }
     return this.#parts;
@@ -128,11 +130,11 @@ abstract class LazyBlock<Parts extends KafkaFileBlock> {
     return keyword;
   }
 
-  get label(): Text {
+  get label(): TextSpan {
     return this.parts.label;
   }
 
-  get properties(): readonly Property[] {
+  get properties(): readonly BlockProperty[] {
     return this.parts.properties;
   }
 
@@ -141,14 +143,14 @@ abstract class LazyBlock<Parts extends KafkaFileBlock> {
   }
 }
 
-class Producer extends LazyBlock<ProducerBlock> implements ProducerBlock {
+class LazyProducerBlock extends LazyBlock<ProducerBlock> implements ProducerBlock {
   readonly kind = 'producer';
 
   protected read(): ProducerBlock {
-    return producer(this.source);
+    return parseProducer(this.source);
   }
 
-  get value(): Text | undefined {
+  get value(): TextSpan | undefined {
     return this.parts.value;
   }
 
@@ -156,21 +158,21 @@ class Producer extends LazyBlock<ProducerBlock> implements ProducerBlock {
     return this.parts.valueLine;
   }
 
-  get isSetOff(): boolean {
-    return this.parts.isSetOff;
+  get hasBlankLineAboveValue(): boolean {
+    return this.parts.hasBlankLineAboveValue;
   }
 }
 
-class Consumer extends LazyBlock<ConsumerBlock> implements ConsumerBlock {
+class LazyConsumerBlock extends LazyBlock<ConsumerBlock> implements ConsumerBlock {
   readonly kind = 'consumer';
 
   protected read(): ConsumerBlock {
-    return consumer(this.source);
+    return parseConsumer(this.source);
   }
 }
 
 /** Lines that say nothing before the value. */
-const ignored = /--|[^\S\r\n]*(?![^\r\n])/y;
+const commentOrBlankLine = /--|[^\S\r\n]*(?![^\r\n])/y;
 /** What stands before the first ":" is exactly the name. */
 const producerProperty = new RegExp(`(?:${producerProperties.join('|')}):`, 'y');
 
@@ -178,56 +180,56 @@ export function isProducerProperty(line: string): boolean {
   return startsWith(producerProperty, line, 0);
 }
 
-function producer(source: string): ProducerBlock {
-  const properties: Property[] = [];
+function parseProducer(source: string): ProducerBlock {
+  const properties: BlockProperty[] = [];
   const pragmas: Pragma[] = [];
   const headerEnd = lineEnd(source, 0);
   let at = afterLine(source, headerEnd);
-  let isSetOff = false;
+  let hasBlankLineAboveValue = false;
   while (at < source.length) {
     const isProperty = startsWith(producerProperty, source, at);
-    if (!isProperty && !startsWith(ignored, source, at)) {
+    if (!isProperty && !startsWith(commentOrBlankLine, source, at)) {
       break;
     }
     const end = lineEnd(source, at);
     if (isProperty) {
-      properties.push(property(source, at, end));
+      properties.push(parseProperty(source, at, end));
     } else {
       addPragma(pragmas, source, at, end);
     }
-    isSetOff = !isProperty && !source.startsWith('--', at);
+    hasBlankLineAboveValue = !isProperty && !source.startsWith('--', at);
     at = afterLine(source, end);
   }
   const hasValue = at < source.length;
   return {
     kind: 'producer',
     keyword,
-    label: trimmed(source, keywordLength, headerEnd),
+    label: trimmedSpan(source, keywordLength, headerEnd),
     properties,
     pragmas,
-    value: hasValue ? trimmed(source, at, source.length) : undefined,
+    value: hasValue ? trimmedSpan(source, at, source.length) : undefined,
     valueLine: hasValue ? at : undefined,
-    isSetOff,
+    hasBlankLineAboveValue,
   };
 }
 
-function consumer(source: string): ConsumerBlock {
-  const properties: Property[] = [];
+function parseConsumer(source: string): ConsumerBlock {
+  const properties: BlockProperty[] = [];
   const pragmas: Pragma[] = [];
   const headerEnd = lineEnd(source, 0);
   for (let at = afterLine(source, headerEnd); at < source.length; ) {
     const end = lineEnd(source, at);
-    if (startsWith(ignored, source, at)) {
+    if (startsWith(commentOrBlankLine, source, at)) {
       addPragma(pragmas, source, at, end);
     } else {
-      properties.push(property(source, at, end));
+      properties.push(parseProperty(source, at, end));
     }
     at = afterLine(source, end);
   }
   return {
     kind: 'consumer',
     keyword,
-    label: trimmed(source, keywordLength, headerEnd),
+    label: trimmedSpan(source, keywordLength, headerEnd),
     properties,
     pragmas,
   };
@@ -255,20 +257,20 @@ function afterLine(source: string, end: number): number {
   return end + (source.startsWith('\r\n', end) ? 2 : 1);
 }
 
-function property(source: string, start: number, end: number): Property {
+function parseProperty(source: string, start: number, end: number): BlockProperty {
   const at = source.slice(start, end).indexOf(':');
   if (at === -1) {
     return {
       start,
       end,
-      name: trimmed(source, start, end),
+      name: trimmedSpan(source, start, end),
       colon: undefined,
-      value: trimmed(source, end, end),
+      value: trimmedSpan(source, end, end),
     };
   }
   const colon = start + at;
-  const name = trimmed(source, start, colon);
-  return { start, end, name, colon, value: trimmed(source, colon + 1, end) };
+  const name = trimmedSpan(source, start, colon);
+  return { start, end, name, colon, value: trimmedSpan(source, colon + 1, end) };
 }
 
 function addPragma(pragmas: Pragma[], source: string, start: number, end: number): void {
@@ -287,14 +289,15 @@ export function readPragma(source: string, start: number, end: number): Pragma |
     start,
     end,
     name: { text: name, start: nameStart, end: nameStart + name.length },
-    value: trimmed(source, start + match[0].length, end),
+    value: trimmedSpan(source, start + match[0].length, end),
   };
 }
 
-function trimmed(source: string, from: number, to: number): Text {
+function trimmedSpan(source: string, from: number, to: number): TextSpan {
   const whole = source.slice(from, to);
   const text = whole.trim();
-  const blanks = text === '' || text.length === whole.length ? 0 : whole.length - whole.trimStart().length;
-  const start = from + blanks;
+  const leadingSpaces =
+    text === '' || text.length === whole.length ? 0 : whole.length - whole.trimStart().length;
+  const start = from + leadingSpaces;
   return { text, start, end: start + text.length };
 }

@@ -1,24 +1,31 @@
 /** What a producer is told, field by field and each with its place, by a block of a file or by a form. */
-import { type HeaderField, readHeader, readText } from './jsonPragmas.ts';
-import { type Problem, type ProducerBlock, pragmaOf, propertyOf, type Read, type Text } from './syntax.ts';
+import { type HeaderField, readHeaderPragma, readTextPragma } from './jsonPragmas.ts';
+import {
+  findPragma,
+  findProperty,
+  type KafkaFileProblem,
+  type ProducerBlock,
+  type TextSpan,
+  type ValueOrProblem,
+} from './syntax.ts';
 import { readHeaders } from './values.ts';
 
 /** What is left out is undefined. */
 export interface ProducerFields {
-  readonly topic: Text | undefined;
+  readonly topic: TextSpan | undefined;
   /** An empty text is empty key. */
-  readonly key: Text | undefined;
+  readonly key: TextSpan | undefined;
   /** undefined = tombstone. */
-  readonly value: Text | undefined;
+  readonly value: TextSpan | undefined;
   readonly headers: readonly HeaderField[];
-  readonly keyFormat: Text | undefined;
-  readonly valueFormat: Text | undefined;
-  readonly keySchema: Text | undefined;
-  readonly valueSchema: Text | undefined;
-  readonly partition: Text | undefined;
-  readonly timestamp: Text | undefined;
-  readonly acks: Text | undefined;
-  readonly every: Text | undefined;
+  readonly keyFormat: TextSpan | undefined;
+  readonly valueFormat: TextSpan | undefined;
+  readonly keySchema: TextSpan | undefined;
+  readonly valueSchema: TextSpan | undefined;
+  readonly partition: TextSpan | undefined;
+  readonly timestamp: TextSpan | undefined;
+  readonly acks: TextSpan | undefined;
+  readonly every: TextSpan | undefined;
   readonly cluster: string | undefined;
   /** A block can name variables; the form cannot. */
   readonly hasVariables?: boolean;
@@ -27,31 +34,32 @@ export interface ProducerFields {
 export type ProducerField = Exclude<keyof ProducerFields, 'hasVariables'>;
 
 /** Hears of what is wrong, and in which field. */
-export type Report = (field: ProducerField, found: Problem) => void;
+export type FieldProblemReporter = (field: ProducerField, problem: KafkaFileProblem) => void;
 
 /** `-- @key:` and `-- @value:` count where the block says nothing else. */
-export function fieldsOf(block: ProducerBlock, report: Report): ProducerFields {
-  const pragma = (name: string): Text | undefined => pragmaOf(block, name)?.value;
-  const property = (name: string): Text | undefined => propertyOf(block, name)?.value;
-  const read = <T>(field: ProducerField, found: Read<T>): readonly T[] => {
-    if ('value' in found) return [found.value];
-    report(field, found.problem);
+export function readProducerFields(block: ProducerBlock, report: FieldProblemReporter): ProducerFields {
+  const pragma = (name: string): TextSpan | undefined => findPragma(block, name)?.value;
+  const property = (name: string): TextSpan | undefined => findProperty(block, name)?.value;
+  const unwrap = <T>(field: ProducerField, result: ValueOrProblem<T>): readonly T[] => {
+    if ('value' in result) return [result.value];
+    report(field, result.problem);
     return [];
   };
-  const written = (name: 'key' | 'value'): Text | undefined => {
-    const found = pragmaOf(block, name);
-    return found && read(name, readText(found))[0];
+  const readFromPragma = (name: 'key' | 'value'): TextSpan | undefined => {
+    const textPragma = findPragma(block, name);
+    return textPragma && unwrap(name, readTextPragma(textPragma))[0];
   };
   const key = property('key');
   return {
     topic: property('topic'),
-    key: key === undefined || key.text === '' ? written('key') : key,
-    value: pragmaOf(block, 'tombstone') === undefined ? (block.value ?? written('value')) : undefined,
+    key: key === undefined || key.text === '' ? readFromPragma('key') : key,
+    value:
+      findPragma(block, 'tombstone') === undefined ? (block.value ?? readFromPragma('value')) : undefined,
     headers: [
-      ...headersInLine(property('headers')),
+      ...readHeadersProperty(property('headers')),
       ...block.pragmas
         .filter(({ name }) => name.text === 'header')
-        .flatMap((header) => read('headers', readHeader(header))),
+        .flatMap((header) => unwrap('headers', readHeaderPragma(header))),
     ],
     keyFormat: property('key-format'),
     valueFormat: property('value-format'),
@@ -65,7 +73,7 @@ export function fieldsOf(block: ProducerBlock, report: Report): ProducerFields {
   };
 }
 
-function headersInLine(line: Text | undefined): readonly HeaderField[] {
+function readHeadersProperty(line: TextSpan | undefined): readonly HeaderField[] {
   if (line === undefined) return [];
   return readHeaders(line.text).headers.map(({ key, value }) => ({
     key: key.text,

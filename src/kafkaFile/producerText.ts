@@ -2,13 +2,13 @@
  * A record as a person writes it, field by field: what a form holds, and what a PRODUCER block says. From one
  * to the other and back.
  */
-import { writeHeader, writeText } from './jsonPragmas.ts';
+import { formatHeaderPragma, formatTextPragma } from './jsonPragmas.ts';
 import { isProducerProperty, parseKafkaFile } from './parse.ts';
-import { fieldsOf, type ProducerField } from './producerFields.ts';
-import { type FileRecord, linesOf, type ProducerPlan, planFields } from './record.ts';
+import { type ProducerField, readProducerFields } from './producerFields.ts';
+import { type FileRecord, normalizeLineEndings, type ProducerPlan, planFields } from './record.ts';
 import { renderRecord } from './render.ts';
-import { strayLines } from './strayLines.ts';
-import { type Problem, pragmaOf, type Read, type Text } from './syntax.ts';
+import { strayLineProblems } from './strayLines.ts';
+import { findPragma, type KafkaFileProblem, type TextSpan, type ValueOrProblem } from './syntax.ts';
 import { parseTemplate, renderTemplate, type TemplateFunctions } from './template.ts';
 import { readHeaders } from './values.ts';
 
@@ -54,33 +54,33 @@ export const emptyFormat = 'empty';
 
 export interface FieldProblem {
   readonly field: ProducerField;
-  readonly problem: Problem;
+  readonly problem: KafkaFileProblem;
 }
 
 /** What the fields send, or what is wrong with which. Templates are looked up when functions are given. */
-export function planText(
+export function planProducerText(
   text: ProducerText,
   functions?: TemplateFunctions,
 ): { readonly plan: ProducerPlan } | { readonly problems: readonly FieldProblem[] } {
   const problems: FieldProblem[] = [];
-  const given = (field = ''): Text | undefined => (field === '' ? undefined : whole(field));
+  const optionalSpan = (field = ''): TextSpan | undefined => (field === '' ? undefined : toTextSpan(field));
   const isEmptyKey = text.keyFormat === emptyFormat;
   const plan = planFields(
     {
-      topic: whole(text.topic),
-      key: isEmptyKey ? whole('') : given(text.key),
-      value: text.tombstone ? undefined : whole(text.value),
+      topic: toTextSpan(text.topic),
+      key: isEmptyKey ? toTextSpan('') : optionalSpan(text.key),
+      value: text.tombstone ? undefined : toTextSpan(text.value),
       headers: text.headers
         .filter(({ key, format = '' }) => key !== '' || format !== '')
-        .map(({ key, value, format = '' }) => ({ key, value: whole(value), format })),
-      keyFormat: isEmptyKey ? undefined : given(text.keyFormat),
-      valueFormat: given(text.valueFormat),
-      keySchema: isEmptyKey ? undefined : given(text.keySchema),
-      valueSchema: given(text.valueSchema),
-      partition: given(text.partition === null ? '' : String(text.partition)),
-      timestamp: given(text.timestamp),
-      acks: given(text.acks),
-      every: given(text.every),
+        .map(({ key, value, format = '' }) => ({ key, value: toTextSpan(value), format })),
+      keyFormat: isEmptyKey ? undefined : optionalSpan(text.keyFormat),
+      valueFormat: optionalSpan(text.valueFormat),
+      keySchema: isEmptyKey ? undefined : optionalSpan(text.keySchema),
+      valueSchema: optionalSpan(text.valueSchema),
+      partition: optionalSpan(text.partition === null ? '' : String(text.partition)),
+      timestamp: optionalSpan(text.timestamp),
+      acks: optionalSpan(text.acks),
+      every: optionalSpan(text.every),
       cluster: undefined,
     },
     (field, problem) => {
@@ -102,39 +102,42 @@ export function literalKey({
   keyFormat,
 }: Pick<ProducerText, 'key' | 'keyFormat'>): Uint8Array | undefined {
   if (isTemplate(key)) return undefined;
-  const planned = planText({ ...emptyText, key, keyFormat });
-  const read: Read<FileRecord> | undefined = 'plan' in planned ? renderRecord(planned.plan, 0, 0) : undefined;
-  return read !== undefined && 'value' in read ? read.value.key : undefined;
+  const planned = planProducerText({ ...emptyText, key, keyFormat });
+  const rendered: ValueOrProblem<FileRecord> | undefined =
+    'plan' in planned ? renderRecord(planned.plan, 0, 0) : undefined;
+  return rendered !== undefined && 'value' in rendered ? rendered.value.key : undefined;
 }
 
 /** The first PRODUCER block of a text; undefined when there is none. */
 export function readProducerText(text: string): ProducerText | undefined {
   const block = parseKafkaFile(text)
-    .blocks.map((one) => one.block)
-    .find((one) => one.kind === 'producer');
+    .blocks.map((item) => item.block)
+    .find((item) => item.kind === 'producer');
   if (block === undefined) return undefined;
-  const fields = fieldsOf(block, () => undefined);
+  const fields = readProducerFields(block, () => undefined);
   const { key, value, partition } = fields;
-  const written = (field: Text | undefined): string => field?.text ?? '';
+  const textOrEmpty = (field: TextSpan | undefined): string => field?.text ?? '';
   return {
-    topic: written(fields.topic),
-    key: written(key),
-    value: value === block.value ? linesOf(written(value)) : written(value),
-    tombstone: value === undefined && pragmaOf(block, 'tombstone') !== undefined,
-    headers: fields.headers.map((header) => headerText(header.key, written(header.value), header.format)),
-    keyFormat: key?.text === '' ? emptyFormat : written(fields.keyFormat),
-    valueFormat: written(fields.valueFormat),
+    topic: textOrEmpty(fields.topic),
+    key: textOrEmpty(key),
+    value: value === block.value ? normalizeLineEndings(textOrEmpty(value)) : textOrEmpty(value),
+    tombstone: value === undefined && findPragma(block, 'tombstone') !== undefined,
+    headers: fields.headers.map((header) =>
+      createHeaderText(header.key, textOrEmpty(header.value), header.format),
+    ),
+    keyFormat: key?.text === '' ? emptyFormat : textOrEmpty(fields.keyFormat),
+    valueFormat: textOrEmpty(fields.valueFormat),
     ...(fields.keySchema && { keySchema: fields.keySchema.text }),
     ...(fields.valueSchema && { valueSchema: fields.valueSchema.text }),
-    partition: /^\d{1,6}$/.test(written(partition)) ? Number(written(partition)) : null,
-    timestamp: written(fields.timestamp),
-    acks: written(fields.acks),
-    every: written(fields.every),
+    partition: /^\d{1,6}$/.test(textOrEmpty(partition)) ? Number(textOrEmpty(partition)) : null,
+    timestamp: textOrEmpty(fields.timestamp),
+    acks: textOrEmpty(fields.acks),
+    every: textOrEmpty(fields.every),
   };
 }
 
 /** One that has no name has a format instead, or it would be taken for a row that nobody has filled in. */
-export function headerText(key: string, value: string, format: string): HeaderText {
+export function createHeaderText(key: string, value: string, format: string): HeaderText {
   if (format === '') return key === '' ? { key, value, format: 'string' } : { key, value };
   return { key, value, format };
 }
@@ -146,7 +149,7 @@ export function writeProducerText(text: ProducerText): string {
     `topic: ${text.topic}`,
     ...keyLines(text),
     ...headerLines(text.headers),
-    ...property('every', text.every),
+    ...propertyLine('every', text.every),
     ...(text.partition === null ? [] : [`-- @partition: ${text.partition}`]),
     ...(text.timestamp === '' ? [] : [`-- @timestamp: ${text.timestamp}`]),
     ...(text.acks === '' ? [] : [`-- @acks: ${text.acks}`]),
@@ -156,59 +159,60 @@ export function writeProducerText(text: ProducerText): string {
 }
 
 function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[] {
-  if (keyFormat === emptyFormat) return [writeText('key', '')];
-  const isLine = key === '' || isLineText(key);
+  if (keyFormat === emptyFormat) return [formatTextPragma('key', '')];
+  const isLine = key === '' || fitsOnLine(key);
   return [
-    isLine ? property('key', key) : writeText('key', key),
-    ...property('key-format', keyFormat),
-    ...property('key-schema', keySchema),
+    isLine ? propertyLine('key', key) : formatTextPragma('key', key),
+    ...propertyLine('key-format', keyFormat),
+    ...propertyLine('key-schema', keySchema),
   ].flat();
 }
 
 /** As many as the line can say, from the first on, so that their order stays. */
 function headerLines(headers: readonly HeaderText[]): readonly string[] {
   const named = headers.filter(({ key, format = '' }) => key !== '' || format !== '');
-  const isSaid = named.map(({ key, value, format = '' }, index) => {
+  const fitsInline = named.map(({ key, value, format = '' }, index) => {
     const isFirst = named.findIndex((other) => other.key === key) === index;
-    return format === '' && isFirst && isHeaderLine(key, value);
+    return format === '' && isFirst && fitsHeadersProperty(key, value);
   });
-  const said = isSaid.includes(false) ? isSaid.indexOf(false) : named.length;
-  const line = named.slice(0, said).map(({ key, value }) => `${key}=${value}`);
+  const inlineCount = fitsInline.includes(false) ? fitsInline.indexOf(false) : named.length;
+  const line = named.slice(0, inlineCount).map(({ key, value }) => `${key}=${value}`);
   return [
-    ...property('headers', line.join(', ')),
-    ...named.slice(said).map(({ key, value, format = '' }) => writeHeader(key, value, format)),
+    ...propertyLine('headers', line.join(', ')),
+    ...named.slice(inlineCount).map(({ key, value, format = '' }) => formatHeaderPragma(key, value, format)),
   ];
 }
 
 /** Whether `headers:` says just this. */
-function isHeaderLine(key: string, value: string): boolean {
-  if (!isLineText(key) || !isLineText(value)) return false;
+function fitsHeadersProperty(key: string, value: string): boolean {
+  if (!fitsOnLine(key) || !fitsOnLine(value)) return false;
   const [header, ...others] = readHeaders(`${key}=${value}, ${key}x=`).headers;
   return header?.key.text === key && header.value.text === value && others.length === 1;
 }
 
 function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly string[] {
-  const format = [...property('value-format', valueFormat), ...property('value-schema', valueSchema)];
-  if (isValueText(value)) {
-    return [...format, ...(looksMistaken(value) ? [''] : []), value];
+  const format = [...propertyLine('value-format', valueFormat), ...propertyLine('value-schema', valueSchema)];
+  if (isSafeValue(value)) {
+    return [...format, ...(hasStrayLines(value) ? [''] : []), value];
   }
   // What the language would read otherwise goes out as bytes, which other tools read, too; a template cannot.
-  const bytes = isPlainFormat(valueFormat) && value !== '' && !isTemplate(value) ? bytesOf(value) : undefined;
+  const bytes =
+    isPlainFormat(valueFormat) && value !== '' && !isTemplate(value) ? renderToBytes(value) : undefined;
   if (bytes !== undefined) return ['value-format: string(base64)', base64(bytes)];
-  return [...format, writeText('value', value)];
+  return [...format, formatTextPragma('value', value)];
 }
 
 /** Below an empty line, lines that look like a property or a comment are known to be meant. */
-function looksMistaken(value: string): boolean {
-  const [one] = parseKafkaFile(`PRODUCER\ntopic: a\n${value}`).blocks;
-  return one?.block.kind === 'producer' && strayLines(one.block).length > 0;
+function hasStrayLines(value: string): boolean {
+  const [item] = parseKafkaFile(`PRODUCER\ntopic: a\n${value}`).blocks;
+  return item?.block.kind === 'producer' && strayLineProblems(item.block).length > 0;
 }
 
-function bytesOf(value: string): Uint8Array {
+function renderToBytes(value: string): Uint8Array {
   return new TextEncoder().encode(renderTemplate(parseTemplate(value), 0));
 }
 
-function property(name: string, value = ''): readonly string[] {
+function propertyLine(name: string, value = ''): readonly string[] {
   return value === '' ? [] : [`${name}: ${value}`];
 }
 
@@ -230,12 +234,12 @@ function base64(bytes: Uint8Array): string {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
 
-function isLineText(text: string): boolean {
+function fitsOnLine(text: string): boolean {
   return text === text.trim() && !/[\r\n]/.test(text);
 }
 
 /** The first line must not be a property or a comment, and no line may end the block. */
-function isValueText(text: string): boolean {
+function isSafeValue(text: string): boolean {
   const looksLikeSyntax = text.startsWith('--') || isProducerProperty(text);
   return (
     text !== '' && text === text.trim() && !looksLikeSyntax && !/^###/m.test(text) && !text.includes('\r')
@@ -246,6 +250,6 @@ function isPlainFormat(format: string): boolean {
   return format === '' || format === 'string' || format === 'string(utf8)';
 }
 
-function whole(text: string): Text {
+function toTextSpan(text: string): TextSpan {
   return { text, start: 0, end: text.length };
 }

@@ -4,33 +4,38 @@
  */
 
 import type { Side } from '../schema/wire.ts';
-import { type Encoder, type Format, plainText, readFormat, withSchema } from './formats.ts';
+import { type DataFormat, plainText, readFormat, type SchemaEncoder, withSchema } from './formats.ts';
 import { nullFormat } from './jsonPragmas.ts';
 import { pragmaProblems } from './pragmaProblems.ts';
-import { fieldsOf, type ProducerField, type ProducerFields, type Report } from './producerFields.ts';
+import {
+  type FieldProblemReporter,
+  type ProducerField,
+  type ProducerFields,
+  readProducerFields,
+} from './producerFields.ts';
 import {
   type ConsumerBlock,
+  createProblem,
+  findPragma,
+  findProperty,
   isVerbatim,
   type KafkaFileBlock,
-  type Problem,
+  type KafkaFileProblem,
   type ProducerBlock,
-  pragmaOf,
-  problem,
-  propertyOf,
-  type Read,
-  shifted,
-  type Text,
+  shiftProblem,
+  type TextSpan,
+  type ValueOrProblem,
 } from './syntax.ts';
-import { parseTemplate, type Template, type TemplateFunctions, unknownCalls } from './template.ts';
+import { parseTemplate, type Template, type TemplateFunctions, unknownCallProblems } from './template.ts';
 import {
   type Acks,
-  type From,
   readAcks,
   readFrom,
   readInterval,
   readPartition,
   readPartitions,
   readTimestamp,
+  type StartPosition,
 } from './values.ts';
 import { fillText } from './variables/fill.ts';
 import { readRowSource, splitValue } from './variables/rows.ts';
@@ -49,7 +54,7 @@ export interface FileRecord {
 }
 
 export interface ProducerPlan {
-  readonly topic: Text;
+  readonly topic: TextSpan;
   readonly key: Template | undefined;
   /** undefined = tombstone. */
   readonly value: Template | undefined;
@@ -58,16 +63,16 @@ export interface ProducerPlan {
   /** `-- @messages: orders.csv` */
   readonly rowFile?: string;
   readonly headers: readonly HeaderPlan[];
-  readonly keyFormat: Format;
-  readonly valueFormat: Format;
+  readonly keyFormat: DataFormat;
+  readonly valueFormat: DataFormat;
   /** Added by who has loaded the schemas that the formats name. */
-  readonly encoders?: Readonly<Partial<Record<Side, Encoder>>>;
+  readonly encoders?: Readonly<Partial<Record<Side, SchemaEncoder>>>;
   readonly partition: number | undefined;
   readonly timestamp: number | undefined;
   /** undefined = `all`. */
   readonly acks: Acks | undefined;
   /** Milliseconds between records; undefined when the block is run by hand. */
-  readonly interval: number | undefined;
+  readonly intervalMs: number | undefined;
   /** The cluster the block insists on (`-- @cluster: embedded`). */
   readonly cluster: string | undefined;
   /** True when `renderRecord` needs template functions. */
@@ -78,24 +83,24 @@ interface HeaderPlan {
   readonly key: string;
   /** undefined = null. */
   readonly value: Template | undefined;
-  readonly format: Format;
+  readonly format: DataFormat;
 }
 
 export interface ConsumerPlan {
-  readonly topic: Text;
+  readonly topic: TextSpan;
   /** undefined = read without a group. */
   readonly group: string | undefined;
-  readonly from: From;
+  readonly from: StartPosition;
   readonly partitions: readonly number[] | undefined;
-  readonly keyFormat: Format;
-  readonly valueFormat: Format;
+  readonly keyFormat: DataFormat;
+  readonly valueFormat: DataFormat;
   readonly cluster: string | undefined;
 }
 
-export type Plan<T> =
-  | { readonly plan: T; readonly warnings: readonly Problem[] }
+export type PlanResult<T> =
+  | { readonly plan: T; readonly warnings: readonly KafkaFileProblem[] }
   /** `error` is the first error among them. */
-  | { readonly problems: readonly Problem[]; readonly error: Problem };
+  | { readonly problems: readonly KafkaFileProblem[]; readonly error: KafkaFileProblem };
 
 /**
  * What a producer block sends, or every reason why it cannot. Templates are looked up when functions are
@@ -105,48 +110,51 @@ export function planProducer(
   block: ProducerBlock,
   functions?: TemplateFunctions,
   scope?: Scope,
-): Plan<ProducerPlan> {
-  const problems = pragmaMistakes(block, scope);
-  const add = (found: Problem) => problems.push(found);
-  const report: Report = (_field, found) => add(found);
-  const topic = topicOf(block, scope, problems);
-  const fields = fieldsOf(block, report);
-  const source = readText(pragmaOf(block, 'messages')?.value, readRowSource, add);
-  const isLeftOut = fields.value === undefined && pragmaOf(block, 'tombstone') === undefined;
-  if (isLeftOut && source?.kind !== 'file') {
+): PlanResult<ProducerPlan> {
+  const problems = initialProblems(block, scope);
+  const add = (error: KafkaFileProblem) => problems.push(error);
+  const report: FieldProblemReporter = (_field, error) => add(error);
+  const topic = resolveTopic(block, scope, problems);
+  const fields = readProducerFields(block, report);
+  const source = readOptional(findPragma(block, 'messages')?.value, readRowSource, add);
+  const isValueMissing = fields.value === undefined && findPragma(block, 'tombstone') === undefined;
+  if (isValueMissing && source?.kind !== 'file') {
     const template =
       'This PRODUCER block has no value. Add a value, or add "-- @tombstone" to publish a null value.';
-    add(problem('value-missing', 'error', block.keyword, template));
+    add(createProblem('value-missing', 'error', block.keyword, template));
   }
-  const partition = filled(fields.partition, scope, problems);
-  const timestamp = filled(fields.timestamp, scope, problems);
+  const partition = resolveVariables(fields.partition, scope, problems);
+  const timestamp = resolveVariables(fields.timestamp, scope, problems);
   const cluster = scope?.cluster ?? fields.cluster;
   const plan = planFields(
     { ...fields, topic, partition, timestamp, cluster, hasVariables: true },
     report,
     functions,
   );
-  const isInLines = block.value !== undefined && plan.value?.text.includes('\r') === true;
-  const value = isInLines ? valueTemplate(block.value) : plan.value;
-  if (source === undefined) return planned({ ...plan, value }, problems);
+  const hasCarriageReturns = block.value !== undefined && plan.value?.text.includes('\r') === true;
+  const value = hasCarriageReturns ? valueTemplate(block.value) : plan.value;
+  if (source === undefined) return toPlanResult({ ...plan, value }, problems);
   if (source.kind === 'file')
-    return planned({ ...plan, value: isLeftOut ? wholeRow : value, rowFile: source.path }, problems);
-  const values = readText(block.value, (text) => splitValue(text, source.kind), add)?.map(valueTemplate);
-  return planned({ ...plan, value, values }, problems);
+    return toPlanResult(
+      { ...plan, value: isValueMissing ? wholeRow : value, rowFile: source.path },
+      problems,
+    );
+  const values = readOptional(block.value, (text) => splitValue(text, source.kind), add)?.map(valueTemplate);
+  return toPlanResult({ ...plan, value, values }, problems);
 }
 
 const wholeRow = parseTemplate('{{row}}', true);
 
-function valueTemplate({ text }: Text): Template {
-  return parseTemplate(linesOf(text), true);
+function valueTemplate({ text }: TextSpan): Template {
+  return parseTemplate(normalizeLineEndings(text), true);
 }
 
 /** Lines end as the file was saved; what is sent does not depend on it. */
-export function linesOf(value: string): string {
+export function normalizeLineEndings(value: string): string {
   return value.replace(/\r\n?/g, '\n');
 }
 
-function planned<T>(plan: T, problems: readonly Problem[]): Plan<T> {
+function toPlanResult<T>(plan: T, problems: readonly KafkaFileProblem[]): PlanResult<T> {
   const error = problems.find(({ severity }) => severity === 'error');
   return error === undefined ? { plan, warnings: problems } : { problems, error };
 }
@@ -154,25 +162,31 @@ function planned<T>(plan: T, problems: readonly Problem[]): Plan<T> {
 /** The plan is of use only when no error was reported. */
 export function planFields(
   fields: ProducerFields,
-  report: Report,
+  report: FieldProblemReporter,
   functions?: TemplateFunctions,
 ): ProducerPlan {
-  const template = (field: ProducerField, text: Text | undefined): Template | undefined =>
-    templateOf(text, (found) => report(field, found), functions, fields.hasVariables);
-  const read = <T>(field: ProducerField, text: Text | undefined, reader: (text: string) => Read<T>) =>
-    readText(text, reader, (found) => report(field, found));
-  const format = (side: Side): Format => {
-    const written = fields[`${side}Format`];
-    const named = written === undefined ? plainText : read(`${side}Format`, written, readProducerFormat);
-    if (named === undefined) return plainText;
-    return read(`${side}Schema`, fields[`${side}Schema`], (text) => withSchema(named, text)) ?? named;
+  const template = (field: ProducerField, text: TextSpan | undefined): Template | undefined =>
+    parseFieldTemplate(text, (error) => report(field, error), functions, fields.hasVariables);
+  const read = <T>(
+    field: ProducerField,
+    text: TextSpan | undefined,
+    reader: (text: string) => ValueOrProblem<T>,
+  ) => readOptional(text, reader, (error) => report(field, error));
+  const format = (side: Side): DataFormat => {
+    const formatText = fields[`${side}Format`];
+    const baseFormat =
+      formatText === undefined ? plainText : read(`${side}Format`, formatText, readProducerFormat);
+    if (baseFormat === undefined) return plainText;
+    return (
+      read(`${side}Schema`, fields[`${side}Schema`], (text) => withSchema(baseFormat, text)) ?? baseFormat
+    );
   };
   const key = template('key', fields.key);
   const value = template('value', fields.value);
   const headers = fields.headers.map(({ key, value, format }): HeaderPlan => {
     if (format === nullFormat) return { key, value: undefined, format: plainText };
-    const written = format === '' ? undefined : { ...value, text: format };
-    const read = readText(written, readHeaderFormat, (found) => report('headers', found)) ?? plainText;
+    const formatText = format === '' ? undefined : { ...value, text: format };
+    const read = readOptional(formatText, readHeaderFormat, (error) => report('headers', error)) ?? plainText;
     return { key, value: template('headers', value), format: read };
   });
   return {
@@ -185,7 +199,7 @@ export function planFields(
     partition: read('partition', fields.partition, readPartition),
     timestamp: read('timestamp', fields.timestamp, readTimestamp),
     acks: read('acks', fields.acks, readAcks),
-    interval: read('every', fields.every, readInterval),
+    intervalMs: read('every', fields.every, readInterval),
     cluster: fields.cluster,
     callsFunctions: [key, value, ...headers.map((item) => item.value)].some(callsFunction),
   };
@@ -194,44 +208,48 @@ export function planFields(
 /**
  * How a consumer block reads, or every reason why it cannot. Without a scope its variables are not filled in.
  */
-export function planConsumer(block: ConsumerBlock, scope?: Scope): Plan<ConsumerPlan> {
-  const problems = pragmaMistakes(block, scope);
-  const read = <T>(text: Text | undefined, reader: (text: string) => Read<T>) =>
-    readText(text, reader, (found) => problems.push(found));
-  const format = (side: Side): Format => {
-    const named = read(propertyOf(block, `${side}-format`)?.value, readConsumerFormat) ?? plainText;
+export function planConsumer(block: ConsumerBlock, scope?: Scope): PlanResult<ConsumerPlan> {
+  const problems = initialProblems(block, scope);
+  const read = <T>(text: TextSpan | undefined, reader: (text: string) => ValueOrProblem<T>) =>
+    readOptional(text, reader, (error) => problems.push(error));
+  const format = (side: Side): DataFormat => {
+    const baseFormat = read(findProperty(block, `${side}-format`)?.value, readConsumerFormat) ?? plainText;
     // Reading without the schema does no harm.
-    const warn = (found: Problem) => problems.push({ ...found, severity: 'warning' });
+    const warn = (error: KafkaFileProblem) => problems.push({ ...error, severity: 'warning' });
     return (
-      readText(propertyOf(block, `${side}-schema`)?.value, (text) => withSchema(named, text), warn) ?? named
+      readOptional(
+        findProperty(block, `${side}-schema`)?.value,
+        (text) => withSchema(baseFormat, text),
+        warn,
+      ) ?? baseFormat
     );
   };
-  const partitions = filled(propertyOf(block, 'partitions')?.value, scope, problems);
+  const partitions = resolveVariables(findProperty(block, 'partitions')?.value, scope, problems);
   const plan: ConsumerPlan = {
-    topic: topicOf(block, scope, problems),
-    group: (filled(block.label, scope, problems) ?? block.label).text || undefined,
-    from: read(filled(propertyOf(block, 'from')?.value, scope, problems), readFrom) ?? 'latest',
+    topic: resolveTopic(block, scope, problems),
+    group: (resolveVariables(block.label, scope, problems) ?? block.label).text || undefined,
+    from: read(resolveVariables(findProperty(block, 'from')?.value, scope, problems), readFrom) ?? 'latest',
     partitions:
       partitions === undefined || partitions.text === '' ? undefined : read(partitions, readPartitions),
     keyFormat: format('key'),
     valueFormat: format('value'),
-    cluster: scope?.cluster ?? pragmaOf(block, 'cluster')?.value.text,
+    cluster: scope?.cluster ?? findPragma(block, 'cluster')?.value.text,
   };
-  return planned(plan, problems);
+  return toPlanResult(plan, problems);
 }
 
-function readProducerFormat(text: string): Read<Format> {
+function readProducerFormat(text: string): ValueOrProblem<DataFormat> {
   return readFormat(text, false);
 }
 
-function readHeaderFormat(text: string): Read<Format> {
+function readHeaderFormat(text: string): ValueOrProblem<DataFormat> {
   const read = readProducerFormat(text);
   if ('problem' in read || read.value.name !== 'schema') return read;
   const template = 'Format "{0}" is for keys and values. Use a text or number format for a header.';
-  return { problem: problem('format', 'error', { start: 0, end: text.length }, template, text) };
+  return { problem: createProblem('format', 'error', { start: 0, end: text.length }, template, text) };
 }
 
-function readConsumerFormat(text: string): Read<Format> {
+function readConsumerFormat(text: string): ValueOrProblem<DataFormat> {
   return readFormat(text, true);
 }
 
@@ -239,70 +257,85 @@ function readConsumerFormat(text: string): Read<Format> {
  * A text that is the same for all messages of a block. undefined when it has templates that cannot be filled
  * in.
  */
-function filled(text: Text | undefined, scope: Scope | undefined, problems: Problem[]): Text | undefined {
+function resolveVariables(
+  text: TextSpan | undefined,
+  scope: Scope | undefined,
+  problems: KafkaFileProblem[],
+): TextSpan | undefined {
   if (text?.text.includes('{{') !== true) return text;
   const secret = scope && secretsNamed(text.text, scope)[0];
   if (secret !== undefined) {
     const template =
       'Secret "{0}" would be visible here. Use it only in keys, headers, values and expectations.';
-    problems.push(problem('variable', 'error', text, template, secret));
+    problems.push(createProblem('variable', 'error', text, template, secret));
     return undefined;
   }
-  const found =
+  const resolved =
     scope &&
-    readText(
+    readOptional(
       text,
-      (written) => fillText(written, scope),
-      (one) => problems.push(one),
+      (formatText) => fillText(formatText, scope),
+      (error) => problems.push(error),
     );
-  return found === undefined ? undefined : { ...text, text: found };
+  return resolved === undefined ? undefined : { ...text, text: resolved };
 }
 
-function pragmaMistakes({ pragmas, kind }: KafkaFileBlock, scope: Scope | undefined): Problem[] {
+function initialProblems({ pragmas, kind }: KafkaFileBlock, scope: Scope | undefined): KafkaFileProblem[] {
   return [...(scope?.brokenGuard ? [scope.brokenGuard] : []), ...pragmaProblems(pragmas, kind)];
 }
 
-function topicOf(block: KafkaFileBlock, scope: Scope | undefined, problems: Problem[]): Text {
-  const topic = propertyOf(block, 'topic');
-  const name = filled(topic?.value, scope, problems) ?? topic?.value;
+function resolveTopic(
+  block: KafkaFileBlock,
+  scope: Scope | undefined,
+  problems: KafkaFileProblem[],
+): TextSpan {
+  const topic = findProperty(block, 'topic');
+  const name = resolveVariables(topic?.value, scope, problems) ?? topic?.value;
   if (name !== undefined && name.text !== '') {
     return name;
   }
   const template = 'The {0} needs a topic: write "topic:" and its name below {1}.';
   problems.push(
-    problem('topic-missing', 'error', topic ?? block.keyword, template, block.kind, block.kind.toUpperCase()),
+    createProblem(
+      'topic-missing',
+      'error',
+      topic ?? block.keyword,
+      template,
+      block.kind,
+      block.kind.toUpperCase(),
+    ),
   );
   return { text: '', ...block.keyword };
 }
 
 /** What does not stand in the file letter for letter, as in JSON, is marked as a whole. */
-function placedIn(text: Text, found: Problem): Problem {
+function relocateProblem(text: TextSpan, original: KafkaFileProblem): KafkaFileProblem {
   const { start, end } = text;
-  if (isVerbatim(text)) return shifted(found, start);
-  const { fix: _fix, keep: _keep, ...said } = found;
-  return { ...said, start, end };
+  if (isVerbatim(text)) return shiftProblem(original, start);
+  const { fix: _fix, keepFix: _keep, ...rest } = original;
+  return { ...rest, start, end };
 }
 
 /** Reads an optional value; its problem is reported at its place. */
-function readText<T>(
-  text: Text | undefined,
-  read: (text: string) => Read<T>,
-  report: (found: Problem) => void,
+function readOptional<T>(
+  text: TextSpan | undefined,
+  read: (text: string) => ValueOrProblem<T>,
+  report: (result: KafkaFileProblem) => void,
 ): T | undefined {
   if (text === undefined) {
     return undefined;
   }
-  const found = read(text.text);
-  if ('problem' in found) {
-    report(placedIn(text, found.problem));
+  const result = read(text.text);
+  if ('problem' in result) {
+    report(relocateProblem(text, result.problem));
     return undefined;
   }
-  return found.value;
+  return result.value;
 }
 
-function templateOf(
-  text: Text | undefined,
-  report: (found: Problem) => void,
+function parseFieldTemplate(
+  text: TextSpan | undefined,
+  report: (error: KafkaFileProblem) => void,
   functions: TemplateFunctions | undefined,
   hasVariables: boolean | undefined,
 ): Template | undefined {
@@ -310,9 +343,9 @@ function templateOf(
     return undefined;
   }
   const template = parseTemplate(text.text, hasVariables);
-  const unknown = functions === undefined ? [] : unknownCalls(template, functions);
-  for (const found of [...template.problems, ...unknown]) {
-    report(placedIn(text, found));
+  const unknown = functions === undefined ? [] : unknownCallProblems(template, functions);
+  for (const error of [...template.problems, ...unknown]) {
+    report(relocateProblem(text, error));
   }
   return template;
 }

@@ -1,7 +1,7 @@
 /** From a plan to a record: first the texts of key, value and headers, then their bytes. */
-import { type Encoder, encode, type Format } from './formats.ts';
+import { type DataFormat, encode, type SchemaEncoder } from './formats.ts';
 import type { FileRecord, ProducerPlan } from './record.ts';
-import type { Read } from './syntax.ts';
+import type { ValueOrProblem } from './syntax.ts';
 import { renderTemplate, type Template, type TemplateFunctions, tryRendering } from './template.ts';
 import type { MessageText } from './variables/scope.ts';
 
@@ -15,7 +15,7 @@ export function renderRecord(
   seed: number,
   now: number,
   functions?: TemplateFunctions,
-): Read<FileRecord> {
+): ValueOrProblem<FileRecord> {
   const text = renderText(plan, (template) => {
     functions?.seed(seed);
     return tryRendering(() => renderTemplate(template, now, functions));
@@ -25,13 +25,13 @@ export function renderRecord(
 
 export function renderText(
   plan: ProducerPlan,
-  fill: (template: Template) => Read<string>,
-): Read<MessageText> {
+  fill: (template: Template) => ValueOrProblem<string>,
+): ValueOrProblem<MessageText> {
   const texts: (string | null)[] = [];
   for (const template of [plan.key, plan.value, ...plan.headers.map(({ value }) => value)]) {
-    const read = template === undefined ? { value: null } : fill(template);
-    if ('problem' in read) return read;
-    texts.push(read.value);
+    const result = template === undefined ? { value: null } : fill(template);
+    if ('problem' in result) return result;
+    texts.push(result.value);
   }
   const [key = null, value = null, ...rest] = texts;
   const headers = plan.headers.map((header, index) => ({ key: header.key, value: rest[index] ?? null }));
@@ -39,18 +39,21 @@ export function renderText(
   return { value: { key: key === '' && plan.key?.text !== '' ? null : key, value, headers } };
 }
 
-export function encodeRecord(plan: ProducerPlan, text: MessageText): Read<FileRecord> {
-  const bytes = (part: string | null, format: Format, encoder?: Encoder): Read<Uint8Array | null> =>
-    part === null ? { value: null } : encode(part, format, encoder);
-  const key = bytes(text.key, plan.keyFormat, plan.encoders?.key);
+export function encodeRecord(plan: ProducerPlan, text: MessageText): ValueOrProblem<FileRecord> {
+  const encodePart = (
+    part: string | null,
+    format: DataFormat,
+    encoder?: SchemaEncoder,
+  ): ValueOrProblem<Uint8Array | null> => (part === null ? { value: null } : encode(part, format, encoder));
+  const key = encodePart(text.key, plan.keyFormat, plan.encoders?.key);
   if ('problem' in key) return key;
-  const value = bytes(text.value, plan.valueFormat, plan.encoders?.value);
+  const value = encodePart(text.value, plan.valueFormat, plan.encoders?.value);
   if ('problem' in value) return value;
   const headers: FileRecord['headers'][number][] = [];
   for (const [index, header] of plan.headers.entries()) {
-    const read = bytes(text.headers[index]?.value ?? null, header.format);
-    if ('problem' in read) return read;
-    headers.push({ key: header.key, value: read.value });
+    const result = encodePart(text.headers[index]?.value ?? null, header.format);
+    if ('problem' in result) return result;
+    headers.push({ key: header.key, value: result.value });
   }
   const { partition, timestamp } = plan;
   const topic = plan.topic.text;

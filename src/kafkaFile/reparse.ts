@@ -1,59 +1,59 @@
 /** What an edit has left of an earlier parse: the blocks above it, and those below it at their new places. */
-import type { KafkaFile, PlacedBlock, Span } from './syntax.ts';
+import type { KafkaFile, PositionedBlock, Span } from './syntax.ts';
 
-interface UnchangedPart {
-  readonly above: readonly PlacedBlock[];
+interface UnchangedBlocks {
+  readonly above: readonly PositionedBlock[];
   /** All blocks from an offset on, if everything from there on was read before; a block must start there. */
-  below(start: number): readonly PlacedBlock[] | undefined;
+  below(start: number): readonly PositionedBlock[] | undefined;
 }
 
-export function unchangedPart(before: KafkaFile, text: string): UnchangedPart {
+export function findUnchangedBlocks(before: KafkaFile, text: string): UnchangedBlocks {
   const { blocks } = before;
-  const edit = editBetween(before.text, text);
-  const moved = text.length - before.text.length;
+  const edit = findChangedRange(before.text, text);
+  const shift = text.length - before.text.length;
   // The keyword of the next block has shown where a block ends, so that must be unchanged, too.
-  const next = firstFrom(blocks, edit.start - 'PRODUCER'.length + 1);
+  const next = firstBlockIndexFrom(blocks, edit.start - 'PRODUCER'.length + 1);
   return {
     above: blocks.slice(0, Math.max(next - 1, 0)),
     below(start) {
-      if (start - moved < edit.end) return undefined;
-      const first = firstFrom(blocks, start - moved);
-      return blocks[first]?.start === start - moved
+      if (start - shift < edit.end) return undefined;
+      const first = firstBlockIndexFrom(blocks, start - shift);
+      return blocks[first]?.start === start - shift
         ? blocks
             .slice(first)
-            .map(({ start, end, block }) => ({ start: start + moved, end: end + moved, block }))
+            .map(({ start, end, block }) => ({ start: start + shift, end: end + shift, block }))
         : undefined;
     },
   };
 }
 
 /** The stretch of the old text outside of which both are the same. */
-function editBetween(before: string, after: string): Span {
+function findChangedRange(before: string, after: string): Span {
   const shortest = Math.min(before.length, after.length);
-  const start = longest(shortest, (from, to) => before.slice(from, to) === after.slice(from, to));
-  const left = longest(
+  const start = commonLength(shortest, (from, to) => before.slice(from, to) === after.slice(from, to));
+  const suffixLength = commonLength(
     shortest - start,
     (from, to) =>
       before.slice(before.length - to, before.length - from) ===
       after.slice(after.length - to, after.length - from),
   );
-  return { start, end: before.length - left };
+  return { start, end: before.length - suffixLength };
 }
 
 /** How far two texts agree, by halves: long pieces are compared as fast as memory is read. */
-function longest(limit: number, isSame: (from: number, to: number) => boolean): number {
-  let sure = 0;
-  let possible = limit;
-  while (sure < possible) {
-    const middle = Math.ceil((sure + possible) / 2);
-    if (isSame(sure, middle)) sure = middle;
-    else possible = middle - 1;
+function commonLength(limit: number, isSame: (from: number, to: number) => boolean): number {
+  let low = 0;
+  let high = limit;
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    if (isSame(low, middle)) low = middle;
+    else high = middle - 1;
   }
-  return sure;
+  return low;
 }
 
 /** Index of the first block that starts at the offset or behind it. */
-function firstFrom(blocks: readonly PlacedBlock[], offset: number): number {
+function firstBlockIndexFrom(blocks: readonly PositionedBlock[], offset: number): number {
   let low = 0;
   let high = blocks.length;
   while (low < high) {

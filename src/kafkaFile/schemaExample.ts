@@ -5,34 +5,36 @@
 import { type JsonMember, type JsonNode, parseJson, printJson } from '../schema/exactJson.ts';
 import type { Schema } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';
-import { asLiteral } from './literal.ts';
+import { escapeTemplate } from './literal.ts';
 
 /** A key has one line. */
-export function exampleText(
+export function schemaExampleText(
   schema: Pick<Schema, 'example' | 'encode'>,
   side: Side,
   withTemplates: boolean,
 ): string {
   const example = schema.example();
-  const read = parseJson(example).node;
-  const json = side === 'key' && read !== undefined ? printJson(read) : example;
+  const root = parseJson(example).node;
+  const json = side === 'key' && root !== undefined ? printJson(root) : example;
   const node = withTemplates ? parseJson(json).node : undefined;
   let text = '';
   let at = 0;
-  for (const { name, value } of node === undefined ? [] : fieldsIn(node).slice(0, mostFields)) {
-    const words = name.value.replace(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase();
-    const fits = (sample: string): boolean =>
+  for (const { name, value } of node === undefined ? [] : collectScalarFields(node).slice(0, maxFields)) {
+    const snakeCaseName = name.value.replace(/(?<=[a-z])(?=[A-Z])/g, '_').toLowerCase();
+    const isAccepted = (sample: string): boolean =>
       schema.encode(json.slice(0, value.start) + sample + json.slice(value.end)).problems === undefined;
-    const found = suggestions.find(([names, , sample]) => names.test(words) && fits(sample));
-    if (found === undefined) continue;
-    text += asLiteral(json.slice(at, value.start)) + found[1];
+    const suggestion = suggestions.find(
+      ([names, , sample]) => names.test(snakeCaseName) && isAccepted(sample),
+    );
+    if (suggestion === undefined) continue;
+    text += escapeTemplate(json.slice(at, value.start)) + suggestion[1];
     at = value.end;
   }
-  return text + asLiteral(json.slice(at));
+  return text + escapeTemplate(json.slice(at));
 }
 
 /** Each is tried by encoding the whole example. */
-const mostFields = 200;
+const maxFields = 200;
 
 /** The first is taken whose sample the schema accepts there: `country` may be an enum, and `id` a number. */
 const suggestions: readonly (readonly [names: RegExp, template: string, sample: string])[] = [
@@ -54,10 +56,12 @@ const suggestions: readonly (readonly [names: RegExp, template: string, sample: 
 ];
 
 /** Those with a text or a number, in the order of the JSON. */
-function fieldsIn(node: JsonNode): readonly JsonMember[] {
-  if (node.type === 'array') return node.items.flatMap(fieldsIn);
+function collectScalarFields(node: JsonNode): readonly JsonMember[] {
+  if (node.type === 'array') return node.items.flatMap(collectScalarFields);
   if (node.type !== 'object') return [];
   return node.members.flatMap((member) =>
-    member.value.type === 'string' || member.value.type === 'number' ? [member] : fieldsIn(member.value),
+    member.value.type === 'string' || member.value.type === 'number'
+      ? [member]
+      : collectScalarFields(member.value),
   );
 }

@@ -4,7 +4,7 @@
  */
 import { formatOfKind, readOrigin, type WantedSchema } from '../schema/origin.ts';
 import type { SchemaKind } from '../schema/schema.ts';
-import { problem, type Read } from './syntax.ts';
+import { createProblem, type ValueOrProblem } from './syntax.ts';
 
 export interface SchemaFormat extends WantedSchema {
   readonly name: 'schema';
@@ -15,19 +15,19 @@ export interface SchemaFormat extends WantedSchema {
  * In the parentheses stands a file; for Protobuf a file, a message, or both. A path may hold parentheses and
  * commas itself.
  */
-export function readSchemaFormat(text: string, kind: SchemaKind): Read<SchemaFormat> {
+export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem<SchemaFormat> {
   const open = text.indexOf('(');
   if (open !== -1 && !text.endsWith(')')) {
     const end = text.length;
     return {
-      problem: problem('format', 'error', { start: 0, end }, 'Missing ")" at the end of "{0}".', text),
+      problem: createProblem('format', 'error', { start: 0, end }, 'Missing ")" at the end of "{0}".', text),
     };
   }
-  const inside = open === -1 ? '' : text.slice(open + 1, -1).trim();
-  const hasMessage = kind === 'PROTOBUF' && !/\.proto$/i.test(inside);
-  const comma = hasMessage ? inside.lastIndexOf(',') : inside.length;
-  const path = inside.slice(0, Math.max(comma, 0)).trim();
-  const message = inside.slice(comma + 1).trim() || undefined;
+  const argument = open === -1 ? '' : text.slice(open + 1, -1).trim();
+  const hasMessage = kind === 'PROTOBUF' && !/\.proto$/i.test(argument);
+  const comma = hasMessage ? argument.lastIndexOf(',') : argument.length;
+  const path = argument.slice(0, Math.max(comma, 0)).trim();
+  const message = argument.slice(comma + 1).trim() || undefined;
   const origin = path === '' ? readOrigin('') : ({ type: 'file', path } as const);
   return { value: { name: 'schema', kind, origin, message } };
 }
@@ -39,8 +39,8 @@ export function writeSchemaFormat({ kind, origin, message }: Omit<SchemaFormat, 
   readonly format: string;
   readonly schema: string;
 } {
-  const inside = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
-  const format = formatOfKind[kind] + (inside.length === 0 ? '' : `(${inside.join(', ')})`);
+  const argument = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
+  const format = formatOfKind[kind] + (argument.length === 0 ? '' : `(${argument.join(', ')})`);
   if (origin.type !== 'subject') return { format, schema: origin.type === 'file' ? '' : origin.path };
   return { format, schema: origin.subject === undefined ? '' : `${origin.subject} ${origin.version}` };
 }

@@ -4,16 +4,23 @@
  */
 import type { Encoded } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';
-import { type Encoder, readFormat, withSchema } from './formats.ts';
-import { fieldsOf } from './producerFields.ts';
+import { readFormat, type SchemaEncoder, withSchema } from './formats.ts';
+import { readProducerFields } from './producerFields.ts';
 import type { SchemaFormat } from './schemaFormat.ts';
-import { type KafkaFile, type KafkaFileBlock, pragmaOf, propertyOf, type Span, type Text } from './syntax.ts';
+import {
+  findPragma,
+  findProperty,
+  type KafkaFile,
+  type KafkaFileBlock,
+  type Span,
+  type TextSpan,
+} from './syntax.ts';
 import {
   parseTemplate,
   renderTemplate,
-  TemplateFailure,
+  TemplateCallError,
   type TemplateFunctions,
-  unknownCalls,
+  unknownCallProblems,
 } from './template.ts';
 
 export interface SchemaUse {
@@ -21,36 +28,36 @@ export interface SchemaUse {
   readonly side: Side;
   readonly format: SchemaFormat;
   /** The value of `value-schema:`, else that of `value-format:`. */
-  readonly place: Span;
+  readonly span: Span;
   /** What a producer encodes with it. */
-  readonly text: Text | undefined;
+  readonly text: TextSpan | undefined;
 }
 
 /** False for most files, without reading their blocks. */
-export function namesSchemas({ text }: KafkaFile): boolean {
+export function usesSchemas({ text }: KafkaFile): boolean {
   return /-format[ \t]*:[ \t]*(?:avro|protobuf|json-schema)/.test(text);
 }
 
 /** Also of a block that cannot run yet. A tombstone needs no schema for its value. */
-export function schemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
-  const topic = propertyOf(block, 'topic')?.value.text ?? '';
-  const sides: readonly Side[] = pragmaOf(block, 'tombstone') === undefined ? ['key', 'value'] : ['key'];
+export function findSchemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
+  const topic = findProperty(block, 'topic')?.value.text ?? '';
+  const sides: readonly Side[] = findPragma(block, 'tombstone') === undefined ? ['key', 'value'] : ['key'];
   return sides.flatMap((side) => {
-    const written = propertyOf(block, `${side}-format`)?.value;
-    if (written === undefined || topic === '') return [];
-    const schema = propertyOf(block, `${side}-schema`)?.value;
-    const format = schemaFormatOf(written.text, schema?.text);
+    const formatText = findProperty(block, `${side}-format`)?.value;
+    if (formatText === undefined || topic === '') return [];
+    const schema = findProperty(block, `${side}-schema`)?.value;
+    const format = parseSchemaFormat(formatText.text, schema?.text);
     if (format === undefined) return [];
-    const text = block.kind === 'producer' ? fieldsOf(block, () => undefined)[side] : undefined;
-    return [{ topic, side, format, place: schema?.text ? schema : written, text }];
+    const text = block.kind === 'producer' ? readProducerFields(block, () => undefined)[side] : undefined;
+    return [{ topic, side, format, place: schema?.text ? schema : formatText, text }];
   });
 }
 
 /** undefined for any other format, and for a mistake in either text. */
-export function schemaFormatOf(format: string, schema = ''): SchemaFormat | undefined {
-  const named = readFormat(format, false);
-  const read = 'value' in named ? withSchema(named.value, schema) : named;
-  return 'value' in read && read.value.name === 'schema' ? read.value : undefined;
+export function parseSchemaFormat(format: string, schema = ''): SchemaFormat | undefined {
+  const baseFormat = readFormat(format, false);
+  const result = 'value' in baseFormat ? withSchema(baseFormat.value, schema) : baseFormat;
+  return 'value' in result && result.value.name === 'schema' ? result.value : undefined;
 }
 
 /**
@@ -60,39 +67,46 @@ export function schemaFormatOf(format: string, schema = ''): SchemaFormat | unde
  */
 export function tryEncoding(
   text: string,
-  encoder: Encoder,
+  encoder: SchemaEncoder,
   now: number,
   functions?: TemplateFunctions,
 ): Encoded | undefined {
-  const filled = fill(text, now, functions);
-  if (filled === undefined) return undefined;
-  const encoded = encoder.encode(filled.json);
+  const sample = renderSample(text, now, functions);
+  if (sample === undefined) return undefined;
+  const encoded = encoder.encode(sample.json);
   if (encoded.problems === undefined) return encoded;
-  const written = (offset: number, edge: keyof Span): number => {
-    const last = filled.calls.findLast(({ result }) => result.start < offset);
+  const toTemplateOffset = (offset: number, edge: keyof Span): number => {
+    const last = sample.calls.findLast(({ result }) => result.start < offset);
     if (last === undefined) return offset;
     return offset < last.result.end ? last.call[edge] : last.call.end + offset - last.result.end;
   };
   const problems = encoded.problems.map(({ start, end, message }) => ({
-    start: written(start, 'start'),
-    end: written(end, 'end'),
+    start: toTemplateOffset(start, 'start'),
+    end: toTemplateOffset(end, 'end'),
     message,
   }));
-  return { problems: problems.toSorted((one, other) => one.start - other.start) };
+  return { problems: problems.toSorted((a, b) => a.start - b.start) };
 }
 
-interface Filled {
+interface RenderedSample {
   readonly json: string;
   /** Where each stands in the template, and its result in the JSON. */
   readonly calls: readonly { readonly call: Span; readonly result: Span }[];
 }
 
-function fill(text: string, now: number, functions: TemplateFunctions | undefined): Filled | undefined {
+function renderSample(
+  text: string,
+  now: number,
+  functions: TemplateFunctions | undefined,
+): RenderedSample | undefined {
   const template = parseTemplate(text, true);
   if (template.calls.some(({ kind }) => kind === 'reference')) return undefined;
-  const problems = [...template.problems, ...unknownCalls(template, functions ?? { modules: new Map() })];
+  const problems = [
+    ...template.problems,
+    ...unknownCallProblems(template, functions ?? { modules: new Map() }),
+  ];
   if (problems.some(({ severity }) => severity === 'error')) return undefined;
-  const calls: Filled['calls'][number][] = [];
+  const calls: RenderedSample['calls'][number][] = [];
   functions?.seed(0);
   try {
     return {
@@ -100,7 +114,7 @@ function fill(text: string, now: number, functions: TemplateFunctions | undefine
       calls,
     };
   } catch (error) {
-    if (error instanceof TemplateFailure) return undefined;
+    if (error instanceof TemplateCallError) return undefined;
     throw error;
   }
 }

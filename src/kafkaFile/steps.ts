@@ -1,9 +1,15 @@
 /** Reads `-- @do:`, what a run does between blocks, and the durations of steps and of `@within`. */
 import { parseDuration } from '../base/duration.ts';
 import { pragmasAbove } from './outerPragmas.ts';
-import { type KafkaFile, type Problem, problem, type Read, shifted } from './syntax.ts';
+import {
+  createProblem,
+  type KafkaFile,
+  type KafkaFileProblem,
+  shiftProblem,
+  type ValueOrProblem,
+} from './syntax.ts';
 
-export type Step =
+export type RunStep =
   | { readonly verb: 'kill' | 'stop' | 'start' | 'isolate'; readonly broker: number }
   | { readonly verb: 'slow'; readonly broker: number; readonly ms: number }
   /** undefined = all of them. */
@@ -12,43 +18,43 @@ export type Step =
 
 const maxDurationMs = 24 * 3_600_000;
 
-export function readStep(text: string): Read<Step> {
-  const step = stepOf(text.split(/\s+/));
+export function readStep(text: string): ValueOrProblem<RunStep> {
+  const step = parseStepWords(text.split(/\s+/));
   if (step !== undefined) return { value: step };
   const template =
     '"{0}" is not a valid step. Use a step such as kill 2, stop 2, start 2, isolate 2, slow 2 200ms, heal, or wait 3s.';
-  return { problem: problem('pragma', 'error', { start: 0, end: text.length }, template, text) };
+  return { problem: createProblem('pragma', 'error', { start: 0, end: text.length }, template, text) };
 }
 
-export function stepProblems(file: KafkaFile): readonly Problem[] {
+export function stepProblems(file: KafkaFile): readonly KafkaFileProblem[] {
   if (!file.text.includes('@do')) return [];
   return Array.from({ length: file.blocks.length + 1 }, (_, index) => pragmasAbove(file, index))
     .flat()
     .filter(({ name }) => name.text === 'do')
     .flatMap(({ value }) => {
-      const read = readStep(value.text);
-      return 'problem' in read ? [shifted(read.problem, value.start)] : [];
+      const result = readStep(value.text);
+      return 'problem' in result ? [shiftProblem(result.problem, value.start)] : [];
     });
 }
 
 /** In milliseconds. */
-export function readDuration(text: string): Read<number> {
-  const ms = millisecondsOf(text);
+export function readDuration(text: string): ValueOrProblem<number> {
+  const ms = parseLimitedDuration(text);
   if (ms !== undefined) return { value: ms };
   const template = '"{0}" is not a valid duration. Use a value such as 500ms, 5s, or 2m (maximum 24h).';
-  return { problem: problem('pragma', 'error', { start: 0, end: text.length }, template, text) };
+  return { problem: createProblem('pragma', 'error', { start: 0, end: text.length }, template, text) };
 }
 
-function stepOf([verb, first = '', ...rest]: readonly string[]): Step | undefined {
+function parseStepWords([verb, first = '', ...rest]: readonly string[]): RunStep | undefined {
   const broker = /^[1-9]\d?$/.test(first) ? Number(first) : undefined;
   if (verb === 'slow') {
-    const ms = millisecondsOf(rest.join(' ') || '200ms');
+    const ms = parseLimitedDuration(rest.join(' ') || '200ms');
     return broker === undefined || ms === undefined ? undefined : { verb, broker, ms };
   }
   if (rest.length > 0) return undefined;
   switch (verb) {
     case 'wait': {
-      const ms = millisecondsOf(first);
+      const ms = parseLimitedDuration(first);
       return ms === undefined ? undefined : { verb, ms };
     }
     case 'heal':
@@ -63,7 +69,7 @@ function stepOf([verb, first = '', ...rest]: readonly string[]): Step | undefine
   }
 }
 
-function millisecondsOf(text: string): number | undefined {
+function parseLimitedDuration(text: string): number | undefined {
   const ms = parseDuration(text);
   return ms !== undefined && ms <= maxDurationMs ? ms : undefined;
 }

@@ -10,49 +10,49 @@ export interface Span {
 }
 
 /** A trimmed part of a text; when it is empty its span is, too. */
-export interface Text extends Span {
+export interface TextSpan extends Span {
   readonly text: string;
 }
 
-export interface Property extends Span {
-  readonly name: Text;
+export interface BlockProperty extends Span {
+  readonly name: TextSpan;
   /** Offset of the ":"; undefined when a consumer's line has none. */
   readonly colon: number | undefined;
-  readonly value: Text;
+  readonly value: TextSpan;
 }
 
 /** `-- @partition: 2`: an instruction to us inside a comment, which other tools pass over. */
 export interface Pragma extends Span {
-  readonly name: Text;
-  readonly value: Text;
+  readonly name: TextSpan;
+  readonly value: TextSpan;
 }
 
 interface Block {
   /** The word PRODUCER or CONSUMER. */
   readonly keyword: Span;
   /** The rest of the header line. */
-  readonly label: Text;
-  readonly properties: readonly Property[];
+  readonly label: TextSpan;
+  readonly properties: readonly BlockProperty[];
   readonly pragmas: readonly Pragma[];
   /**
    * Set by `examine`, which remembers here what it has found: a map of all blocks of a large file is slow.
    */
-  examined?: Examined;
+  diagnostics?: BlockDiagnostics;
 }
 
-export interface Examined {
+export interface BlockDiagnostics {
   /** The template functions it was examined with. */
   readonly functions: unknown;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly KafkaFileProblem[];
 }
 
 export interface ProducerBlock extends Block {
   readonly kind: 'producer';
-  readonly value: Text | undefined;
+  readonly value: TextSpan | undefined;
   /** Where the value's first line starts; the value itself is trimmed. */
   readonly valueLine: number | undefined;
   /** An empty line stands directly above the value. */
-  readonly isSetOff: boolean;
+  readonly hasBlankLineAboveValue: boolean;
 }
 
 /** `label` is the group's id; it may be empty. */
@@ -63,33 +63,33 @@ export interface ConsumerBlock extends Block {
 export type KafkaFileBlock = ProducerBlock | ConsumerBlock;
 
 /** A block at its place in the file. */
-export interface PlacedBlock extends Span {
+export interface PositionedBlock extends Span {
   readonly block: KafkaFileBlock;
 }
 
 export interface KafkaFile {
   readonly text: string;
-  readonly blocks: readonly PlacedBlock[];
+  readonly blocks: readonly PositionedBlock[];
 }
 
 export type ProblemSeverity = 'error' | 'warning' | 'information';
 
 /** An edit that repairs a problem; its title has `{0}` placeholders like the problem's text. */
-export interface Fix extends Span {
+export interface QuickFix extends Span {
   readonly title: string;
   readonly values: readonly string[];
   readonly newText: string;
 }
 
 /** Something to tell the author. `template` is an English sentence with `{0}` placeholders for `values`. */
-export interface Problem extends Span {
+export interface KafkaFileProblem extends Span {
   readonly code: ProblemCode;
   readonly severity: ProblemSeverity;
   readonly template: string;
   readonly values: readonly string[];
-  readonly fix?: Fix;
+  readonly fix?: QuickFix;
   /** An edit that says that all is meant as it is. */
-  readonly keep?: Fix;
+  readonly keepFix?: QuickFix;
 }
 
 export type ProblemCode =
@@ -122,50 +122,50 @@ export type ProblemCode =
   | 'variable';
 
 /** A problem of a piece of text that does not know its place in the file: offsets count within the piece. */
-export function problem(
+export function createProblem(
   code: ProblemCode,
   severity: ProblemSeverity,
   span: Span,
   template: string,
   ...values: readonly string[]
-): Problem {
+): KafkaFileProblem {
   return { code, severity, start: span.start, end: span.end, template, values };
 }
 
-export function changeTo({ start, end }: Span, newText: string): Fix {
+export function replacementFix({ start, end }: Span, newText: string): QuickFix {
   return { start, end, newText, title: 'Change to {0}', values: [newText] };
 }
 
 /** The same, for a piece of text that starts at `offset`. */
-export function placed<Part extends Span>(part: Part, offset: number): Part {
+export function shiftSpan<Part extends Span>(part: Part, offset: number): Part {
   return { ...part, start: part.start + offset, end: part.end + offset };
 }
 
 /** The same problem, with its fix, for a piece of text that starts at `offset`. */
-export function shifted(found: Problem, offset: number): Problem {
-  const { fix, keep } = found;
+export function shiftProblem(original: KafkaFileProblem, offset: number): KafkaFileProblem {
+  const { fix, keepFix } = original;
   return {
-    ...placed(found, offset),
-    ...(fix === undefined ? {} : { fix: placed(fix, offset) }),
-    ...(keep === undefined ? {} : { keep: placed(keep, offset) }),
+    ...shiftSpan(original, offset),
+    ...(fix === undefined ? {} : { fix: shiftSpan(fix, offset) }),
+    ...(keepFix === undefined ? {} : { keepFix: shiftSpan(keepFix, offset) }),
   };
 }
 
 /** Whether it stands in the file letter for letter, and not as JSON in a comment. */
-export function isVerbatim({ text, start, end }: Text): boolean {
+export function isVerbatim({ text, start, end }: TextSpan): boolean {
   return text.length === end - start;
 }
 
 /** As much of a text as a sentence about it needs. */
-export function shortened(text: string): string {
+export function truncateText(text: string): string {
   return text.length > 40 ? `${text.slice(0, 40)}…` : text;
 }
 
 /** A value read from text, or why it could not be. */
-export type Read<T> = { readonly value: T } | { readonly problem: Problem };
+export type ValueOrProblem<T> = { readonly value: T } | { readonly problem: KafkaFileProblem };
 
 /** The property that counts when one is given several times: the last; one without ":" does not count. */
-export function propertyOf({ properties }: KafkaFileBlock, name: string): Property | undefined {
+export function findProperty({ properties }: KafkaFileBlock, name: string): BlockProperty | undefined {
   for (let index = properties.length - 1; index >= 0; index -= 1) {
     const property = properties[index];
     if (property?.name.text === name && property.colon !== undefined) return property;
@@ -173,6 +173,6 @@ export function propertyOf({ properties }: KafkaFileBlock, name: string): Proper
   return undefined;
 }
 
-export function pragmaOf(block: KafkaFileBlock, name: string): Pragma | undefined {
+export function findPragma(block: KafkaFileBlock, name: string): Pragma | undefined {
   return block.pragmas.findLast((pragma) => pragma.name.text === name);
 }

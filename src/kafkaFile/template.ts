@@ -5,9 +5,9 @@
 
 import { errorMessage } from '../base/errors.ts';
 import { readArguments } from './arguments.ts';
-import { formerCall, successorOf, withoutSuccessor } from './formerNames.ts';
-import { literalAt, lostCall } from './literal.ts';
-import { type Problem, problem, type Read, type Span } from './syntax.ts';
+import { findReplacement, legacyCallProblem, removedFunctionHints } from './formerNames.ts';
+import { literalAt, unopenedCall } from './literal.ts';
+import { createProblem, type KafkaFileProblem, type Span, type ValueOrProblem } from './syntax.ts';
 import { type Reference, referenceAt } from './variables/reference.ts';
 import { clocks } from './vocabulary.ts';
 
@@ -21,13 +21,13 @@ export interface TemplateFunctions {
   call(module: string, method: string, values: readonly unknown[]): unknown;
 }
 
-export type Clock = (typeof clocks)[number]['text'];
+export type ClockVariable = (typeof clocks)[number]['text'];
 const clockNames = clocks.map(({ text }) => text);
 
 /** A `{{…}}` with a meaning; the span includes the braces. */
 export type TemplateCall =
   | Reference
-  | (Span & { readonly kind: 'clock'; readonly name: Clock })
+  | (Span & { readonly kind: 'clock'; readonly name: ClockVariable })
   /** `{{'{{name}}'}}`: what is sent as it stands. */
   | (Span & { readonly kind: 'literal'; readonly text: string })
   | (Span & {
@@ -41,11 +41,11 @@ export interface Template {
   readonly text: string;
   readonly calls: readonly TemplateCall[];
   /** Mistakes of writing, with offsets in the text; those of severity `error` make it useless. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly KafkaFileProblem[];
 }
 
 /** A function of a template that refused its arguments, or failed on them. */
-export class TemplateFailure extends Error {
+export class TemplateCallError extends Error {
   readonly call: string;
 
   constructor(call: string, reason: string) {
@@ -55,8 +55,8 @@ export class TemplateFailure extends Error {
 }
 
 /** More than anybody reads. With an error nothing is sent, so what follows need not be looked at. */
-const mostErrors = 100;
-const mostWarnings = 100;
+const maxErrors = 100;
+const maxWarnings = 100;
 
 /**
  * @param isInFile the Publish form has no variables, and no warnings: an unfinished template is an error
@@ -64,40 +64,40 @@ const mostWarnings = 100;
  */
 export function parseTemplate(text: string, isInFile = false): Template {
   const calls: TemplateCall[] = [];
-  const problems: Problem[] = [];
+  const problems: KafkaFileProblem[] = [];
   let errors = 0;
   let at = 0;
-  const wantsWarnings = (): boolean => problems.length - errors < mostWarnings;
+  const acceptsWarnings = (): boolean => problems.length - errors < maxWarnings;
   // In a file, only warnings can follow the last "}}".
   const lastClose = isInFile ? text.lastIndexOf('}}') : text.length;
-  while (at < (wantsWarnings() ? text.length : lastClose) && errors < mostErrors) {
-    const open = opening(text, at);
-    const stray = strayEnds(text, at, open);
+  while (at < (acceptsWarnings() ? text.length : lastClose) && errors < maxErrors) {
+    const open = findOpeningBraces(text, at);
+    const stray = unopenedCallProblems(text, at, open);
     problems.push(...stray);
     errors += stray.length;
     if (open === text.length) {
       break;
     }
     const reference = isInFile ? referenceAt(text, open) : undefined;
-    const found = reference === undefined ? readCall(text, open, isInFile) : { call: reference };
-    if ('call' in found) {
-      calls.push(found.call);
-      at = found.call.end;
+    const result = reference === undefined ? readCall(text, open, isInFile) : { call: reference };
+    if ('call' in result) {
+      calls.push(result.call);
+      at = result.call.end;
     } else {
-      const grave = found.problems.filter(({ severity }) => severity === 'error');
-      problems.push(...(wantsWarnings() ? found.problems : grave));
-      errors += grave.length;
-      at = found.end;
+      const newErrors = result.problems.filter(({ severity }) => severity === 'error');
+      problems.push(...(acceptsWarnings() ? result.problems : newErrors));
+      errors += newErrors.length;
+      at = result.end;
     }
   }
   return { text, calls, problems };
 }
 
 /** Problems of calls that are well written but call nothing there is. */
-export function unknownCalls(
+export function unknownCallProblems(
   template: Template,
   functions: Pick<TemplateFunctions, 'modules'>,
-): readonly Problem[] {
+): readonly KafkaFileProblem[] {
   return template.calls.flatMap((call) => {
     if (call.kind !== 'function') {
       return [];
@@ -109,22 +109,29 @@ export function unknownCalls(
       return [];
     }
     const span = { start, end: start + name.length };
-    const successor = successorOf(call, functions);
-    if (successor !== undefined) return [formerCall(call, successor, template.text)];
-    const former = `${call.module}.${call.method}`;
-    const advice = withoutSuccessor.get(former);
-    if (advice !== undefined) return [problem('template', 'error', span, advice, former)];
+    const replacement = findReplacement(call, functions);
+    if (replacement !== undefined) return [legacyCallProblem(call, replacement, template.text)];
+    const qualifiedName = `${call.module}.${call.method}`;
+    const advice = removedFunctionHints.get(qualifiedName);
+    if (advice !== undefined) return [createProblem('template', 'error', span, advice, qualifiedName)];
     return [
       methods === undefined
-        ? problem('template', 'error', span, 'Unknown template module "{0}".', name)
-        : problem('template', 'error', span, 'Template module "{0}" has no method "{1}".', call.module, name),
+        ? createProblem('template', 'error', span, 'Unknown template module "{0}".', name)
+        : createProblem(
+            'template',
+            'error',
+            span,
+            'Template module "{0}" has no method "{1}".',
+            call.module,
+            name,
+          ),
     ];
   });
 }
 
 /**
  * The text with its calls replaced. `now` is in milliseconds since the epoch. Functions may be left out
- * when no call needs them; one that refuses its arguments ends it with a `TemplateFailure`.
+ * when no call needs them; one that refuses its arguments ends it with a `TemplateCallError`.
  */
 export function renderTemplate(
   template: Template,
@@ -136,51 +143,58 @@ export function renderTemplate(
   let at = 0;
   for (const call of template.calls) {
     const start = rendered.length + call.start - at;
-    rendered += template.text.slice(at, call.start) + textOf(call, now, functions);
+    rendered += template.text.slice(at, call.start) + renderCall(call, now, functions);
     onCall?.(call, { start, end: rendered.length });
     at = call.end;
   }
   return rendered + template.text.slice(at);
 }
 
-/** What is rendered, or a `TemplateFailure` as a problem. */
-export function tryRendering(render: () => string): Read<string> {
+/** What is rendered, or a `TemplateCallError` as a problem. */
+export function tryRendering(render: () => string): ValueOrProblem<string> {
   try {
     return { value: render() };
   } catch (error) {
-    if (!(error instanceof TemplateFailure)) throw error;
-    const nowhere = { start: 0, end: 0 };
+    if (!(error instanceof TemplateCallError)) throw error;
+    const emptySpan = { start: 0, end: 0 };
     return {
-      problem: problem('template', 'error', nowhere, 'Template "{0}" failed: {1}', error.call, error.message),
+      problem: createProblem(
+        'template',
+        'error',
+        emptySpan,
+        'Template "{0}" failed: {1}',
+        error.call,
+        error.message,
+      ),
     };
   }
 }
 
-function textOf(call: TemplateCall, now: number, functions: TemplateFunctions | undefined): string {
-  if (call.kind === 'clock') return clockText(call.name, now);
+function renderCall(call: TemplateCall, now: number, functions: TemplateFunctions | undefined): string {
+  if (call.kind === 'clock') return renderClock(call.name, now);
   if (call.kind === 'literal') return call.text;
   if (call.kind === 'reference') return `{{${call.written}}}`;
-  const value = resultOf(call, functions);
+  const value = invokeFunction(call, functions);
   const isPlain =
     value !== null && typeof value === 'object' && Object.getPrototypeOf(value) === Object.prototype;
   return isPlain ? JSON.stringify(value) : String(value);
 }
 
-function resultOf(
+function invokeFunction(
   { module, method, values }: TemplateCall & { readonly kind: 'function' },
   functions: TemplateFunctions | undefined,
 ): unknown {
   try {
-    const now = functions && successorOf({ module, method, values }, functions);
-    return now?.fits
-      ? functions?.call(now.module, now.method, [...values, ...now.defaults])
+    const replacement = functions && findReplacement({ module, method, values }, functions);
+    return replacement?.isDropIn
+      ? functions?.call(replacement.module, replacement.method, [...values, ...replacement.defaults])
       : functions?.call(module, method, values);
   } catch (error) {
-    throw new TemplateFailure(`${module}.${method}`, errorMessage(error));
+    throw new TemplateCallError(`${module}.${method}`, errorMessage(error));
   }
 }
 
-function clockText(name: Clock, now: number): string {
+function renderClock(name: ClockVariable, now: number): string {
   switch (name) {
     case '$timestamp':
     case '$date.now':
@@ -195,7 +209,7 @@ function clockText(name: Clock, now: number): string {
 /**
  * Where the next `{{` opens: of three or more braces the last two do. The text's length when there is none.
  */
-function opening(text: string, from: number): number {
+function findOpeningBraces(text: string, from: number): number {
   let open = text.indexOf('{{', from);
   if (open === -1) {
     return text.length;
@@ -207,29 +221,29 @@ function opening(text: string, from: number): number {
 }
 
 /** Enough for any call a person writes; a bound for values of megabytes on one line. */
-const longestCall = 500;
+const maxCallLength = 500;
 /**
  * `}}` without its `{{`: in JSON the usual end of nested objects, a mistake only after what looks like a
  * call.
  */
-function strayEnds(text: string, from: number, to: number): readonly Problem[] {
-  const stretch = text.slice(from, to);
-  if (!stretch.includes('}}')) return [];
-  const problems: Problem[] = [];
-  for (const { index, 1: call = '' } of stretch.matchAll(lostCall)) {
+function unopenedCallProblems(text: string, from: number, to: number): readonly KafkaFileProblem[] {
+  const fragment = text.slice(from, to);
+  if (!fragment.includes('}}')) return [];
+  const problems: KafkaFileProblem[] = [];
+  for (const { index, 1: call = '' } of fragment.matchAll(unopenedCall)) {
     const span = { start: from + index - call.length, end: from + index + 2 };
-    problems.push(problem('template', 'error', span, 'Template "{0}" must start with {{.', call));
+    problems.push(createProblem('template', 'error', span, 'Template "{0}" must start with {{.', call));
   }
   return problems;
 }
 
-type Found =
+type ReadCallResult =
   | { readonly call: TemplateCall }
-  | { readonly problems: readonly Problem[]; readonly end: number };
+  | { readonly problems: readonly KafkaFileProblem[]; readonly end: number };
 
 const functionName = /([a-z]\w*)\.([a-zA-Z]\w*)/y;
 
-function readCall(text: string, open: number, isInFile: boolean): Found {
+function readCall(text: string, open: number, isInFile: boolean): ReadCallResult {
   const start = open + 2;
   const clock = clockNames.find((name) => text.startsWith(`${name}}}`, start));
   if (clock !== undefined) {
@@ -242,21 +256,21 @@ function readCall(text: string, open: number, isInFile: boolean): Found {
   const [name, module, method] = match ?? [];
   if (name !== undefined && module !== undefined && method !== undefined) {
     const after = start + name.length;
-    const read = text[after] === '(' ? parenthesised(text, after + 1) : { values: [], end: after };
-    if (read !== undefined && text.startsWith('}}', read.end)) {
+    const parsed = text[after] === '(' ? readCallArguments(text, after + 1) : { values: [], end: after };
+    if (parsed !== undefined && text.startsWith('}}', parsed.end)) {
       return {
-        call: { kind: 'function', module, method, values: read.values, start: open, end: read.end + 2 },
+        call: { kind: 'function', module, method, values: parsed.values, start: open, end: parsed.end + 2 },
       };
     }
   }
-  return mistake(text, open, isInFile);
+  return diagnoseInvalidCall(text, open, isInFile);
 }
 
 /** Arguments as values, else everything up to `)}}` as one text, as faker itself takes it. */
-function parenthesised(text: string, start: number): ReturnType<typeof readArguments> {
-  const read = readArguments(text, start);
-  if (read !== undefined && text.startsWith('}}', read.end)) {
-    return read;
+function readCallArguments(text: string, start: number): ReturnType<typeof readArguments> {
+  const parsed = readArguments(text, start);
+  if (parsed !== undefined && text.startsWith('}}', parsed.end)) {
+    return parsed;
   }
   callEnd.lastIndex = start;
   const close = callEnd.exec(text);
@@ -269,41 +283,43 @@ function parenthesised(text: string, start: number): ReturnType<typeof readArgum
 const callEnd = /\{\{|\)\}\}/g;
 
 /** What is wrong with a `{{` that begins no call; most other tools' braces are none of our business. */
-function mistake(text: string, open: number, isInFile: boolean): Found {
+function diagnoseInvalidCall(text: string, open: number, isInFile: boolean): ReadCallResult {
   const start = open + 2;
-  const near = text.slice(start, start + longestCall).indexOf('}}');
-  const close = near === -1 ? -1 : start + near;
+  const relativeClose = text.slice(start, start + maxCallLength).indexOf('}}');
+  const close = relativeClose === -1 ? -1 : start + relativeClose;
   const startsCall = /[a-z$]/.test(text[start] ?? '');
   // Braces behind the end of its string or its line close something else.
-  const unfinished = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + longestCall))?.[0];
+  const unfinished = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + maxCallLength))?.[0];
   if (close === -1 || unfinished !== undefined) {
-    const rest = unfinished ?? text.slice(start, start + longestCall);
+    const rest = unfinished ?? text.slice(start, start + maxCallLength);
     const newline = rest.search(/[\r\n]/);
     const span = { start: open, end: start + (newline === -1 ? rest.length : newline) };
     const shown = text.slice(start, span.end).trim();
     const template = 'Template "{0}" does not end with }}, so it is published as plain text.';
-    const found = isInFile
-      ? problem('template', 'warning', span, template, shown)
-      : problem('template', 'error', span, 'Template "{0}" must end with }}.', shown);
-    return { problems: startsCall ? [found] : [], end: start };
+    const unclosed = isInFile
+      ? createProblem('template', 'warning', span, template, shown)
+      : createProblem('template', 'error', span, 'Template "{0}" must end with }}.', shown);
+    return { problems: startsCall ? [unclosed] : [], end: start };
   }
   const content = text.slice(start, close);
   const span = { start: open, end: close + 2 };
   const inner = content.indexOf('{{');
   if (inner !== -1) {
     const token = { start: start + inner, end: start + inner + 2 };
-    const found = problem('template', 'error', token, 'Unexpected {{ inside a template.');
-    return { problems: startsCall ? [found] : [], end: startsCall ? close + 2 : start + inner };
+    const unclosed = createProblem('template', 'error', token, 'Unexpected {{ inside a template.');
+    return { problems: startsCall ? [unclosed] : [], end: startsCall ? close + 2 : start + inner };
   }
   const end = close + 2;
   if (startsCall && content[0] !== '$') {
     const template = 'Template "{0}" is not a function call. Write it like string.uuid or number.int(10).';
-    return { problems: [problem('template', 'error', span, template, content)], end };
+    return { problems: [createProblem('template', 'error', span, template, content)], end };
   }
-  const looksMeant = /^\$?[\w.$\s]*(?:\(.*\))?$/.test(content.trim());
+  const looksLikeTemplate = /^\$?[\w.$\s]*(?:\(.*\))?$/.test(content.trim());
   const template = '"{0}" is not a template, so it is published as plain text.';
   return {
-    problems: looksMeant ? [problem('template', 'warning', span, template, text.slice(open, end))] : [],
+    problems: looksLikeTemplate
+      ? [createProblem('template', 'warning', span, template, text.slice(open, end))]
+      : [],
     end,
   };
 }

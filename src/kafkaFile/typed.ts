@@ -5,15 +5,15 @@
  */
 
 /** The same text with the plain character for each that looks like it; no offset changes. */
-export function plain(text: string): string {
+export function normalizeLookalikes(text: string): string {
   return text.replace(
     /[\u00a0\u200b-\u200d\u2013\u2014\u2018-\u201f\u2060\u2236\u3000\ufe55\ufeff-\uff5e]/g,
-    (one) => {
-      if (one >= '\uff01') return String.fromCharCode(one.charCodeAt(0) - 0xfee0);
-      if (/[\u2013\u2014]/.test(one)) return '-';
-      if (/[\u2018-\u201b]/.test(one)) return "'";
-      if (/[\u201c-\u201f]/.test(one)) return '"';
-      return /[\u2236\ufe55]/.test(one) ? ':' : ' ';
+    (character) => {
+      if (character >= '\uff01') return String.fromCharCode(character.charCodeAt(0) - 0xfee0);
+      if (/[\u2013\u2014]/.test(character)) return '-';
+      if (/[\u2018-\u201b]/.test(character)) return "'";
+      if (/[\u201c-\u201f]/.test(character)) return '"';
+      return /[\u2236\ufe55]/.test(character) ? ':' : ' ';
     },
   );
 }
@@ -29,35 +29,39 @@ export interface NamedLine {
 const namedLine = /^\s*["'`]?([a-z][a-z0-9]*(?:[ _-][a-z]+)?)["'`]?\s*[:=]/i;
 
 export function readNamedLine(line: string): NamedLine | undefined {
-  const match = namedLine.exec(plain(line.slice(0, 100)));
-  const [written, name] = match ?? [];
-  if (written === undefined || name === undefined) return undefined;
-  return { name, value: line.slice(written.length).trim(), end: written.length };
+  const match = namedLine.exec(normalizeLookalikes(line.slice(0, 100)));
+  const [matched, name] = match ?? [];
+  if (matched === undefined || name === undefined) return undefined;
+  return { name, value: line.slice(matched.length).trim(), end: matched.length };
 }
 
 /** Which of the names is meant, and whether it is the name itself but for its spelling. */
-export function meantName<Name extends string>(
-  written: string,
+export function findSimilarName<Name extends string>(
+  input: string,
   names: readonly Name[],
 ): { readonly name: Name; readonly isCertain: boolean } | undefined {
-  const letters = (text: string): string => text.toLowerCase().replace(/[ _-]/g, '');
-  const typed = letters(written);
-  const same = names.find((name) => letters(name) === typed);
+  const normalize = (text: string): string => text.toLowerCase().replace(/[ _-]/g, '');
+  const typed = normalize(input);
+  const same = names.find((name) => normalize(name) === typed);
   if (same !== undefined) return { name: same, isCertain: true };
-  const near = names.find((name) => isSlip(typed, letters(name)));
-  return near === undefined ? undefined : { name: near, isCertain: false };
+  const similar = names.find((name) => isTypo(typed, normalize(name)));
+  return similar === undefined ? undefined : { name: similar, isCertain: false };
 }
 
 /**
  * One letter too many, too few or another; or two that have changed places. Short words are too near to
  * others.
  */
-function isSlip(typed: string, name: string): boolean {
+function isTypo(typed: string, name: string): boolean {
   let at = 0;
   while (at < name.length && typed[at] === name[at]) at += 1;
-  const [rest, wanted] = [typed.slice(at), name.slice(at)];
+  const [rest, expected] = [typed.slice(at), name.slice(at)];
   const isSwapped =
-    rest[0] === wanted[1] && rest[1] === wanted[0] && rest.length > 1 && rest.slice(2) === wanted.slice(2);
-  const isOther = rest.slice(1) === wanted.slice(1) || rest.slice(1) === wanted || rest === wanted.slice(1);
-  return isSwapped || (isOther && name.length > 4);
+    rest[0] === expected[1] &&
+    rest[1] === expected[0] &&
+    rest.length > 1 &&
+    rest.slice(2) === expected.slice(2);
+  const isOneEditAway =
+    rest.slice(1) === expected.slice(1) || rest.slice(1) === expected || rest === expected.slice(1);
+  return isSwapped || (isOneEditAway && name.length > 4);
 }

@@ -3,41 +3,41 @@
  */
 
 import { isProducerProperty } from './parse.ts';
-import { meantPragma } from './pragmaProblems.ts';
+import { guessPragmaName } from './pragmaProblems.ts';
 import {
-  changeTo,
-  type Problem,
+  createProblem,
+  findPragma,
+  type KafkaFileProblem,
   type ProducerBlock,
-  pragmaOf,
-  problem,
-  shortened,
-  type Text,
+  replacementFix,
+  type TextSpan,
+  truncateText,
 } from './syntax.ts';
 
-export function valueProblems(block: ProducerBlock): readonly Problem[] {
+export function valueProblems(block: ProducerBlock): readonly KafkaFileProblem[] {
   const { value, valueLine } = block;
   if (value === undefined || valueLine === undefined) {
     return [];
   }
   return [
-    ...unsentValue(block, value),
-    ...typedQuotes(value),
-    ...lostSeparators(value),
-    ...swallowedBlocks(value),
-    ...swallowedPragmas(value),
-    ...propertiesBelow(value, valueLine),
+    ...checkIgnoredValue(block, value),
+    ...checkSmartQuotes(value),
+    ...checkMalformedSeparators(value),
+    ...checkBlocksInValue(value),
+    ...checkPragmasInValue(value),
+    ...checkTrailingProperties(value, valueLine),
   ];
 }
 
-function unsentValue(block: ProducerBlock, value: Text): readonly Problem[] {
+function checkIgnoredValue(block: ProducerBlock, value: TextSpan): readonly KafkaFileProblem[] {
   const template = 'This value is ignored because the block publishes a tombstone (null value).';
-  return pragmaOf(block, 'tombstone') === undefined
+  return findPragma(block, 'tombstone') === undefined
     ? []
-    : [problem('tombstone-value', 'information', value, template)];
+    : [createProblem('tombstone-value', 'information', value, template)];
 }
 
 /** Quotes that a word processor has turned are no quotes of JSON. */
-function typedQuotes({ text, start }: Text): readonly Problem[] {
+function checkSmartQuotes({ text, start }: TextSpan): readonly KafkaFileProblem[] {
   const match = /^[{[]\s*([\u201c-\u201f\uff02])/.exec(text);
   const [whole, quote] = match ?? [];
   if (whole === undefined || quote === undefined) return [];
@@ -45,25 +45,25 @@ function typedQuotes({ text, start }: Text): readonly Problem[] {
   const template = 'JSON does not allow the quote {0}. Use straight quotes.';
   const newText = text.replace(/[\u201c-\u201f\uff02]/g, '"');
   const fix = { start, end: start + text.length, newText, title: 'Change to straight quotes', values: [] };
-  return [{ ...problem('value-quotes', 'warning', { start: at, end: at + 1 }, template, quote), fix }];
+  return [{ ...createProblem('value-quotes', 'warning', { start: at, end: at + 1 }, template, quote), fix }];
 }
 
 /** `＃＃＃`, or blanks before `###`. */
-function lostSeparators({ text, start }: Text): readonly Problem[] {
+function checkMalformedSeparators({ text, start }: TextSpan): readonly KafkaFileProblem[] {
   if (!/[#\uff03]{3}/.test(text)) return [];
   const lines = text.matchAll(/[\r\n]([^\S\r\n]*[#\uff03]{3,}[^\S\r\n]*)(?![^\r\n])/g);
   return Array.from(lines, ({ index, 1: line = '' }) => {
     const span = { start: start + index + 1, end: start + index + 1 + line.length };
     const template = 'The message includes "{0}". To end the message, write ### at the start of the line.';
-    const fix = changeTo(span, '###');
-    return { ...problem('block-not-separated', 'warning', span, template, line.trim()), fix };
+    const fix = replacementFix(span, '###');
+    return { ...createProblem('block-not-separated', 'warning', span, template, line.trim()), fix };
   });
 }
 
 /** Looks for the word first and then back, which is many times as fast. */
 const headerLine = /(?:PRODUCER|CONSUMER)(?<=[\r\n].{8})/g;
 
-function swallowedBlocks({ text, start: offset }: Text): readonly Problem[] {
+function checkBlocksInValue({ text, start: offset }: TextSpan): readonly KafkaFileProblem[] {
   if (!/PRODUCER|CONSUMER/.test(text)) return [];
   return Array.from(text.matchAll(headerLine), ({ index, 0: keyword }) => {
     const start = offset + index;
@@ -71,43 +71,46 @@ function swallowedBlocks({ text, start: offset }: Text): readonly Problem[] {
       'This {0} is read as part of the value above. Add a ### line before it to start a new block.';
     const fix = { title: 'Insert ### above', values: [], newText: '###\n', start, end: start };
     const span = { start, end: start + keyword.length };
-    return { ...problem('block-not-separated', 'warning', span, template, keyword), fix };
+    return { ...createProblem('block-not-separated', 'warning', span, template, keyword), fix };
   });
 }
 
-function swallowedPragmas({ text, start }: Text): readonly Problem[] {
+function checkPragmasInValue({ text, start }: TextSpan): readonly KafkaFileProblem[] {
   if (!text.includes('@')) return [];
   const template = 'The message includes "{0}". Move it above the value, or end the message with a ### line.';
   return [...text.matchAll(/(?:^|(?<=[\r\n])--[ \t]*)@([\w-]+)/g)]
-    .filter(({ 1: name = '' }) => meantPragma(name) !== undefined)
-    .map(({ index, 0: written }) =>
-      problem(
+    .filter(({ 1: name = '' }) => guessPragmaName(name) !== undefined)
+    .map(({ index, 0: matched }) =>
+      createProblem(
         // A message may well begin with "@group", and must still run.
-        /^(?:--|@cluster$)/.test(written) ? 'pragma-in-value' : 'comment-misplaced',
+        /^(?:--|@cluster$)/.test(matched) ? 'pragma-in-value' : 'comment-misplaced',
         'warning',
-        { start: start + index, end: start + index + written.length },
+        { start: start + index, end: start + index + matched.length },
         template,
-        written,
+        matched,
       ),
     );
 }
 
 /** Properties end no further up; a bound for values of megabytes. */
-const longestTail = 2000;
+const maxTailLength = 2000;
 
 /** `key: a` below the last brace of JSON, which then is JSON no more. */
-function propertiesBelow({ text, start, end }: Text, valueLine: number): readonly Problem[] {
-  const tail = text.slice(-longestTail);
+function checkTrailingProperties(
+  { text, start, end }: TextSpan,
+  valueLine: number,
+): readonly KafkaFileProblem[] {
+  const tail = text.slice(-maxTailLength);
   if (!/^[{[]/.test(text) || /[}\]]$/.test(tail)) return [];
   const lines = tail.split(/\r\n|\n|\r/);
-  const above = lines.findLastIndex((line) => !isProducerProperty(line));
-  const properties = lines.slice(above + 1);
+  const lastValueLine = lines.findLastIndex((line) => !isProducerProperty(line));
+  const properties = lines.slice(lastValueLine + 1);
   const first = properties[0];
-  if (first === undefined || !/[}\]]\s*$/.test(lines[above] ?? '')) return [];
+  if (first === undefined || !/[}\]]\s*$/.test(lines[lastValueLine] ?? '')) return [];
   const at = text.lastIndexOf(first);
   const span = { start: start + at, end: start + at + first.length };
   const template = 'The message includes "{0}": properties must be above the value.';
   const newText = `${properties.join('\n')}\n${text.slice(0, at).trimEnd()}`;
   const fix = { start: valueLine, end, newText, title: 'Move above the value', values: [] };
-  return [{ ...problem('property-misplaced', 'warning', span, template, shortened(first)), fix }];
+  return [{ ...createProblem('property-misplaced', 'warning', span, template, truncateText(first)), fix }];
 }

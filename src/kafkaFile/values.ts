@@ -3,13 +3,19 @@
  * `@timestamp`, `@acks`. Lenient exactly where "Tools for Apache Kafka" is.
  */
 import { parseDuration } from '../base/duration.ts';
-import { changeTo, type Problem, problem, type Read, type Text } from './syntax.ts';
-import { meantName, plain } from './typed.ts';
+import {
+  createProblem,
+  type KafkaFileProblem,
+  replacementFix,
+  type TextSpan,
+  type ValueOrProblem,
+} from './syntax.ts';
+import { findSimilarName, normalizeLookalikes } from './typed.ts';
 
-export type From = 'earliest' | 'latest' | number;
+export type StartPosition = 'earliest' | 'latest' | number;
 
 /** `earliest`, `latest` or an offset; what follows the digits is passed over (`1abc` is 1). */
-export function readFrom(text: string): Read<From> {
+export function readFrom(text: string): ValueOrProblem<StartPosition> {
   if (text === '') return { value: 'latest' };
   if (text === 'earliest' || text === 'latest') {
     return { value: text };
@@ -19,35 +25,36 @@ export function readFrom(text: string): Read<From> {
     return { value: offset };
   }
   const template = '"{0}" is not a valid start position. Use earliest, latest, or an offset.';
-  const found = problem('from', 'error', whole(text), template, text);
-  const typed = plain(text);
-  const meant = meantName(typed, ['earliest', 'latest'])?.name ?? (/^\d+$/.test(typed) ? typed : undefined);
-  return { problem: { ...found, ...respelt(text, meant) } };
+  const error = createProblem('from', 'error', fullSpan(text), template, text);
+  const typed = normalizeLookalikes(text);
+  const intended =
+    findSimilarName(typed, ['earliest', 'latest'])?.name ?? (/^\d+$/.test(typed) ? typed : undefined);
+  return { problem: { ...error, ...spellingFix(text, intended) } };
 }
 
 /** Kafka itself has not seen topics of more; a range beyond it is a slip of the keyboard. */
-const mostPartitions = 100_000;
+const maxPartitions = 100_000;
 
 /**
  * `0`, `0,1`, `0-2`, `0,2-3`: sorted, each once. Blanks do not count; a range that runs backwards is empty.
  */
-export function readPartitions(text: string): Read<readonly number[]> {
-  const wrong = /[^0-9,\-\s]/.exec(text);
-  if (wrong !== null) {
-    const span = { start: wrong.index, end: wrong.index + 1 };
+export function readPartitions(text: string): ValueOrProblem<readonly number[]> {
+  const invalid = /[^0-9,\-\s]/.exec(text);
+  if (invalid !== null) {
+    const span = { start: invalid.index, end: invalid.index + 1 };
     const template = 'Unexpected character "{0}" in partitions.';
-    const found = problem('partitions', 'error', span, template, wrong[0]);
-    const typed = plain(text).replace(/[["'\]]/g, '');
-    return { problem: { ...found, ...respelt(text, /^[0-9,\-\s]+$/.test(typed) ? typed : undefined) } };
+    const error = createProblem('partitions', 'error', span, template, invalid[0]);
+    const typed = normalizeLookalikes(text).replace(/[["'\]]/g, '');
+    return { problem: { ...error, ...spellingFix(text, /^[0-9,\-\s]+$/.test(typed) ? typed : undefined) } };
   }
   const partitions = new Set<number>();
   for (const item of text.replace(/\s/g, '').split(',')) {
     const [first, last] = item.split('-');
-    const from = numberOf(first);
-    const to = last === undefined ? from : numberOf(last);
-    if (to >= mostPartitions) {
+    const from = parseDigits(first);
+    const to = last === undefined ? from : parseDigits(last);
+    if (to >= maxPartitions) {
       const template = 'Partition {0} is out of range. Partition numbers must be below 100000.';
-      return { problem: problem('partitions', 'error', whole(text), template, String(to)) };
+      return { problem: createProblem('partitions', 'error', fullSpan(text), template, String(to)) };
     }
     for (let partition = from; partition <= to; partition += 1) {
       partitions.add(partition);
@@ -57,37 +64,37 @@ export function readPartitions(text: string): Read<readonly number[]> {
 }
 
 /** Ten times a second: enough to watch a lag grow, and little enough for a cluster to take. */
-const shortestInterval = 100;
+const minIntervalMs = 100;
 /** The longest delay a timer of the host can wait. */
-const longestInterval = 2 ** 31 - 1;
+const maxIntervalMs = 2 ** 31 - 1;
 
 /** `500ms`, `1.5s`, `5m`, `1h` in milliseconds, from a tenth of a second to 24 days. */
-export function readInterval(text: string): Read<number> {
+export function readInterval(text: string): ValueOrProblem<number> {
   const milliseconds = parseDuration(text) ?? 0;
-  if (milliseconds >= shortestInterval && milliseconds <= longestInterval) {
+  if (milliseconds >= minIntervalMs && milliseconds <= maxIntervalMs) {
     return { value: milliseconds };
   }
   const template = '"{0}" is not a valid interval. Use a value such as 500ms, 3s, 5m, or 1h (minimum 100ms).';
-  return { problem: problem('interval', 'error', whole(text), template, text) };
+  return { problem: createProblem('interval', 'error', fullSpan(text), template, text) };
 }
 
 /** One `key=value` of a `headers` property. */
 export interface HeaderItem {
-  readonly key: Text;
-  readonly value: Text;
+  readonly key: TextSpan;
+  readonly value: TextSpan;
 }
 
 export interface HeaderList {
   /** The headers to send: of several with one key the last counts, in the place of the first. */
   readonly headers: readonly HeaderItem[];
   /** Items without "=", which are not sent. */
-  readonly dropped: readonly Text[];
+  readonly dropped: readonly TextSpan[];
 }
 
 /** Reads `k=v, k=v`. Only the first "=" separates; commas and "=" inside `{{…}}` belong to the template. */
 export function readHeaders(text: string): HeaderList {
   const headers = new Map<string, HeaderItem>();
-  const dropped: Text[] = [];
+  const dropped: TextSpan[] = [];
   for (const item of splitOutsideTemplates({ text, start: 0, end: text.length }, ',')) {
     const [key, first] = splitOutsideTemplates(item, '=');
     if (key === undefined || first === undefined) {
@@ -103,16 +110,16 @@ export function readHeaders(text: string): HeaderList {
 }
 
 /** `@partition`: a number from 0. */
-export function readPartition(text: string): Read<number> {
+export function readPartition(text: string): ValueOrProblem<number> {
   const partition = /^\d+$/.test(text) ? Number(text) : Number.NaN;
-  if (partition < mostPartitions) {
+  if (partition < maxPartitions) {
     return { value: partition };
   }
   return {
-    problem: problem(
+    problem: createProblem(
       'pragma',
       'error',
-      whole(text),
+      fullSpan(text),
       '"{0}" is not a valid partition. Use 0 or a higher number.',
       text,
     ),
@@ -120,7 +127,7 @@ export function readPartition(text: string): Read<number> {
 }
 
 /** `@timestamp`: milliseconds since the epoch, or a date with its time zone such as 2026-11-02T10:00:00Z. */
-export function readTimestamp(text: string): Read<number> {
+export function readTimestamp(text: string): ValueOrProblem<number> {
   const isDate = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d))?$/.test(text);
   const timestamp = /^\d+$/.test(text) ? Number(text) : isDate ? Date.parse(text) : Number.NaN;
   if (Number.isSafeInteger(timestamp)) {
@@ -128,14 +135,14 @@ export function readTimestamp(text: string): Read<number> {
   }
   const template =
     '"{0}" is not a valid timestamp. Use epoch milliseconds or a date such as 2026-11-02T10:00:00Z.';
-  return { problem: problem('pragma', 'error', whole(text), template, text) };
+  return { problem: createProblem('pragma', 'error', fullSpan(text), template, text) };
 }
 
 /** Kafka's own `acks`; the same shape as the client's. */
 export type Acks = 'all' | '1' | '0';
 
 /** `@acks`: `all` (or `-1`), `1` or `0`, as Kafka's producers write it. */
-export function readAcks(text: string): Read<Acks> {
+export function readAcks(text: string): ValueOrProblem<Acks> {
   switch (text) {
     case 'all':
     case '-1':
@@ -145,10 +152,10 @@ export function readAcks(text: string): Read<Acks> {
       return { value: text };
     default:
       return {
-        problem: problem(
+        problem: createProblem(
           'pragma',
           'error',
-          whole(text),
+          fullSpan(text),
           '"{0}" is not a valid acks value. Use all, 1, or 0.',
           text,
         ),
@@ -157,23 +164,23 @@ export function readAcks(text: string): Read<Acks> {
 }
 
 /** The fix for a value that is only spelt otherwise. */
-function respelt(text: string, meant: string | undefined): Pick<Problem, 'fix'> {
-  return meant === undefined ? {} : { fix: changeTo(whole(text), meant) };
+function spellingFix(text: string, intended: string | undefined): Pick<KafkaFileProblem, 'fix'> {
+  return intended === undefined ? {} : { fix: replacementFix(fullSpan(text), intended) };
 }
 
-function whole(text: string): { readonly start: number; readonly end: number } {
+function fullSpan(text: string): { readonly start: number; readonly end: number } {
   return { start: 0, end: text.length };
 }
 
-function numberOf(digits: string | undefined): number {
+function parseDigits(digits: string | undefined): number {
   return digits === undefined || digits === '' ? Number.NaN : Number(digits);
 }
 
 const bracesAndSeparators = /\{\{|\}\}|[,=]/g;
 
 /** Splits at a character, trims, and leaves `{{…}}` whole; offsets stay those of the outer text. */
-function splitOutsideTemplates(outer: Text, separator: ',' | '='): readonly Text[] {
-  const pieces: Text[] = [];
+function splitOutsideTemplates(outer: TextSpan, separator: ',' | '='): readonly TextSpan[] {
+  const pieces: TextSpan[] = [];
   let start = 0;
   let depth = 0;
   for (const { index, 0: token } of outer.text.matchAll(bracesAndSeparators)) {
@@ -188,7 +195,7 @@ function splitOutsideTemplates(outer: Text, separator: ',' | '='): readonly Text
   return pieces;
 }
 
-function trimmedPiece(outer: Text, from: number, to: number): Text {
+function trimmedPiece(outer: TextSpan, from: number, to: number): TextSpan {
   const raw = outer.text.slice(from, to);
   const text = raw.trim();
   const start = outer.start + from + (raw.length - raw.trimStart().length);

@@ -4,8 +4,8 @@
  * anew: with its old time a message might be deleted as soon as it is there.
  */
 import { nullFormat } from '../kafkaFile/jsonPragmas.ts';
-import { asLiteral } from '../kafkaFile/literal.ts';
-import { emptyFormat, headerText, type ProducerText } from '../kafkaFile/producerText.ts';
+import { escapeTemplate } from '../kafkaFile/literal.ts';
+import { createHeaderText, emptyFormat, type ProducerText } from '../kafkaFile/producerText.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../kafkaFile/schemaFormat.ts';
 import type { Side } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
@@ -31,7 +31,7 @@ export function producerTextOf({ topic, key, value, headers }: Message): Produce
     tombstone: value === null,
     headers: headers.map((header) => {
       const field = header.value === null ? { text: '', format: nullFormat } : lineOf(header.value);
-      return headerText(header.key, field.text, field.format);
+      return createHeaderText(header.key, field.text, field.format);
     }),
     partition: null,
     timestamp: '',
@@ -48,7 +48,7 @@ export function withDecoded(
   wanted: Omit<SchemaFormat, 'name'>,
 ): ProducerText {
   const { format, schema } = writeSchemaFormat(wanted);
-  return { ...text, [side]: asLiteral(json), [`${side}Format`]: format, [`${side}Schema`]: schema };
+  return { ...text, [side]: escapeTemplate(json), [`${side}Format`]: format, [`${side}Schema`]: schema };
 }
 
 interface Field {
@@ -72,6 +72,6 @@ function endsAlike(text: string): boolean {
 function fieldOf(bytes: Uint8Array, fits: (text: string) => boolean): Field {
   const text = exactText(bytes);
   return text !== undefined && fits(text)
-    ? { text: asLiteral(text), format: '' }
+    ? { text: escapeTemplate(text), format: '' }
     : { text: bufferOf(bytes).toString('base64'), format: 'string(base64)' };
 }

@@ -1,13 +1,13 @@
 /** What a run of a file consists of: its blocks and steps in their order. Pure. */
 import { LineIndex } from '../base/lineIndex.ts';
-import { expects, isExpectation } from '../kafkaFile/expectation.ts';
+import { hasExpectation, isExpectation } from '../kafkaFile/expectation.ts';
 import { pragmasAbove } from '../kafkaFile/outerPragmas.ts';
 import {
+  findProperty,
   type KafkaFile,
   type KafkaFileBlock,
-  type PlacedBlock,
+  type PositionedBlock,
   type Pragma,
-  propertyOf,
 } from '../kafkaFile/syntax.ts';
 
 interface Placed {
@@ -20,7 +20,7 @@ interface Placed {
 interface BlockAction extends Placed {
   /** A `consumer` expects nothing. */
   readonly kind: 'producer' | 'expectation' | 'consumer';
-  readonly placed: PlacedBlock;
+  readonly placed: PositionedBlock;
 }
 
 export type Action = BlockAction | (Placed & { readonly kind: 'step'; readonly pragma: Pragma });
@@ -42,7 +42,7 @@ export function actionsOf(file: KafkaFile): readonly Action[] {
     ...file.blocks.flatMap((placed, index): readonly Action[] => [
       ...stepsAbove(index),
       {
-        kind: expects(placed.block) ? 'expectation' : placed.block.kind,
+        kind: hasExpectation(placed.block) ? 'expectation' : placed.block.kind,
         placed,
         ...place(nameOf(placed.block), placed.start),
       },
@@ -52,8 +52,8 @@ export function actionsOf(file: KafkaFile): readonly Action[] {
 }
 
 function nameOf(block: KafkaFileBlock): string {
-  const name = block.label.text || (propertyOf(block, 'topic')?.value.text ?? '');
-  if (!expects(block)) return `${block.kind.toUpperCase()} ${name}`;
+  const name = block.label.text || (findProperty(block, 'topic')?.value.text ?? '');
+  if (!hasExpectation(block)) return `${block.kind.toUpperCase()} ${name}`;
   const expected = block.pragmas
     .filter(isExpectation)
     .map(({ name, value }) => `${name.text} ${value.text}`.trim());

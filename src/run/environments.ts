@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { lineNumberAt } from '../base/lineIndex.ts';
 import type { Localizer } from '../base/localizer.ts';
-import { invalidName } from '../kafkaFile/variables/definitions.ts';
+import { invalidNameMessage } from '../kafkaFile/variables/definitions.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
 import { type JsonNode, type JsonPlace, memberOf, parseJson, printJson } from '../schema/exactJson.ts';
 import { readTextFile } from './textFile.ts';
@@ -69,7 +69,7 @@ export function parseEnvironments(text: string, path: string, l10n: Localizer): 
   const variablesOf = (set: JsonNode) =>
     membersOf(set).flatMap(({ name, value }): [string, string | null][] => {
       if (!isVariableName(name.value)) {
-        return refuse(name, l10n.t(invalidName, name.value));
+        return refuse(name, l10n.t(invalidNameMessage, name.value));
       }
       if (value.type === 'string') return [[name.value, value.value]];
       if (value.type === 'number' || value.type === 'boolean') return [[name.value, printJson(value)]];

@@ -5,7 +5,7 @@
 import { pollUntil } from '../base/retry.ts';
 import type { ClusterService } from '../client/clusterService.ts';
 import type { ClusterInfo } from '../client/model.ts';
-import type { Step } from '../kafkaFile/steps.ts';
+import type { RunStep } from '../kafkaFile/steps.ts';
 import type { NodeRequest, NodeStatus } from '../server/control.ts';
 
 export type FaultRequest = Exclude<NodeRequest, { type: 'injectFault' }>;
@@ -15,7 +15,7 @@ export interface Brokers {
   changeNode(request: FaultRequest): Promise<void>;
 }
 
-type Fault = Exclude<Step, { verb: 'wait' }>;
+type Fault = Exclude<RunStep, { verb: 'wait' }>;
 
 const settleTimeoutMs = 5_000;
 const pollIntervalMs = 50;

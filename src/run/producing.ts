@@ -12,7 +12,7 @@ import { Publisher } from '../client/produce/publisher.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
 import { failureOf } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/record.ts';
-import type { Problem, ProducerBlock } from '../kafkaFile/syntax.ts';
+import type { KafkaFileProblem, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';
 import { type BlockResult, type Scope, withoutSecrets } from '../kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../messages/message.ts';
@@ -37,7 +37,7 @@ export interface PublishFailure {
   /** Ready to be shown: translated, and without secrets. */
   readonly message: string;
   /** A mistake in the block, at its place there. */
-  readonly problem?: Problem;
+  readonly problem?: KafkaFileProblem;
   readonly schema?: EncoderFailure;
   readonly error?: KafkaError;
   /** Between two requests, so `sent` is all that has arrived. */
@@ -199,7 +199,7 @@ function cancelled(l10n: Localizer): PublishFailure {
   return { message: l10n.t('Publishing was cancelled.'), isCancelled: true };
 }
 
-function textOf({ template, values }: Problem, { variables }: Scope, l10n: Localizer): string {
+function textOf({ template, values }: KafkaFileProblem, { variables }: Scope, l10n: Localizer): string {
   return withoutSecrets(l10n.t(template, ...values), variables);
 }
 

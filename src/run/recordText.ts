@@ -4,8 +4,8 @@
 
 import type { Localizer } from '../base/localizer.ts';
 import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';
-import { decode, type Format, plainText } from '../kafkaFile/formats.ts';
-import type { Problem } from '../kafkaFile/syntax.ts';
+import { type DataFormat, decode, plainText } from '../kafkaFile/formats.ts';
+import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
 import { type Variables, withoutSecrets } from '../kafkaFile/variables/scope.ts';
 import { hexOf, isReadable } from '../messages/bytes.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
@@ -14,8 +14,8 @@ import type { Side } from '../schema/wire.ts';
 type ShownRecord = Omit<ReceivedRecord, 'batch'>;
 
 export interface RecordFormats {
-  readonly keyFormat: Format;
-  readonly valueFormat: Format;
+  readonly keyFormat: DataFormat;
+  readonly valueFormat: DataFormat;
   /** For whoever puts records into words: `recordText` takes them decoded. */
   readonly decoder?: Pick<RecordDecoder, 'decode'>;
   /** Times are in UTC, else local. */
@@ -51,7 +51,7 @@ export function recordText(record: ShownRecord, formats: RecordFormats, l10n: Lo
   return lines.join('\n');
 }
 
-function sideText(record: ShownRecord, side: Side, format: Format, l10n: Localizer): string | undefined {
+function sideText(record: ShownRecord, side: Side, format: DataFormat, l10n: Localizer): string | undefined {
   const bytes = record[side];
   const decoded = record.decoded?.[side];
   if (bytes === null) return undefined;
@@ -64,7 +64,7 @@ function sideText(record: ShownRecord, side: Side, format: Format, l10n: Localiz
   return `${shown}\n${l10n.t('Not decoded: {0}', reason)}`;
 }
 
-function bytesText(bytes: Uint8Array, format: Format, l10n: Localizer): string {
+function bytesText(bytes: Uint8Array, format: DataFormat, l10n: Localizer): string {
   const isLong = format.name === 'string' && bytes.length > longestText;
   const read = decode(isLong ? bytes.subarray(0, longestText) : bytes, format);
   if ('problem' in read) {
@@ -97,6 +97,6 @@ function timeText(timestamp: number, utc = false, l10n: Localizer): string {
 }
 
 /** A problem's sentence in the user's language. */
-export function problemText(problem: Problem, l10n: Localizer): string {
+export function problemText(problem: KafkaFileProblem, l10n: Localizer): string {
   return l10n.t(problem.template, ...problem.values);
 }

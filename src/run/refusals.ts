@@ -6,8 +6,8 @@ import { LineIndex } from '../base/lineIndex.ts';
 import { diagnose } from '../kafkaFile/diagnose.ts';
 import { isExpectation } from '../kafkaFile/expectation.ts';
 import { readStep } from '../kafkaFile/steps.ts';
-import type { KafkaFile, Problem, ProblemCode } from '../kafkaFile/syntax.ts';
-import { plain } from '../kafkaFile/typed.ts';
+import type { KafkaFile, KafkaFileProblem, ProblemCode } from '../kafkaFile/syntax.ts';
+import { normalizeLookalikes } from '../kafkaFile/typed.ts';
 import { clusterAt } from '../kafkaFile/variables/definitions.ts';
 import { undefinedVariables } from '../kafkaFile/variables/problems.ts';
 import { mayBeText } from '../kafkaFile/variables/reference.ts';
@@ -66,7 +66,7 @@ export function refusalsOf(
 function missingVariables(
   file: KafkaFile,
   { overrides, environment, secrets }: Variables,
-): readonly Problem[] {
+): readonly KafkaFileProblem[] {
   return undefinedVariables(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()])
     .filter(({ values: [name = ''] }) => !mayBeText({ name }))
     .map((found) => ({ ...found, severity: 'error' }));
@@ -87,7 +87,7 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
     }),
   );
   const lines = LineIndex.forEditor(text);
-  return [...plain(text).matchAll(checkOrStep)]
+  return [...normalizeLookalikes(text).matchAll(checkOrStep)]
     .filter(({ index, 1: indent = '' }) => !used.has(index + indent.length))
     .map(({ index }) => lines.lineAt(index));
 }

@@ -6,7 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errorMessage } from '../base/errors.ts';
 import type { PartitionOffset } from '../client/model.ts';
-import { examine } from '../kafkaFile/diagnose.ts';
+import { diagnoseBlock } from '../kafkaFile/diagnose.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type Scope, scopeAt, withoutSecrets } from '../kafkaFile/variables/scope.ts';
@@ -111,7 +111,7 @@ async function perform(action: Action, run: Run): Promise<Outcome> {
     block.kind === 'producer'
       ? await produce(block, scope, context)
       : await checkBlock(block, scope, run.beginning, context);
-  const warnings = examine(block, variables.functions)
+  const warnings = diagnoseBlock(block, variables.functions)
     .filter(({ severity }) => severity === 'warning')
     .map(({ template, values }) => l10n.t('Warning: {0}', l10n.t(template, ...values)));
   return { ...outcome, text: [outcome.text, ...new Set(warnings)].join('\n') };

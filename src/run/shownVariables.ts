@@ -1,12 +1,12 @@
 /** What a debugger shows at a block: the variables in its scope, and what else its templates name. */
-import type { KafkaFile, PlacedBlock } from '../kafkaFile/syntax.ts';
+import type { KafkaFile, PositionedBlock } from '../kafkaFile/syntax.ts';
 import { fillText } from '../kafkaFile/variables/fill.ts';
 import { referenceAt } from '../kafkaFile/variables/reference.ts';
 import { scopeAt, type Variables, withoutSecrets } from '../kafkaFile/variables/scope.ts';
 
 export function shownVariables(
   file: KafkaFile,
-  block: PlacedBlock,
+  block: PositionedBlock,
   variables: Variables,
 ): ReadonlyMap<string, string> {
   // Looking at a variable must not fix its value for the run.

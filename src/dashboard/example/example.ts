@@ -6,7 +6,7 @@ import { Emitter } from '../../base/emitter.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import { planText } from '../../kafkaFile/producerText.ts';
+import { planProducerText } from '../../kafkaFile/producerText.ts';
 import type { Templates } from '../../run/templates.ts';
 import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
 import type { Memory } from '../messages/savedFilters.ts';
@@ -119,7 +119,7 @@ export class Example {
     const topic = (await this.#findTopic(service)) ?? (await this.#createTopic(service));
     const functions = await this.#to.templates.load();
     const draft = ordersFor(topic);
-    const planned = planText(draft, functions);
+    const planned = planProducerText(draft, functions);
     if ('problems' in planned) throw new Error(planned.problems[0]?.problem.template);
     const schedule = new PublishSchedule({
       intervalMs: sendEvery,

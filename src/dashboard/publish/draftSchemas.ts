@@ -12,9 +12,9 @@ import type {
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { isTemplate } from '../../kafkaFile/producerText.ts';
-import { exampleText } from '../../kafkaFile/schemaExample.ts';
+import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
-import { schemaFormatOf, tryEncoding } from '../../kafkaFile/schemaUses.ts';
+import { parseSchemaFormat, tryEncoding } from '../../kafkaFile/schemaUses.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { formatOfKind, readOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
@@ -80,12 +80,16 @@ export class DraftSchemas {
       await this.#to.register(loaded.failure.toRegister);
     if (action === 'register' || encoder === undefined) return await this.checkAnew();
     if (action === 'open') return await this.#to.open(encoder);
-    this.#frame.post({ type: 'schemaExample', side, text: exampleText(encoder, side, action === 'random') });
+    this.#frame.post({
+      type: 'schemaExample',
+      side,
+      text: schemaExampleText(encoder, side, action === 'random'),
+    });
   }
 
   /** For a format without a schema, the topic's own: it is offered. */
   #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
-    const wanted = schemaFormatOf(format, schema) ?? {
+    const wanted = parseSchemaFormat(format, schema) ?? {
       kind: undefined,
       origin: readOrigin(''),
       message: undefined,

@@ -2,9 +2,14 @@
 
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import { isTemplate, planText, readProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
+import {
+  isTemplate,
+  planProducerText,
+  readProducerText,
+  writeProducerText,
+} from '../../kafkaFile/producerText.ts';
 import type { ProducerPlan } from '../../kafkaFile/record.ts';
-import type { Problem } from '../../kafkaFile/syntax.ts';
+import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
 import type { Draft, DraftProblem, PanelView, Schedule, Send } from '../panelProtocol.ts';
@@ -27,7 +32,7 @@ export interface PublishDependencies {
   /** Functions of templates, loaded when a record first needs them. */
   loadTemplates(): Promise<TemplateFunctions>;
   /** A problem of a template or a format, translated. */
-  problemText(problem: Problem): string;
+  problemText(problem: KafkaFileProblem): string;
   /** Says that the clipboard holds no PRODUCER block, translated. */
   readonly noProducerText: string;
   readClipboard(): Promise<string>;
@@ -181,7 +186,7 @@ export class PublishSession implements ViewSession {
     if (connection === undefined || !this.#canSend(draft)) return undefined;
     const texts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)];
     const functions = texts.some(isTemplate) ? await this.#to.loadTemplates() : undefined;
-    const planned = planText(draft, functions);
+    const planned = planProducerText(draft, functions);
     if ('plan' in planned)
       return await this.#withSchemas({ id, connection, draft, plan: planned.plan, functions });
     const problems = planned.problems.map(({ field, problem }) => ({
@@ -248,7 +253,7 @@ export class PublishSession implements ViewSession {
 
   async #startSchedule({ id, draft }: Asked): Promise<void> {
     const ready = await this.#prepare(id, draft);
-    const interval = ready?.plan.interval;
+    const interval = ready?.plan.intervalMs;
     if (ready === undefined || interval === undefined || this.#schedule !== undefined) return;
     if (!this.#isCurrent(ready)) return;
     let total: Send | undefined;

@@ -8,7 +8,7 @@ import { Publisher } from '../../client/produce/publisher.ts';
 import { emptyFormat } from '../../kafkaFile/producerText.ts';
 import type { ProducerPlan } from '../../kafkaFile/record.ts';
 import { renderRecord } from '../../kafkaFile/render.ts';
-import type { Problem } from '../../kafkaFile/syntax.ts';
+import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { RecordToSend } from '../../messages/message.ts';
 import type { Draft, Send } from '../panelProtocol.ts';
@@ -30,7 +30,7 @@ export interface PublishOptions {
   readonly now: () => number;
   /** A new seed for each copy's templates. */
   readonly seed: () => number;
-  readonly problemText: (problem: Problem) => string;
+  readonly problemText: (problem: KafkaFileProblem) => string;
   /** Called after each batch but the last. */
   readonly onProgress: (sent: number) => void;
 }
@@ -42,7 +42,7 @@ export interface PublishOptions {
 export async function publish(
   service: Pick<ClusterService, 'produce'>,
   options: PublishOptions,
-): Promise<{ readonly send: Send } | { readonly problem: Problem }> {
+): Promise<{ readonly send: Send } | { readonly problem: KafkaFileProblem }> {
   const { draft, now, signal } = options;
   const started = now();
   const sent: SentRecord[] = [];
@@ -111,9 +111,9 @@ export function* recordsOf({
 }
 
 class RenderError extends Error {
-  readonly problem: Problem;
+  readonly problem: KafkaFileProblem;
 
-  constructor(problem: Problem) {
+  constructor(problem: KafkaFileProblem) {
     super(problem.template);
     this.problem = problem;
   }

@@ -3,17 +3,17 @@
  * typed.
  */
 import { encodings } from '../formats.ts';
-import { propertyOf, type Span } from '../syntax.ts';
+import { findProperty, type Span } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
 import { keywords, pragmas, properties, type Word, wordsAt } from '../vocabulary.ts';
 import { completeFilter, completeJson } from './completeFields.ts';
 import { completeTemplate } from './completeTemplate.ts';
-import { around, type Context, sliceOf, textBefore, wordOf } from './context.ts';
-import type { Facts } from './facts.ts';
-import { shapeSentence } from './hover.ts';
-import type { Suggestion } from './suggestion.ts';
+import { type CursorContext, expandSpan, findTerm, sliceSpan, textBefore } from './context.ts';
+import type { ServiceData } from './facts.ts';
+import { describeTopicLayout } from './hover.ts';
+import type { CompletionSuggestion } from './suggestion.ts';
 
-export function complete(context: Context, facts: Facts): readonly Suggestion[] {
+export function complete(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
   const labels = new Set<string>();
   return suggestionsAt(context, facts).filter(({ label }) => !labels.has(label) && labels.add(label));
 }
@@ -24,7 +24,7 @@ export const triggerCharacters = ['@', '{', '.', '"', '(', '=', ' '] as const;
  * Whether the character just typed opens the list. It stays closed where Enter usually follows, which would
  * accept an entry.
  */
-export function opensList({ kind, owner, part }: Context, character: string): boolean {
+export function shouldTriggerCompletion({ kind, owner, part }: CursorContext, character: string): boolean {
   if (kind === 'template' || kind === 'pragma') return true;
   if (kind === 'value' || owner === 'key') return character === '"';
   return (
@@ -32,19 +32,22 @@ export function opensList({ kind, owner, part }: Context, character: string): bo
   );
 }
 
-function suggestionsAt(context: Context, facts: Facts): readonly Suggestion[] {
-  const { kind, part, place, line } = context;
+function suggestionsAt(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
+  const { kind, part, location, line } = context;
   switch (kind) {
     case 'name':
-      return lineStarts(context);
+      return completeLineStart(context);
     case 'pragma':
-      return wordsAt(pragmas, place).map((word) => nameOf(word, '', context));
+      return wordsAt(pragmas, location).map((term) => termSuggestion(term, '', context));
     case 'label':
-      return place === 'consumer' ? named(facts.groups, 'name', part) : [];
+      return location === 'consumer' ? toSuggestions(facts.groups, 'name', part) : [];
     case 'setting': {
-      const found = settings(context, facts);
-      if (!textBefore(line, context.offset).endsWith(':') || part.text !== '') return found;
-      return found.map((one) => ({ ...one, insert: ` ${one.insert ?? one.label}` }));
+      const suggestions = completeSetting(context, facts);
+      if (!textBefore(line, context.offset).endsWith(':') || part.text !== '') return suggestions;
+      return suggestions.map((suggestion) => ({
+        ...suggestion,
+        insert: ` ${suggestion.insertText ?? suggestion.label}`,
+      }));
     }
     case 'template':
       return completeTemplate(context, facts);
@@ -56,78 +59,91 @@ function suggestionsAt(context: Context, facts: Facts): readonly Suggestion[] {
   }
 }
 
-function lineStarts(context: Context): readonly Suggestion[] {
-  const { block, part, place, line } = context;
-  const names = wordsAt(properties, place)
-    .filter(({ name }) => name === part.text || block === undefined || propertyOf(block, name) === undefined)
-    .map((word) => nameOf(word, '', context));
+function completeLineStart(context: CursorContext): readonly CompletionSuggestion[] {
+  const { block, part, location, line } = context;
+  const names = wordsAt(properties, location)
+    .filter(
+      ({ name }) => name === part.text || block === undefined || findProperty(block, name) === undefined,
+    )
+    .map((term) => termSuggestion(term, '', context));
   if (line.text !== part.text) return names;
   return [
     ...names,
-    ...wordsAt(keywords, place).map(
-      ({ name, meaning }): Suggestion => ({ label: name, kind: 'keyword', span: part, meaning: [meaning] }),
+    ...wordsAt(keywords, location).map(
+      ({ name, meaning }): CompletionSuggestion => ({
+        label: name,
+        kind: 'keyword',
+        span: part,
+        documentation: [meaning],
+      }),
     ),
-    ...wordsAt(pragmas, place).map((word) => nameOf(word, '-- @', context)),
+    ...wordsAt(pragmas, location).map((term) => termSuggestion(term, '-- @', context)),
   ];
 }
 
 /** With what follows the name in its example, unless the line goes on. */
-function nameOf({ name, example, meaning }: Word, prefix: string, { part, line }: Context): Suggestion {
+function termSuggestion(
+  { name, example, meaning }: Word,
+  prefix: string,
+  { part, line }: CursorContext,
+): CompletionSuggestion {
   const [, separator = '', detail] =
     /^(:? ?)(.*)/.exec(example.slice(example.indexOf(name) + name.length)) ?? [];
-  const ending = sliceOf(line, part.end).text.trim() === '' ? separator : '';
+  const suffix = sliceSpan(line, part.end).text.trim() === '' ? separator : '';
   const label = prefix + name;
-  const continues =
-    ending !== '' &&
-    (hasList.has(name) || wordOf(example.startsWith('--') ? `@${name}` : name)?.choices !== undefined);
+  const retriggers =
+    suffix !== '' &&
+    (dynamicValueNames.has(name) ||
+      findTerm(example.startsWith('--') ? `@${name}` : name)?.choices !== undefined);
   return {
     label,
     kind: 'property',
     span: part,
-    insert: label + ending,
+    insertText: label + suffix,
     detail,
-    meaning: [meaning],
-    continues,
+    documentation: [meaning],
+    retriggers,
   };
 }
 
 /** Their values are not in the table. */
-const hasList = new Set(['topic', 'key-schema', 'value-schema', 'cluster', 'group', 'expect']);
+const dynamicValueNames = new Set(['topic', 'key-schema', 'value-schema', 'cluster', 'group', 'expect']);
 
-function settings(context: Context, facts: Facts): readonly Suggestion[] {
+function completeSetting(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
   const { owner, part, block } = context;
   switch (owner) {
     case 'topic':
-      return topics(context, facts);
+      return completeTopics(context, facts);
     case 'key':
       return completeJson(context, facts, 'key');
     case 'headers':
-      return headers(context, facts);
+      return completeHeaders(context, facts);
     case 'key-format':
     case 'value-format':
-      return formatArguments(context, facts) ?? choices(context);
+      return completeFormatArgument(context, facts) ?? completeChoices(context);
     case 'key-schema':
     case 'value-schema': {
-      const format = block && propertyOf(block, owner.replace('schema', 'format'))?.value.text.split('(')[0];
-      const ending = schemaEndings.get(format) ?? /\.(avsc|proto)$/i;
-      return [...files(facts, ending, part), ...named(facts.subjects, 'name', part)];
+      const format =
+        block && findProperty(block, owner.replace('schema', 'format'))?.value.text.split('(')[0];
+      const extension = schemaExtensions.get(format) ?? /\.(avsc|proto)$/i;
+      return [...completeFiles(facts, extension, part), ...toSuggestions(facts.subjects, 'name', part)];
     }
     case '@cluster':
-      return named(facts.clusters, 'name', part);
+      return toSuggestions(facts.clusters, 'name', part);
     case '@group':
-      return named(facts.groups, 'name', part);
+      return toSuggestions(facts.groups, 'name', part);
     case '@messages':
-      return [...choices(context), ...files(facts, /\.(csv|tsv|jsonl|ndjson)$/i, part)];
+      return [...completeChoices(context), ...completeFiles(facts, /\.(csv|tsv|jsonl|ndjson)$/i, part)];
     case '@expect':
       return completeFilter(context, facts);
     default:
-      return choices(context);
+      return completeChoices(context);
   }
 }
 
-function choices({ owner, part, place }: Context): readonly Suggestion[] {
-  return (wordOf(owner)?.choices ?? [])
-    .filter(({ only = place }) => only === place)
+function completeChoices({ owner, part, location }: CursorContext): readonly CompletionSuggestion[] {
+  return (findTerm(owner)?.choices ?? [])
+    .filter(({ only = location }) => only === location)
     .map(({ text, meaning }) => ({
       label: text,
       kind: 'value',
@@ -136,58 +152,74 @@ function choices({ owner, part, place }: Context): readonly Suggestion[] {
     }));
 }
 
-const schemaEndings = new Map<string | undefined, RegExp>([
+const schemaExtensions = new Map<string | undefined, RegExp>([
   ['avro', /\.avsc$/i],
   ['protobuf', /\.proto$/i],
   ['json-schema', /\.json$/i],
 ]);
 
 /** undefined before the parenthesis. */
-function formatArguments({ part, offset }: Context, facts: Facts): readonly Suggestion[] | undefined {
+function completeFormatArgument(
+  { part, offset }: CursorContext,
+  facts: ServiceData,
+): readonly CompletionSuggestion[] | undefined {
   const [, format, argument = ''] = /^([\w-]+)\s*\((.*)/.exec(textBefore(part, offset)) ?? [];
   if (format === undefined) return undefined;
   if (/[,)]/.test(argument)) return [];
-  const span = around(part, offset, /[^(),]/);
-  const ending = schemaEndings.get(format);
-  const found = ending
-    ? files(facts, ending, span)
-    : named(format === 'string' ? encodings : [], 'value', span);
-  return span.end < part.end ? found : found.map((one) => ({ ...one, insert: `${one.label})` }));
+  const span = expandSpan(part, offset, /[^(),]/);
+  const extension = schemaExtensions.get(format);
+  const suggestions = extension
+    ? completeFiles(facts, extension, span)
+    : toSuggestions(format === 'string' ? encodings : [], 'value', span);
+  return span.end < part.end
+    ? suggestions
+    : suggestions.map((suggestion) => ({ ...suggestion, insert: `${suggestion.label})` }));
 }
 
 /** Those of the cluster, then those that only the file has. */
-function topics(context: Context, { topics = [] }: Facts): readonly Suggestion[] {
+function completeTopics(
+  context: CursorContext,
+  { topics: completeTopics = [] }: ServiceData,
+): readonly CompletionSuggestion[] {
   const span = context.part;
   return [
-    ...topics.map(
-      (topic): Suggestion => ({ label: topic.name, kind: 'name', span, meaning: shapeSentence(topic) }),
+    ...completeTopics.map(
+      (topic): CompletionSuggestion => ({
+        label: topic.name,
+        kind: 'name',
+        span,
+        documentation: describeTopicLayout(topic),
+      }),
     ),
-    ...named(inOtherBlocks(context, 'topic'), 'value', span),
+    ...toSuggestions(valuesInOtherBlocks(context, 'topic'), 'value', span),
   ];
 }
 
-function headers(context: Context, { messages = [] }: Facts): readonly Suggestion[] {
+function completeHeaders(
+  context: CursorContext,
+  { messages = [] }: ServiceData,
+): readonly CompletionSuggestion[] {
   const { part, offset } = context;
   const pairs = (text: string) =>
     readHeaders(text).headers.map(({ key, value }) => [key.text, value.text] as const);
   const used = [
-    ...inOtherBlocks(context, 'headers').flatMap(pairs),
+    ...valuesInOtherBlocks(context, 'headers').flatMap(pairs),
     // The line has no way to write the others.
     ...messages
-      .flatMap(({ headers }) => headers)
+      .flatMap(({ headers: completeHeaders }) => completeHeaders)
       .filter((pair) => !/[,\p{Cc}\uFFFD]|\{\{/u.test(pair.join(''))),
   ];
-  const item = around(part, offset, /[^,]/);
+  const item = expandSpan(part, offset, /[^,]/);
   const equals = textBefore(item, offset).indexOf('=');
   if (equals !== -1) {
     const values = used.filter(([name]) => name === item.text.slice(0, equals).trim());
-    return named(
+    return toSuggestions(
       values.map(([, value]) => value),
       'value',
-      sliceOf(item, item.start + equals + 1),
+      sliceSpan(item, item.start + equals + 1),
     );
   }
-  const span = around(item, offset, /[^\s=]/);
+  const span = expandSpan(item, offset, /[^\s=]/);
   const present = new Map(pairs(part.text));
   const continues = !item.text.includes('=');
   return used
@@ -202,26 +234,32 @@ function headers(context: Context, { messages = [] }: Facts): readonly Suggestio
     }));
 }
 
-function inOtherBlocks({ file, block: own }: Context, name: string): readonly string[] {
+function valuesInOtherBlocks({ file, block: currentBlock }: CursorContext, name: string): readonly string[] {
   return [
     ...new Set(
-      file.blocks.flatMap(({ block }) => (block === own ? [] : (propertyOf(block, name)?.value.text ?? []))),
+      file.blocks.flatMap(({ block }) =>
+        block === currentBlock ? [] : (findProperty(block, name)?.value.text ?? []),
+      ),
     ),
   ];
 }
 
-function files({ files = [] }: Facts, ending: RegExp, span: Span): readonly Suggestion[] {
-  return named(
-    files.filter((path) => ending.test(path)),
+function completeFiles(
+  { files: completeFiles = [] }: ServiceData,
+  extension: RegExp,
+  span: Span,
+): readonly CompletionSuggestion[] {
+  return toSuggestions(
+    completeFiles.filter((path) => extension.test(path)),
     'file',
     span,
   );
 }
 
-function named(
+function toSuggestions(
   labels: readonly string[] | undefined,
-  kind: Suggestion['kind'],
+  kind: CompletionSuggestion['kind'],
   span: Span,
-): readonly Suggestion[] {
+): readonly CompletionSuggestion[] {
   return (labels ?? []).filter((label) => label !== '').map((label) => ({ label, kind, span }));
 }

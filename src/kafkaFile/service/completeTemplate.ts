@@ -2,91 +2,104 @@
  * What may stand between `{{` and `}}`: variables, columns of rows, results of earlier blocks, and functions
  * with an example.
  */
-import { type ProducerBlock, propertyOf, shortened } from '../syntax.ts';
+import { findProperty, type ProducerBlock, truncateText } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
 import { definitionsAt } from '../variables/definitions.ts';
 import { isVariableName, resultParts } from '../variables/reference.ts';
 import { hiddenSecret } from '../variables/scope.ts';
 import { clocks } from '../vocabulary.ts';
-import { type Context, sliceOf, textBefore } from './context.ts';
-import { exampleOf, examplesOf, sampleArguments } from './examples.ts';
-import type { Facts } from './facts.ts';
-import { jsonWords } from './looseJson.ts';
-import type { Suggestion } from './suggestion.ts';
+import { type CursorContext, sliceSpan, textBefore } from './context.ts';
+import { getFunctionExamples, renderExample, sampleArguments } from './examples.ts';
+import type { ServiceData } from './facts.ts';
+import { tokenizeJson } from './looseJson.ts';
+import type { CompletionSuggestion } from './suggestion.ts';
 
-type Entry = Omit<Suggestion, 'span'>;
+type TemplateSuggestion = Omit<CompletionSuggestion, 'span'>;
 
-export function completeTemplate(context: Context, facts: Facts): readonly Suggestion[] {
+export function completeTemplate(
+  context: CursorContext,
+  facts: ServiceData,
+): readonly CompletionSuggestion[] {
   const { line, part } = context;
-  const rest = sliceOf(line, part.end).text;
-  const goesOn = /^[([]/.test(rest);
-  const closing = goesOn || rest.startsWith('}}') ? '' : '}}';
-  const entries: readonly Entry[] = [
-    ...variables(context, facts),
-    ...(facts.columns ?? []).map((name): Entry => ({ label: `row${stepTo(name)}`, kind: 'field' })),
-    ...results(context),
-    ...calls(facts, goesOn),
+  const rest = sliceSpan(line, part.end).text;
+  const hasArgumentsOrIndex = /^[([]/.test(rest);
+  const closing = hasArgumentsOrIndex || rest.startsWith('}}') ? '' : '}}';
+  const entries: readonly TemplateSuggestion[] = [
+    ...completeVariables(context, facts),
+    ...(facts.columns ?? []).map(
+      (name): TemplateSuggestion => ({ label: `row${pathSegment(name)}`, kind: 'field' }),
+    ),
+    ...completeResults(context),
+    ...completeCalls(facts, hasArgumentsOrIndex),
   ];
   return entries.map((entry) => ({
     ...entry,
     span: part,
-    insert: (entry.insert ?? entry.label) + (entry.continues ? '' : closing),
+    insert: (entry.insertText ?? entry.label) + (entry.retriggers ? '' : closing),
   }));
 }
 
 /** The one that counts comes first. */
-function variables({ file, index, line }: Context, { environment }: Facts): readonly Entry[] {
+function completeVariables(
+  { file, index, line }: CursorContext,
+  { environment }: ServiceData,
+): readonly TemplateSuggestion[] {
   const defined = definitionsAt(file, file.blocks[index])
     .filter(({ name }) => name.start < line.start || name.start > line.end)
     .map(({ name, value }) => [name.text, value.text] as const);
   return [...defined.reverse(), ...(environment ?? [])].map(([label, value = hiddenSecret]) => ({
     label,
     kind: 'variable',
-    detail: shortened(value),
+    detail: truncateText(value),
   }));
 }
 
 /** The names of the producers above; behind the dot, the parts of that one's message. */
-function results({ file, index, part, offset }: Context): readonly Entry[] {
-  return file.blocks.slice(0, index).flatMap(({ block }): readonly Entry[] => {
+function completeResults({ file, index, part, offset }: CursorContext): readonly TemplateSuggestion[] {
+  return file.blocks.slice(0, index).flatMap(({ block }): readonly TemplateSuggestion[] => {
     if (block.kind !== 'producer' || !isVariableName(block.label.text)) return [];
     const label = `${block.label.text}.`;
     return textBefore(part, offset).startsWith(label)
-      ? partsOf(block).map((path) => ({ label: label + path, kind: 'field' }))
-      : [{ label, kind: 'variable', detail: 'PRODUCER', continues: true }];
+      ? resultPaths(block).map((path) => ({ label: label + path, kind: 'field' }))
+      : [{ label, kind: 'variable', detail: 'PRODUCER', retriggers: true }];
   });
 }
 
-function partsOf(block: ProducerBlock): readonly string[] {
-  const words = jsonWords(block.value?.text ?? '');
-  const arrays = words.filter(({ text }) => text === '[').map(({ path }) => `${path.map(stepTo).join('')}.`);
-  const fields = words.map(({ path }) => path.map(stepTo).join(''));
-  const { headers } = readHeaders(propertyOf(block, 'headers')?.value.text ?? '');
+function resultPaths(block: ProducerBlock): readonly string[] {
+  const tokens = tokenizeJson(block.value?.text ?? '');
+  const arrays = tokens
+    .filter(({ text }) => text === '[')
+    .map(({ path }) => `${path.map(pathSegment).join('')}.`);
+  const fields = tokens.map(({ path }) => path.map(pathSegment).join(''));
+  const { headers } = readHeaders(findProperty(block, 'headers')?.value.text ?? '');
   return [
     ...resultParts,
     ...[...new Set(fields)]
       .filter((path) => !arrays.some((array) => path.startsWith(array)))
       .map((path) => `value${path}`),
-    ...headers.map(({ key }) => `headers${stepTo(key.text)}`),
+    ...headers.map(({ key }) => `headers${pathSegment(key.text)}`),
   ];
 }
 
-function stepTo(name: string): string {
+function pathSegment(name: string): string {
   return /^[\p{L}\p{N}_-]+$/u.test(name) ? `.${name}` : `['${name}']`;
 }
 
-function calls(facts: Facts, hasArguments: boolean): readonly Entry[] {
-  const entry = (label: string, example: string | undefined): Entry => ({
+function completeCalls(facts: ServiceData, hasArguments: boolean): readonly TemplateSuggestion[] {
+  const entry = (label: string, example: string | undefined): TemplateSuggestion => ({
     label,
     kind: 'function',
-    insert: hasArguments ? label : label + (sampleArguments[label] ?? ''),
-    detail: example && shortened(example),
+    insertText: hasArguments ? label : label + (sampleArguments[label] ?? ''),
+    detail: example && truncateText(example),
   });
   return [
     ...clocks.map(
-      ({ text, meaning }): Entry => ({ ...entry(text, exampleOf(`{{${text}}}`, facts)), meaning: [meaning] }),
+      ({ text, meaning }): TemplateSuggestion => ({
+        ...entry(text, renderExample(`{{${text}}}`, facts)),
+        documentation: [meaning],
+      }),
     ),
-    ...Array.from(facts.functions ? examplesOf(facts.functions) : [], ([name, example]) =>
+    ...Array.from(facts.functions ? getFunctionExamples(facts.functions) : [], ([name, example]) =>
       entry(name, example),
     ),
   ];

@@ -4,35 +4,35 @@ import {
   renderTemplate,
   type TemplateFunctions,
   tryRendering,
-  unknownCalls,
+  unknownCallProblems,
 } from '../template.ts';
-import type { Facts } from './facts.ts';
+import type { ServiceData } from './facts.ts';
 
 /** undefined when it is no call, or fails. @param call with its braces */
-export function exampleOf(call: string, { now = 0, functions }: Facts): string | undefined {
+export function renderExample(call: string, { now = 0, functions }: ServiceData): string | undefined {
   const template = parseTemplate(call);
-  const problems = unknownCalls(template, functions ?? { modules: new Map() });
+  const problems = unknownCallProblems(template, functions ?? { modules: new Map() });
   if (problems.some(({ severity }) => severity === 'error')) return undefined;
   const result = tryRendering(() => renderTemplate(template, now, functions));
   return 'value' in result && result.value !== call ? result.value.replace(/\s+/g, ' ') : undefined;
 }
 
-const known = new WeakMap<TemplateFunctions, ReadonlyMap<string, string | undefined>>();
+const exampleCache = new WeakMap<TemplateFunctions, ReadonlyMap<string, string | undefined>>();
 /** It writes a warning to the log at each call. */
 const deprecated = 'image.urlLoremFlickr';
 
 /** Every function by name, with an example. Made once, since there are hundreds. */
-export function examplesOf(functions: TemplateFunctions): ReadonlyMap<string, string | undefined> {
+export function getFunctionExamples(functions: TemplateFunctions): ReadonlyMap<string, string | undefined> {
   const examples =
-    known.get(functions) ??
+    exampleCache.get(functions) ??
     new Map(
       [...functions.modules]
         .flatMap(([module, methods]) => [...methods].map((method) => `${module}.${method}`))
         .filter((name) => name !== deprecated)
         .sort()
-        .map((name) => [name, exampleOf(`{{${name}${sampleArguments[name] ?? ''}}}`, { functions })]),
+        .map((name) => [name, renderExample(`{{${name}${sampleArguments[name] ?? ''}}}`, { functions })]),
     );
-  known.set(functions, examples);
+  exampleCache.set(functions, examples);
   return examples;
 }
 

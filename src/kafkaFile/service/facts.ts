@@ -4,20 +4,20 @@
  */
 import type { Schema } from '../../schema/schema.ts';
 import type { TemplateFunctions } from '../template.ts';
-import type { Context } from './context.ts';
+import type { CursorContext } from './context.ts';
 
-export interface AllFacts {
+export interface FullServiceData {
   /** Milliseconds since the epoch. */
   readonly now: number;
   readonly functions: TemplateFunctions;
   readonly clusters: readonly string[];
   /** Topics, groups and subjects are of the cluster that the block runs on. */
-  readonly topics: readonly TopicShape[];
+  readonly topics: readonly TopicLayout[];
   readonly groups: readonly string[];
   readonly subjects: readonly string[];
-  readonly topic: TopicState;
+  readonly topic: HoveredTopic;
   /** The last messages of the block's topic, the newest first. */
-  readonly messages: readonly SeenMessage[];
+  readonly messages: readonly SampleMessage[];
   /** Of the key in `key:`, else of the value. */
   readonly schema: Pick<Schema, 'fieldsAt'>;
   /** Schemas and rows, relative to the file. */
@@ -29,37 +29,37 @@ export interface AllFacts {
 }
 
 /** What is not known is left out. */
-export type Facts = { readonly [Name in keyof AllFacts]?: AllFacts[Name] | undefined };
+export type ServiceData = { readonly [Name in keyof FullServiceData]?: FullServiceData[Name] | undefined };
 
-export interface TopicShape {
+export interface TopicLayout {
   readonly name: string;
   readonly partitions: number;
   readonly replicas: number;
 }
 
-export interface TopicState {
+export interface HoveredTopic {
   /** With its variables filled in. */
   readonly name: string;
   readonly cluster: string;
   readonly isSelected: boolean;
   /** undefined when the cluster has no such topic. */
-  readonly shape: TopicShape | undefined;
+  readonly layout: TopicLayout | undefined;
   /** Its messages and consumer groups, in the words of the tree. */
   readonly lines: readonly string[];
 }
 
-export interface SeenMessage {
+export interface SampleMessage {
   readonly key: string;
   readonly value: string;
   readonly headers: readonly (readonly [name: string, value: string])[];
 }
 
 /** An English sentence, to be translated, and the values for its placeholders. */
-export type Sentence = readonly [template: string, ...values: readonly (string | number)[]];
+export type LocalizableText = readonly [template: string, ...values: readonly (string | number)[]];
 
-type Needs = readonly (keyof Facts)[];
+type DataKeys = readonly (keyof ServiceData)[];
 
-const ofSetting = new Map<string | undefined, Needs>([
+const dataBySetting = new Map<string | undefined, DataKeys>([
   ['topic', ['topics']],
   ['headers', ['messages']],
   ['key-format', ['files']],
@@ -72,14 +72,14 @@ const ofSetting = new Map<string | undefined, Needs>([
   ['@expect', ['schema', 'messages']],
 ]);
 
-export function neededToComplete({ kind, owner, place, part }: Context): Needs {
+export function dataNeededForCompletion({ kind, owner, location, part }: CursorContext): DataKeys {
   if (kind === 'template') return ['now', 'functions', 'environment', 'columns'];
-  if (kind === 'label') return place === 'consumer' ? ['groups'] : [];
+  if (kind === 'label') return location === 'consumer' ? ['groups'] : [];
   if (kind === 'value' || owner === 'key') return /^\s*[{[]/.test(part.text) ? ['schema', 'messages'] : [];
-  return ofSetting.get(owner) ?? [];
+  return dataBySetting.get(owner) ?? [];
 }
 
-export function neededToHover({ kind, owner }: Context): Needs {
+export function dataNeededForHover({ kind, owner }: CursorContext): DataKeys {
   if (kind === 'template') return ['now', 'functions', 'environment'];
   return owner === 'topic' ? ['topic'] : [];
 }

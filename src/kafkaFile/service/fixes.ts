@@ -2,21 +2,27 @@
  * The edits that repair a problem, the preferred one first. Most problems bring their own; the others need
  * the text around them.
  */
-import { changeTo, type Fix, type KafkaFile, type Problem } from '../syntax.ts';
+import { type KafkaFile, type KafkaFileProblem, type QuickFix, replacementFix } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
-import { meantName } from '../typed.ts';
+import { findSimilarName } from '../typed.ts';
 import { complete } from './complete.ts';
 import { contextAt } from './context.ts';
 
-export function fixes(file: KafkaFile, found: Problem, functions?: TemplateFunctions): readonly Fix[] {
-  return [found.fix ?? fixInContext(file, found, functions), found.keep].filter((fix) => fix !== undefined);
+export function getQuickFixes(
+  file: KafkaFile,
+  problem: KafkaFileProblem,
+  functions?: TemplateFunctions,
+): readonly QuickFix[] {
+  return [problem.fix ?? fixInContext(file, problem, functions), problem.keepFix].filter(
+    (fix) => fix !== undefined,
+  );
 }
 
 function fixInContext(
   file: KafkaFile,
-  { code, start, end }: Problem,
+  { code, start, end }: KafkaFileProblem,
   functions?: TemplateFunctions,
-): Fix | undefined {
+): QuickFix | undefined {
   const context = contextAt(file, file.text.startsWith('{{', start) ? start + 2 : start);
   const { kind, line, part } = context;
   if (code === 'topic-missing' && kind === 'keyword') {
@@ -25,10 +31,10 @@ function fixInContext(
   if (kind !== 'template' && code !== 'format' && code !== 'encoding') return undefined;
   // What is misspelt is near to something that completion offers there.
   const span = kind === 'template' ? part : { start, end };
-  const written = file.text.slice(span.start, span.end);
-  const meant = meantName(
-    written,
+  const typed = file.text.slice(span.start, span.end);
+  const intended = findSimilarName(
+    typed,
     complete(context, { functions }).map(({ label }) => label),
   )?.name;
-  return meant === undefined || meant === written ? undefined : changeTo(span, meant);
+  return intended === undefined || intended === typed ? undefined : replacementFix(span, intended);
 }

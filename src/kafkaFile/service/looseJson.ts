@@ -3,9 +3,9 @@
  * it.
  */
 import type { SchemaField } from '../../schema/schema.ts';
-import type { Text } from '../syntax.ts';
+import type { TextSpan } from '../syntax.ts';
 
-export interface JsonWord extends Text {
+export interface JsonToken extends TextSpan {
   readonly isName: boolean;
   /** The names above it; arrays do not count. That of a value ends with its own name. */
   readonly path: readonly string[];
@@ -13,39 +13,39 @@ export interface JsonWord extends Text {
   readonly parent: number;
 }
 
-const tokens = /\{\{[^\s"{}][^\r\n]{0,500}?\}\}|"(?:[^"\\\r\n]|\\.)*"?|[{}[\]:,]|[^\s"{}[\]:,]+/g;
+const tokenPattern = /\{\{[^\s"{}][^\r\n]{0,500}?\}\}|"(?:[^"\\\r\n]|\\.)*"?|[{}[\]:,]|[^\s"{}[\]:,]+/g;
 /** Bounds for values of megabytes. */
-const longest = 500_000;
-const deepest = 50;
+const maxLength = 500_000;
+const maxDepth = 50;
 
 /** An object or array is a value, too, whose text is its bracket. */
-export function jsonWords(json: string): readonly JsonWord[] {
-  const words: JsonWord[] = [];
+export function tokenizeJson(json: string): readonly JsonToken[] {
+  const result: JsonToken[] = [];
   const open: { readonly start: number; readonly path: readonly string[] }[] = [];
   let name = '';
   let last = '';
-  for (const { index: start, 0: text } of json.slice(0, longest).matchAll(tokens)) {
+  for (const { index: start, 0: text } of json.slice(0, maxLength).matchAll(tokenPattern)) {
     if (text === '}' || text === ']') open.pop();
     else if (text !== ':' && text !== ',') {
-      const { start: parent = -1, path: above = [] } = open.at(-1) ?? {};
+      const { start: parent = -1, path: parentPath = [] } = open.at(-1) ?? {};
       const isName = json[parent] === '{' && last !== ':';
-      const path = last === ':' ? [...above, name] : above;
-      words.push({ text, start, end: start + text.length, isName, path, parent });
-      if (isName) name = unquoted(text);
-      if ((text === '{' || text === '[') && open.push({ start, path }) > deepest) break;
+      const path = last === ':' ? [...parentPath, name] : parentPath;
+      result.push({ text, start, end: start + text.length, isName, path, parent });
+      if (isName) name = unquote(text);
+      if ((text === '{' || text === '[') && open.push({ start, path }) > maxDepth) break;
     }
     last = text;
   }
-  return words;
+  return result;
 }
 
 /**
  * The fields that these texts have at a path. Their first value stands for the type, and their strings for
  * symbols.
  */
-export function fieldsSeen(texts: readonly string[], at: readonly string[]): readonly SchemaField[] {
+export function inferFields(texts: readonly string[], at: readonly string[]): readonly SchemaField[] {
   const values = texts
-    .flatMap(jsonWords)
+    .flatMap(tokenizeJson)
     .filter(
       ({ isName, path }) =>
         !isName && path.length === at.length + 1 && at.every((name, index) => name === path[index]),
@@ -58,13 +58,13 @@ export function fieldsSeen(texts: readonly string[], at: readonly string[]): rea
       type: text === '{' ? '{…}' : text === '[' ? '[…]' : text,
       symbols: [],
     };
-    if (text.startsWith('"') && !text.includes('{{')) field.symbols.push(unquoted(text));
+    if (text.startsWith('"') && !text.includes('{{')) field.symbols.push(unquote(text));
     fields.set(name, field);
   }
   return [...fields.values()];
 }
 
-export function unquoted(text: string): string {
+export function unquote(text: string): string {
   try {
     return String(JSON.parse(text));
   } catch {

@@ -1,6 +1,6 @@
 /** The parts of a `.kafka` file as the outline lists them and as the editor folds them. */
 import { pragmasAbove } from '../outerPragmas.ts';
-import { type KafkaFile, type PlacedBlock, placed, propertyOf, type Span } from '../syntax.ts';
+import { findProperty, type KafkaFile, type PositionedBlock, type Span, shiftSpan } from '../syntax.ts';
 
 export interface OutlineItem extends Span {
   readonly kind: 'producer' | 'consumer' | 'variable' | 'step';
@@ -9,8 +9,8 @@ export interface OutlineItem extends Span {
 }
 
 /** Blocks with their topics, and the variables and steps between them. */
-export function outline(file: KafkaFile): readonly OutlineItem[] {
-  const above = (index: number) =>
+export function getOutline(file: KafkaFile): readonly OutlineItem[] {
+  const itemsAbove = (index: number) =>
     pragmasAbove(file, index).flatMap(({ name, value, start, end }): readonly OutlineItem[] => {
       const kind = name.text === 'do' ? 'step' : name.text === 'var' ? 'variable' : undefined;
       const title = value.text.split('=')[0]?.trim();
@@ -19,22 +19,22 @@ export function outline(file: KafkaFile): readonly OutlineItem[] {
   const blocks = file.blocks.flatMap((at, index) => {
     const { kind, label } = at.block;
     const name = `${kind.toUpperCase()} ${label.text}`.trim();
-    const detail = propertyOf(at.block, 'topic')?.value.text ?? '';
-    return [...above(index), { kind, name, detail, ...withoutBlankEnd(file, at) }];
+    const detail = findProperty(at.block, 'topic')?.value.text ?? '';
+    return [...itemsAbove(index), { kind, name, detail, ...trimSpanEnd(file, at) }];
   });
-  return [...blocks, ...above(file.blocks.length)];
+  return [...blocks, ...itemsAbove(file.blocks.length)];
 }
 
 /**
  * Blocks, and the objects and arrays of their values. A fold hides the lines below its start, down to that of
  * its end.
  */
-export function folds(file: KafkaFile): readonly Span[] {
+export function getFoldingRanges(file: KafkaFile): readonly Span[] {
   return file.blocks.flatMap((at) => {
-    const whole = withoutBlankEnd(file, at);
+    const whole = trimSpanEnd(file, at);
     if (!/[\r\n]/.test(file.text.slice(whole.start, whole.end))) return [];
     const value = at.block.kind === 'producer' ? at.block.value : undefined;
-    const inner = value && bracketFolds(value.text).map((span) => placed(span, at.start + value.start));
+    const inner = value && bracketFolds(value.text).map((span) => shiftSpan(span, at.start + value.start));
     return [whole, ...(inner ?? [])];
   });
 }
@@ -58,6 +58,6 @@ function bracketFolds(json: string): readonly Span[] {
   return spans;
 }
 
-function withoutBlankEnd({ text }: KafkaFile, { start, end }: PlacedBlock): Span {
+function trimSpanEnd({ text }: KafkaFile, { start, end }: PositionedBlock): Span {
   return { start, end: start + text.slice(start, end).trimEnd().length };
 }

@@ -4,32 +4,38 @@
  */
 import { pragmasAbove } from '../outerPragmas.ts';
 import {
+  createProblem,
   type KafkaFile,
-  type PlacedBlock,
+  type PositionedBlock,
   type Pragma,
-  placed,
-  problem,
-  type Read,
-  type Text,
+  shiftSpan,
+  type TextSpan,
+  type ValueOrProblem,
 } from '../syntax.ts';
 import { isVariableName } from './reference.ts';
 
-export interface Definition {
-  readonly name: Text;
+export interface VariableDefinition {
+  readonly name: TextSpan;
   /** A template. */
-  readonly value: Text;
+  readonly value: TextSpan;
 }
 
-export const invalidName =
+export const invalidNameMessage =
   '"{0}" is not a valid variable name. Start with a letter, and use letters, digits, _ and -. The names env and row are reserved.';
 
 /** `-- @var region = eu` */
-export function readDefinition(pragma: Pragma): Read<Definition> {
+export function readDefinition(pragma: Pragma): ValueOrProblem<VariableDefinition> {
   const { text, start, end } = pragma.value;
   const equals = text.indexOf('=');
   if (equals < 1)
     return {
-      problem: problem('variable', 'error', pragma, 'Write a variable as "{0}".', '-- @var name = value'),
+      problem: createProblem(
+        'variable',
+        'error',
+        pragma,
+        'Write a variable as "{0}".',
+        '-- @var name = value',
+      ),
     };
   const [left, right] = [text.slice(0, equals).trimEnd(), text.slice(equals + 1).trimStart()];
   const name = { text: left, start, end: start + left.length };
@@ -37,63 +43,63 @@ export function readDefinition(pragma: Pragma): Read<Definition> {
     ? {
         value: { name, value: { text: right, start: end - right.length, end } },
       }
-    : { problem: problem('variable', 'error', name, invalidName, left) };
+    : { problem: createProblem('variable', 'error', name, invalidNameMessage, left) };
 }
 
 /** In the order of the text; without a block, those of the file. */
-export function definitionsAt(file: KafkaFile, block?: PlacedBlock): readonly Definition[] {
+export function definitionsAt(file: KafkaFile, block?: PositionedBlock): readonly VariableDefinition[] {
   return pragmasAt(file, block, 'var').flatMap((pragma) => {
-    const read = readDefinition(pragma);
-    return 'value' in read ? [read.value] : [];
+    const result = readDefinition(pragma);
+    return 'value' in result ? [result.value] : [];
   });
 }
 
 /** The cluster that a block insists on; without a block, that the file does. */
-export function clusterAt(file: KafkaFile, block?: PlacedBlock): string | undefined {
+export function clusterAt(file: KafkaFile, block?: PositionedBlock): string | undefined {
   return pragmasAt(file, block, 'cluster').findLast(({ value }) => value.text !== '')?.value.text;
 }
 
 /** The pragmas of a name that hold for a block, those of the file first. */
-export function pragmasAt(file: KafkaFile, at: PlacedBlock | undefined, name: string): readonly Pragma[] {
-  const { top, indexes } = outlineOf(file);
-  const isWanted = (pragma: Pragma): boolean => pragma.name.text === name;
-  if (at === undefined) return top.filter(isWanted);
+export function pragmasAt(file: KafkaFile, at: PositionedBlock | undefined, name: string): readonly Pragma[] {
+  const { top, indexes } = getFileIndex(file);
+  const hasName = (pragma: Pragma): boolean => pragma.name.text === name;
+  if (at === undefined) return top.filter(hasName);
   const { start, block } = at;
   const index = indexes.get(start) ?? 0;
-  const inside = block.pragmas.filter(isWanted).map((pragma) => ({
-    ...placed(pragma, start),
-    name: placed(pragma.name, start),
-    value: placed(pragma.value, start),
+  const inside = block.pragmas.filter(hasName).map((pragma) => ({
+    ...shiftSpan(pragma, start),
+    name: shiftSpan(pragma.name, start),
+    value: shiftSpan(pragma.value, start),
   }));
-  return [...top, ...(index === 0 ? [] : pragmasAbove(file, index)), ...inside].filter(isWanted);
+  return [...top, ...(index === 0 ? [] : pragmasAbove(file, index)), ...inside].filter(hasName);
 }
 
 /** Where the first PRODUCER block of each name starts. */
-export function producerNames(file: KafkaFile): ReadonlyMap<string, number> {
-  const outline = outlineOf(file);
-  outline.producers ??= new Map(
+export function producerOffsetsByName(file: KafkaFile): ReadonlyMap<string, number> {
+  const fileIndex = getFileIndex(file);
+  fileIndex.producers ??= new Map(
     file.blocks
       .flatMap(({ start, block }) => (block.kind === 'producer' ? [[block.label.text, start] as const] : []))
       .reverse(),
   );
-  return outline.producers;
+  return fileIndex.producers;
 }
 
 /** What would else be looked for once for each block. */
-interface Outline {
+interface FileIndex {
   readonly top: readonly Pragma[];
   /** Of the blocks, by where they start. */
   readonly indexes: ReadonlyMap<number, number>;
   producers?: ReadonlyMap<string, number>;
 }
 
-const outlines = new WeakMap<KafkaFile, Outline>();
+const fileIndexCache = new WeakMap<KafkaFile, FileIndex>();
 
-function outlineOf(file: KafkaFile): Outline {
-  const outline = outlines.get(file) ?? {
+function getFileIndex(file: KafkaFile): FileIndex {
+  const fileIndex = fileIndexCache.get(file) ?? {
     top: pragmasAbove(file, 0),
     indexes: new Map(file.blocks.map(({ start }, index) => [start, index])),
   };
-  outlines.set(file, outline);
-  return outline;
+  fileIndexCache.set(file, fileIndex);
+  return fileIndex;
 }

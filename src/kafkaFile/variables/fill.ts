@@ -1,15 +1,15 @@
 /** Puts the values of a scope into templates. A value is data: braces in it are never read as a template. */
 import { type JsonNode, memberOf, nodeOf, parseJson, printJson, stringNode } from '../../schema/exactJson.ts';
-import { type Problem, problem, type Read, shortened } from '../syntax.ts';
+import { createProblem, type KafkaFileProblem, truncateText, type ValueOrProblem } from '../syntax.ts';
 import {
   parseTemplate,
   renderTemplate,
   type Template,
   type TemplateCall,
   tryRendering,
-  unknownCalls,
+  unknownCallProblems,
 } from '../template.ts';
-import type { Definition } from './definitions.ts';
+import type { VariableDefinition } from './definitions.ts';
 import { mayBeText, type Reference } from './reference.ts';
 import { type BlockResult, escaped, type Scope, withoutSecrets } from './scope.ts';
 
@@ -17,7 +17,7 @@ import { type BlockResult, escaped, type Scope, withoutSecrets } from './scope.t
 export type Quoting = 'none' | 'json' | 'expression';
 
 /** For topics, groups and expectations. The problem's offsets count within the text. */
-export function fillText(text: string, scope: Scope, quoting: Quoting = 'none'): Read<string> {
+export function fillText(text: string, scope: Scope, quoting: Quoting = 'none'): ValueOrProblem<string> {
   if (!text.includes('{{')) return { value: text };
   const bound = bindText(text, scope, quoting);
   const { functions, now, seed } = scope.variables;
@@ -31,7 +31,11 @@ export function quotingOf({ text, calls }: Template): Quoting {
 }
 
 /** The template with a literal in place of each reference; its functions are still to be called. */
-export function bind(template: Template, scope: Scope, quoting = quotingOf(template)): Read<Template> {
+export function bind(
+  template: Template,
+  scope: Scope,
+  quoting = quotingOf(template),
+): ValueOrProblem<Template> {
   if (!template.calls.some(({ kind }) => kind === 'reference')) return { value: template };
   const calls: TemplateCall[] = [];
   let quote = '';
@@ -58,13 +62,13 @@ export function bind(template: Template, scope: Scope, quoting = quotingOf(templ
       const text =
         '"{0}" is "{1}", which is not valid JSON. Correct the value, or put the template in quotes.';
       return {
-        problem: problem(
+        problem: createProblem(
           'variable',
           'error',
           call,
           text,
           call.written,
-          shortened(withoutSecrets(found.value, scope.variables)),
+          truncateText(withoutSecrets(found.value, scope.variables)),
         ),
       };
     } else {
@@ -80,9 +84,10 @@ export function bind(template: Template, scope: Scope, quoting = quotingOf(templ
 }
 
 /** What is said of a reference that names nothing. */
-export function unknownName(reference: Reference): Problem {
+export function unknownName(reference: Reference): KafkaFileProblem {
   const { name, path } = reference;
-  const say = (template: string): Problem => problem('variable', 'error', reference, template, name);
+  const say = (template: string): KafkaFileProblem =>
+    createProblem('variable', 'error', reference, template, name);
   if (name === 'row')
     return say(
       '"{0}" is not available here. Use it in the key and headers of a block with "-- @messages:", or in the value if that names a file.',
@@ -93,9 +98,9 @@ export function unknownName(reference: Reference): Problem {
     : say('This file has no block "PRODUCER {0}". Check the name.');
 }
 
-function bindText(text: string, scope: Scope, quoting: Quoting): Read<Template> {
+function bindText(text: string, scope: Scope, quoting: Quoting): ValueOrProblem<Template> {
   const template = parseTemplate(text, true);
-  const unknown = unknownCalls(template, scope.variables.functions ?? { modules: new Map() });
+  const unknown = unknownCallProblems(template, scope.variables.functions ?? { modules: new Map() });
   const error = [...template.problems, ...unknown].find(
     ({ severity }) => severity === 'error' || quoting === 'expression',
   );
@@ -126,7 +131,7 @@ function openQuote(text: string, before: string, quoting: Quoting): string {
 }
 
 /** undefined when nothing has the name. */
-function lookUp(reference: Reference, scope: Scope): Read<string> | undefined {
+function lookUp(reference: Reference, scope: Scope): ValueOrProblem<string> | undefined {
   const { name, path } = reference;
   if (name === 'row') return scope.row && partOf(scope.row, path, reference);
   if (name === 'env') return path.length === 1 ? ofProcess(path.join(), scope) : undefined;
@@ -138,7 +143,7 @@ function lookUp(reference: Reference, scope: Scope): Read<string> | undefined {
     : ofResult(result, reference);
 }
 
-function ofProcess(name: string, { variables: { processEnvironment } }: Scope): Read<string> {
+function ofProcess(name: string, { variables: { processEnvironment } }: Scope): ValueOrProblem<string> {
   if (processEnvironment === undefined) {
     return refusal(
       'Environment variable {0} is not read in Restricted Mode. Trust the workspace first.',
@@ -151,7 +156,7 @@ function ofProcess(name: string, { variables: { processEnvironment } }: Scope): 
     : refusal('Environment variable {0} is not set. Set it before you start Eddy.', name);
 }
 
-function ofVariable(name: string, scope: Scope): Read<string> | undefined {
+function ofVariable(name: string, scope: Scope): ValueOrProblem<string> | undefined {
   const { overrides, environment, secrets } = scope.variables;
   const index = scope.definitions.findLastIndex((one) => one.name.text === name);
   const definition = scope.definitions[index];
@@ -172,7 +177,7 @@ function ofVariable(name: string, scope: Scope): Read<string> | undefined {
 /** Variables that repeat each other double with every line. */
 const longestVariable = 10_000_000;
 
-function ofDefinition({ name, value }: Definition, scope: Scope): Read<string> {
+function ofDefinition({ name, value }: VariableDefinition, scope: Scope): ValueOrProblem<string> {
   const { generated, seed } = scope.variables;
   const known = generated.get(value.start);
   if (known !== undefined) return { value: known };
@@ -185,7 +190,7 @@ function ofDefinition({ name, value }: Definition, scope: Scope): Read<string> {
   return read;
 }
 
-function ofResult(result: BlockResult, reference: Reference): Read<string> {
+function ofResult(result: BlockResult, reference: Reference): ValueOrProblem<string> {
   const [part, ...rest] = reference.path;
   if (part === 'offset' && result.offset < 0) {
     return refusal('The offset of "{0}" is unknown because it was published with acks=0.', reference.name);
@@ -200,7 +205,7 @@ function ofResult(result: BlockResult, reference: Reference): Read<string> {
 const mostFieldsNamed = 12;
 
 /** A string without its quotes, anything else as JSON with all its digits. */
-function partOf(whole: JsonNode, path: readonly string[], { written }: Reference): Read<string> {
+function partOf(whole: JsonNode, path: readonly string[], { written }: Reference): ValueOrProblem<string> {
   let node = whole;
   for (const step of path) {
     const next = node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
@@ -222,6 +227,6 @@ function partOf(whole: JsonNode, path: readonly string[], { written }: Reference
 }
 
 /** `bind` gives it its place. */
-function refusal(template: string, ...values: readonly string[]): Read<never> {
-  return { problem: problem('variable', 'error', { start: 0, end: 0 }, template, ...values) };
+function refusal(template: string, ...values: readonly string[]): ValueOrProblem<never> {
+  return { problem: createProblem('variable', 'error', { start: 0, end: 0 }, template, ...values) };
 }

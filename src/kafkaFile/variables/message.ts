@@ -2,7 +2,7 @@
 import { type JsonNode, parseJson, stringNode } from '../../schema/exactJson.ts';
 import type { FileRecord, ProducerPlan } from '../record.ts';
 import { encodeRecord, renderText } from '../render.ts';
-import type { Read } from '../syntax.ts';
+import type { ValueOrProblem } from '../syntax.ts';
 import { renderTemplate, type Template, tryRendering } from '../template.ts';
 import { bind } from './fill.ts';
 import type { MessageText, Scope } from './scope.ts';
@@ -21,9 +21,9 @@ export function makeMessage(
   row: Row | undefined,
   seed: number,
   now: number,
-): Read<MadeMessage> {
+): ValueOrProblem<MadeMessage> {
   const { functions } = scope.variables;
-  const fill = (template: Template, data?: JsonNode): Read<string> => {
+  const fill = (template: Template, data?: JsonNode): ValueOrProblem<string> => {
     const bound = bind(template, { ...scope, row: data });
     if ('problem' in bound) return bound;
     if (template.calls.some(({ kind }) => kind === 'function')) functions?.seed(seed);

@@ -3,25 +3,32 @@
  * file.
  */
 import { parseJson } from '../../schema/exactJson.ts';
-import { type KafkaFileBlock, placed, pragmaOf, problem, type Read, type Text } from '../syntax.ts';
+import {
+  createProblem,
+  findPragma,
+  type KafkaFileBlock,
+  shiftSpan,
+  type TextSpan,
+  type ValueOrProblem,
+} from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
 
 export type RowSource =
   | { readonly kind: 'lines' | 'array' }
   | { readonly kind: 'file'; readonly path: string };
 
-export function readRowSource(text: string): Read<RowSource> {
+export function readRowSource(text: string): ValueOrProblem<RowSource> {
   if (text === 'lines' || text === 'array') return { value: { kind: text } };
   const path = text.replace(/^"(.*)"$/, '$1');
   if (/\.(?:csv|tsv|jsonl|ndjson|json)$/i.test(path)) return { value: { kind: 'file', path } };
   const template =
     'Cannot read messages from "{0}". Write lines, array, or the path of a .csv, .tsv, .jsonl or .json file.';
-  return { problem: problem('pragma', 'error', { start: 0, end: text.length }, template, text) };
+  return { problem: createProblem('pragma', 'error', { start: 0, end: text.length }, template, text) };
 }
 
 /** The path that a block names, at the place of its pragma's value. */
-export function rowFileOf(block: KafkaFileBlock): Text | undefined {
-  const written = pragmaOf(block, 'messages')?.value;
+export function rowFileOf(block: KafkaFileBlock): TextSpan | undefined {
+  const written = findPragma(block, 'messages')?.value;
   if (written === undefined || block.kind !== 'producer') return undefined;
   const read = readRowSource(written.text);
   return 'value' in read && read.value.kind === 'file' ? { ...written, text: read.value.path } : undefined;
@@ -31,16 +38,16 @@ export function rowFileOf(block: KafkaFileBlock): Text | undefined {
  * The lines or items of a block's value, at their places in the block; undefined when the value is one
  * message.
  */
-export function writtenRows(block: KafkaFileBlock): readonly Text[] | undefined {
-  const kind = pragmaOf(block, 'messages')?.value.text;
+export function writtenRows(block: KafkaFileBlock): readonly TextSpan[] | undefined {
+  const kind = findPragma(block, 'messages')?.value.text;
   const value = block.kind === 'producer' ? block.value : undefined;
   if (value === undefined || (kind !== 'lines' && kind !== 'array')) return undefined;
   const read = splitValue(value.text, kind);
-  return 'value' in read ? read.value.map((text) => placed(text, value.start)) : [];
+  return 'value' in read ? read.value.map((text) => shiftSpan(text, value.start)) : [];
 }
 
 /** The template of each message, with its place in the value. */
-export function splitValue(value: string, kind: 'lines' | 'array'): Read<readonly Text[]> {
+export function splitValue(value: string, kind: 'lines' | 'array'): ValueOrProblem<readonly TextSpan[]> {
   if (kind === 'lines') {
     return {
       value: Array.from(value.matchAll(/\S(?:[^\r\n]*\S)?/g), ({ index, 0: text }) => ({
@@ -57,14 +64,14 @@ export function splitValue(value: string, kind: 'lines' | 'array'): Read<readonl
   return {
     problem:
       fault === undefined
-        ? problem(
+        ? createProblem(
             'messages',
             'error',
             node,
             'With "-- @messages: {0}", the value must be a JSON array with at least one item.',
             kind,
           )
-        : problem('messages', 'error', fault, 'The value is not a JSON array: {0}', fault.message),
+        : createProblem('messages', 'error', fault, 'The value is not a JSON array: {0}', fault.message),
   };
 }
 

@@ -4,11 +4,11 @@
  */
 
 import type { JsonNode } from '../../schema/exactJson.ts';
-import { unescaped } from '../arguments.ts';
-import { brokenGuard } from '../guards.ts';
-import type { KafkaFile, PlacedBlock, Problem } from '../syntax.ts';
+import { unescapeString } from '../arguments.ts';
+import { findMalformedGuard } from '../guards.ts';
+import type { KafkaFile, KafkaFileProblem, PositionedBlock } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
-import { clusterAt, type Definition, definitionsAt, producerNames } from './definitions.ts';
+import { clusterAt, definitionsAt, producerOffsetsByName, type VariableDefinition } from './definitions.ts';
 
 /** What the blocks of one run share. */
 export interface Variables {
@@ -47,22 +47,22 @@ export interface BlockResult extends MessageText {
 export interface Scope {
   readonly variables: Variables;
   /** Those of the file, then those of the block; the last one of a name counts. */
-  readonly definitions: readonly Definition[];
+  readonly definitions: readonly VariableDefinition[];
   readonly producers: ReadonlyMap<string, unknown>;
   /** `-- @cluster:` of the block, else of the file. */
   readonly cluster: string | undefined;
   /** Such a line is misspelt, so the block must not run. */
-  readonly brokenGuard?: Problem | undefined;
+  readonly brokenGuard?: KafkaFileProblem | undefined;
   readonly row?: JsonNode | undefined;
 }
 
-export function scopeAt(file: KafkaFile, block: PlacedBlock, variables: Variables): Scope {
+export function scopeAt(file: KafkaFile, block: PositionedBlock, variables: Variables): Scope {
   return {
     variables,
     definitions: definitionsAt(file, block),
-    producers: producerNames(file),
+    producers: producerOffsetsByName(file),
     cluster: clusterAt(file, block),
-    brokenGuard: brokenGuard(file, block),
+    brokenGuard: findMalformedGuard(file, block),
   };
 }
 
@@ -83,7 +83,7 @@ export function withoutSecrets(text: string, { secrets }: Pick<Variables, 'secre
 /** Writers of JSON differ in what they escape: `=` may come back as `\u003d`, and `/` as `\/`. */
 function withoutEscaped(text: string, secret: string): string {
   if (!text.includes('\\')) return text;
-  const parts = unescaped(text.replace(/\\+/g, '\\')).split(secret);
+  const parts = unescapeString(text.replace(/\\+/g, '\\')).split(secret);
   if (parts.length === 1) return text;
   const characters = text.match(/\\+(?:u[\da-fA-F]{4}|[^\\])?|./gs) ?? [];
   let next = 0;

@@ -2,9 +2,14 @@
 import { toKafkaError } from '../../client/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
-import { expectationOf, expects } from '../../kafkaFile/expectation.ts';
+import { hasExpectation, readExpectation } from '../../kafkaFile/expectation.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
-import { type ConsumerBlock, type KafkaFile, propertyOf, type Read } from '../../kafkaFile/syntax.ts';
+import {
+  type ConsumerBlock,
+  findProperty,
+  type KafkaFile,
+  type ValueOrProblem,
+} from '../../kafkaFile/syntax.ts';
 import { fillText } from '../../kafkaFile/variables/fill.ts';
 import { type Scope, scopeAt } from '../../kafkaFile/variables/scope.ts';
 import { type Outcome, RunError, recordLines } from '../outcome.ts';
@@ -23,9 +28,12 @@ type Offsets = readonly PartitionOffset[];
  */
 export async function beginningOf(file: KafkaFile, context: RunContext): Promise<Offsets> {
   const names = file.blocks
-    .filter(({ block }) => expects(block))
+    .filter(({ block }) => hasExpectation(block))
     .map((placed) =>
-      fillText(propertyOf(placed.block, 'topic')?.value.text ?? '', scopeAt(file, placed, context.variables)),
+      fillText(
+        findProperty(placed.block, 'topic')?.value.text ?? '',
+        scopeAt(file, placed, context.variables),
+      ),
     );
   return await offsetsNow(
     (topic) => names.some((name) => 'problem' in name || name.value === topic),
@@ -42,7 +50,7 @@ export async function checkBlock(
   context: RunContext,
 ): Promise<Outcome> {
   const { service, signal, l10n } = context;
-  const sure = <T>(read: Read<T>): T => {
+  const sure = <T>(read: ValueOrProblem<T>): T => {
     if ('value' in read) return read.value;
     throw new RunError(l10n.t(read.problem.template, ...read.problem.values));
   };
@@ -54,7 +62,7 @@ export async function checkBlock(
   } = plan;
   if (partitions?.length === 0)
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
-  const expectation = expectationOf(block);
+  const expectation = readExpectation(block);
   const group = expectation.group && sure(fillText(expectation.group.text, scope));
   const tally = new Tally(
     expectation.expressions.flatMap((expression) => sure(readConditions(expression, scope))),

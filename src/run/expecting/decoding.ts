@@ -5,7 +5,7 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
-import { decode, type Format } from '../../kafkaFile/formats.ts';
+import { type DataFormat, decode } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/record.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { Side } from '../../schema/wire.ts';
@@ -22,7 +22,7 @@ export function decodingFor(plan: ConsumerPlan, context: RunContext): WatchOptio
       .map((record) => inFormat(record, 'value', plan.valueFormat, l10n));
 }
 
-function inFormat(record: StoredRecord, side: Side, format: Format, l10n: Localizer): StoredRecord {
+function inFormat(record: StoredRecord, side: Side, format: DataFormat, l10n: Localizer): StoredRecord {
   const bytes = record[side];
   const isPlain = format.name === 'none' || (format.name === 'string' && format.encoding === 'utf8');
   if (bytes === null || isPlain || record.decoded?.[side] !== undefined) return record;

@@ -4,7 +4,7 @@
  */
 import type { TextDocument } from 'vscode';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
-import type { KafkaFile, PlacedBlock } from '../../kafkaFile/syntax.ts';
+import type { KafkaFile, PositionedBlock } from '../../kafkaFile/syntax.ts';
 
 export const languageId = 'kafka';
 
@@ -19,7 +19,7 @@ export interface BlockReference {
   readonly key: string;
 }
 
-export interface KeyedBlock extends PlacedBlock {
+export interface KeyedBlock extends PositionedBlock {
   readonly key: string;
 }
 

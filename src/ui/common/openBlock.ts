@@ -4,10 +4,10 @@ import {
   type ConsumerBlock,
   type KafkaFile,
   type KafkaFileBlock,
-  type Problem,
+  type KafkaFileProblem,
   type ProducerBlock,
   type Span,
-  shifted,
+  shiftProblem,
 } from '../../kafkaFile/syntax.ts';
 import { type BlockReference, keyedBlocks, languageId, parseDocument } from './blocks.ts';
 
@@ -62,10 +62,12 @@ export function blockAtCursor():
 
 /** Selects what is said of a block. */
 export async function showPlace(
-  found: Problem,
+  found: KafkaFileProblem,
   { document, start }: OpenBlock<KafkaFileBlock>,
 ): Promise<void> {
-  await vscode.window.showTextDocument(document, { selection: rangeOf(document, shifted(found, start)) });
+  await vscode.window.showTextDocument(document, {
+    selection: rangeOf(document, shiftProblem(found, start)),
+  });
 }
 
 export function rangeOf(document: vscode.TextDocument, { start, end }: Span): vscode.Range {

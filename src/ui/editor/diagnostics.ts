@@ -6,15 +6,15 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
-import { callsFunctions, diagnose, examine } from '../../kafkaFile/diagnose.ts';
-import { fixes } from '../../kafkaFile/service/fixes.ts';
+import { callsFunctions, diagnose, diagnoseBlock } from '../../kafkaFile/diagnose.ts';
+import { getQuickFixes } from '../../kafkaFile/service/fixes.ts';
 import {
-  type Fix,
+  findProperty,
   type KafkaFile,
-  type Problem,
+  type KafkaFileProblem,
   type ProblemSeverity,
-  placed,
-  propertyOf,
+  type QuickFix,
+  shiftSpan,
 } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
@@ -91,7 +91,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     const functions = this.#templates.loaded;
     if (file.blocks.length > mostAtOnce) {
       const isPresent = () => !document.isClosed && parseDocument(document) === file;
-      await forEachInSlices(file.blocks, ({ block }) => examine(block, functions), isPresent);
+      await forEachInSlices(file.blocks, ({ block }) => diagnoseBlock(block, functions), isPresent);
       if (!isPresent()) return;
     }
     const problems = mostSevere([...diagnose(file, functions), ...expressionProblems(file)]);
@@ -107,10 +107,10 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     const profile = this.#dependencies.clusters.current?.service.profile;
     const known = new Set(topics.current);
     const unknown = file.blocks.flatMap((at) => {
-      const topic = propertyOf(at.block, 'topic')?.value;
+      const topic = findProperty(at.block, 'topic')?.value;
       if (!topic?.text || topic.text.includes('{{') || known.has(topic.text)) return [];
       const isElsewhere = profile && insistsOnAnother(clusterAt(file, at), profile, vscode.l10n);
-      return isElsewhere ? [] : [placed(topic, at.start)];
+      return isElsewhere ? [] : [shiftSpan(topic, at.start)];
     });
     return unknown.slice(0, mostShown).map((topic) => {
       const { message, severity } = this.#unknownTopic(topic.text);
@@ -152,13 +152,13 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
 }
 
 /** All problems, or of too many the errors first. */
-function mostSevere(problems: readonly Problem[]): readonly Problem[] {
+function mostSevere(problems: readonly KafkaFileProblem[]): readonly KafkaFileProblem[] {
   if (problems.length <= mostShown) return problems;
-  const isError = ({ severity }: Problem) => severity === 'error';
+  const isError = ({ severity }: KafkaFileProblem) => severity === 'error';
   return [...problems.filter(isError), ...problems.filter((one) => !isError(one))].slice(0, mostShown);
 }
 
-function diagnosticOf(document: vscode.TextDocument, problem: Problem): vscode.Diagnostic {
+function diagnosticOf(document: vscode.TextDocument, problem: KafkaFileProblem): vscode.Diagnostic {
   const diagnostic = new vscode.Diagnostic(
     rangeOf(document, problem),
     problemText(problem, vscode.l10n),
@@ -186,14 +186,14 @@ function severityOf(severity: ProblemSeverity): vscode.DiagnosticSeverity {
 function fixActions(
   document: vscode.TextDocument,
   diagnostic: vscode.Diagnostic,
-  problems: readonly Problem[],
+  problems: readonly KafkaFileProblem[],
   functions: TemplateFunctions | undefined,
 ): readonly vscode.CodeAction[] {
   return problems.flatMap((problem) => {
     if (problem.code !== diagnostic.code || !rangeOf(document, problem).isEqual(diagnostic.range)) {
       return [];
     }
-    return fixes(parseDocument(document), problem, functions).map((fix, index) =>
+    return getQuickFixes(parseDocument(document), problem, functions).map((fix, index) =>
       fixAction(document, diagnostic, fix, index === 0),
     );
   });
@@ -202,7 +202,7 @@ function fixActions(
 function fixAction(
   document: vscode.TextDocument,
   diagnostic: vscode.Diagnostic,
-  fix: Fix,
+  fix: QuickFix,
   isPreferred: boolean,
 ): vscode.CodeAction {
   const title = vscode.l10n.t(fix.title, ...fix.values);

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
-import type { KafkaFileBlock, PlacedBlock } from '../../kafkaFile/syntax.ts';
+import type { KafkaFileBlock, PositionedBlock } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import { type BlockResult, type Scope, scopeAt, type Variables } from '../../kafkaFile/variables/scope.ts';
@@ -78,7 +78,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   async variables(
     document: vscode.TextDocument,
     profile: ClusterProfile,
-    block?: PlacedBlock,
+    block?: PositionedBlock,
   ): Promise<Variables | undefined> {
     const file = parseDocument(document);
     const environment = await this.of(document.uri, profile);

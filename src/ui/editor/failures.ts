@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import { type Failure, failureOf } from '../../connection/failure.ts';
-import type { KafkaFileBlock, Problem } from '../../kafkaFile/syntax.ts';
+import type { KafkaFileBlock, KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import { problemText } from '../../run/recordText.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
@@ -67,7 +67,7 @@ export class Failures {
   }
 
   /** A mistake in the file: its sentence, and the way to it. */
-  async showProblem(problem: Problem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
+  async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
     const go = vscode.l10n.t('Go to Line');
     const message = problemText(problem, vscode.l10n);
     if ((await vscode.window.showErrorMessage(message, go)) === go) await showPlace(problem, block);

@@ -3,7 +3,7 @@
  * the value of a secret.
  */
 import type { Localizer } from '../../base/localizer.ts';
-import { type KafkaFile, type Span, shortened } from '../../kafkaFile/syntax.ts';
+import { type KafkaFile, type Span, truncateText } from '../../kafkaFile/syntax.ts';
 import { definitionsAt } from '../../kafkaFile/variables/definitions.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import { hiddenSecret } from '../../kafkaFile/variables/scope.ts';
@@ -44,7 +44,7 @@ export function variablesLens(
     return [{ title, tooltip: mistake, command: 'eddy.kafkaFile.editEnvironments', arguments: [uri] }];
   }
   const all = fileVariables(file, environment).map(
-    ({ name, value }) => `${name} = ${shortened(value.replace(/\s+/g, ' '))}`,
+    ({ name, value }) => `${name} = ${truncateText(value.replace(/\s+/g, ' '))}`,
   );
   const more = all.length > mostInLens ? [`+${all.length - mostInLens}`] : [];
   const listed = [...all.slice(0, mostInLens), ...more].join(', ') || l10n.t('no variables');

@@ -4,7 +4,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import { type KafkaFile, placed } from '../../kafkaFile/syntax.ts';
+import { type KafkaFile, shiftSpan } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
@@ -82,7 +82,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
 
   async #ofBlock(document: vscode.TextDocument, file: KafkaFile, at: KeyedBlock): Promise<vscode.CodeLens[]> {
     const { key, start, block } = at;
-    const range = rangeOf(document, placed(block.keyword, start));
+    const range = rangeOf(document, shiftSpan(block.keyword, start));
     const path = rowFileOf(block);
     const rows = path && (await this.#files.rowFiles.summary(document.uri, path.text));
     const reference = { uri: document.uri.toString(), key };

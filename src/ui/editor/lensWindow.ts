@@ -2,7 +2,7 @@
  * Which blocks of a large file get links: to draw those of thousands would stop the editor at every
  * keystroke. Pure.
  */
-import type { PlacedBlock } from '../../kafkaFile/syntax.ts';
+import type { PositionedBlock } from '../../kafkaFile/syntax.ts';
 
 /** Of files with more blocks only those about what is on the screen have links. */
 export const mostBlocks = 500;
@@ -13,7 +13,7 @@ export const mostBlocks = 500;
 export const blocksInSight = 200;
 
 /** The blocks about each of the offsets, in their order. */
-export function blocksAround<Block extends PlacedBlock>(
+export function blocksAround<Block extends PositionedBlock>(
   blocks: readonly Block[],
   offsets: readonly number[],
 ): readonly Block[] {

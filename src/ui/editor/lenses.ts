@@ -6,9 +6,9 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { MessagesStart } from '../../dashboard/panelProtocol.ts';
-import { sentByMistake } from '../../kafkaFile/diagnose.ts';
+import { findAccidentalContent } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock } from '../../kafkaFile/syntax.ts';
-import { pragmaOf, propertyOf } from '../../kafkaFile/syntax.ts';
+import { findPragma, findProperty } from '../../kafkaFile/syntax.ts';
 import { readInterval } from '../../kafkaFile/values.ts';
 import { writtenRows } from '../../kafkaFile/variables/rows.ts';
 import type { BlockReference } from '../common/blocks.ts';
@@ -83,7 +83,7 @@ function producerLenses(
   ];
   return [
     ...mistakeLens(block, reference, l10n),
-    ...(pragmaOf(block, 'messages') === undefined
+    ...(findPragma(block, 'messages') === undefined
       ? copies
       : [produce('run-all', rowsTitle(rowsInFile ?? writtenRows(block)?.length, l10n), 1)]),
     ...scheduleLens(block, reference, producer, l10n),
@@ -93,7 +93,7 @@ function producerLenses(
 
 /** Before anything is sent: what the message includes by mistake. */
 function mistakeLens(block: KafkaFileBlock, reference: BlockReference, l10n: Localizer): readonly Lens[] {
-  const text = sentByMistake(block)[0]?.values[0];
+  const text = findAccidentalContent(block)[0]?.values[0];
   if (text === undefined) return [];
   const title = `$(warning) ${l10n.t('Message includes "{0}"', text)}`;
   return [lens(title, l10n.t('Go to the line'), 'eddy.kafkaFile.showMistake', reference)];
@@ -126,7 +126,7 @@ function scheduleLens(
   { scheduled }: ProducerState,
   l10n: Localizer,
 ): readonly Lens[] {
-  const every = propertyOf(block, 'every')?.value.text;
+  const every = findProperty(block, 'every')?.value.text;
   if (scheduled !== undefined) {
     const title = l10n.t('Stop scheduled producer (every {0}, {1} sent)', every ?? '?', scheduled);
     return [lens(`$(debug-stop) ${title}`, '', 'eddy.kafkaFile.stopSchedule', reference)];
@@ -192,7 +192,7 @@ function clusterLens({ cluster, otherCluster }: BlockState, l10n: Localizer): Le
 }
 
 function topicOf(block: KafkaFileBlock, l10n: Localizer): string {
-  const topic = propertyOf(block, 'topic')?.value.text ?? '';
+  const topic = findProperty(block, 'topic')?.value.text ?? '';
   return topic === '' ? l10n.t('the topic') : topic;
 }
 

@@ -8,7 +8,7 @@ import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopic } from '../../connection/failure.ts';
-import { sentByMistake } from '../../kafkaFile/diagnose.ts';
+import { findAccidentalContent } from '../../kafkaFile/diagnose.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/record.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
@@ -125,7 +125,7 @@ export class Producers implements vscode.Disposable {
         void this.#showFailure(failure, ready.found, topic, () => void this.produce(reference, count));
         return;
       }
-      for (const mistake of sentByMistake(ready.found.block))
+      for (const mistake of findAccidentalContent(ready.found.block))
         this.#line(`${topic}: ${problemText(mistake, vscode.l10n)}`);
     } finally {
       this.#set(reference, { sending: false });
@@ -135,7 +135,7 @@ export class Producers implements vscode.Disposable {
   /** Sends one record now and then one per interval, until it is stopped or fails for good. */
   async startSchedule(reference: BlockReference): Promise<void> {
     const ready = await this.#prepare(reference, () => void this.startSchedule(reference));
-    const interval = ready?.plan.interval;
+    const interval = ready?.plan.intervalMs;
     if (ready === undefined || interval === undefined || this.#schedules.has(idOf(reference))) {
       return;
     }
@@ -177,7 +177,7 @@ export class Producers implements vscode.Disposable {
   /** Goes to the first line that the block's message includes by mistake. */
   async showMistake(reference: BlockReference): Promise<void> {
     const found = await openBlock(reference, 'producer');
-    const mistake = found === undefined ? undefined : sentByMistake(found.block)[0];
+    const mistake = found === undefined ? undefined : findAccidentalContent(found.block)[0];
     if (found !== undefined && mistake !== undefined) await showPlace(mistake, found);
   }
 

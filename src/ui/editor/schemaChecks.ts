@@ -9,9 +9,9 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { EncoderFailure, TopicEncoder, ToRegister } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
-import { exampleText } from '../../kafkaFile/schemaExample.ts';
-import { namesSchemas, type SchemaUse, schemaUses, tryEncoding } from '../../kafkaFile/schemaUses.ts';
-import { isVerbatim, type PlacedBlock, placed, type Span } from '../../kafkaFile/syntax.ts';
+import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
+import { findSchemaUses, type SchemaUse, tryEncoding, usesSchemas } from '../../kafkaFile/schemaUses.ts';
+import { isVerbatim, type PositionedBlock, type Span, shiftSpan } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { writtenRows } from '../../kafkaFile/variables/rows.ts';
@@ -38,7 +38,7 @@ const mostBlocks = 1000;
 const openCommand = 'eddy.kafkaFile.openSchema';
 
 interface Found {
-  readonly at: PlacedBlock;
+  readonly at: PositionedBlock;
   readonly use: SchemaUse;
   readonly encoder: TopicEncoder | undefined;
   readonly failure: EncoderFailure | undefined;
@@ -110,10 +110,10 @@ export class SchemaChecks
    */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
     return this.#blocks(document).flatMap(({ block, start }) =>
-      schemaUses(block).map(({ place, side }) => {
+      findSchemaUses(block).map(({ span, side }) => {
         const query = encodeURIComponent(JSON.stringify([start, side]));
         const target = vscode.Uri.parse(`command:${openCommand}?${query}`);
-        const link = new vscode.DocumentLink(rangeOf(document, placed(place, start)), target);
+        const link = new vscode.DocumentLink(rangeOf(document, shiftSpan(span, start)), target);
         return Object.assign(link, { tooltip: vscode.l10n.t('Open schema') });
       }),
     );
@@ -126,7 +126,7 @@ export class SchemaChecks
   async #open(start: unknown, side: unknown): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
     const at = document && this.#blocks(document).find((one) => one.start === start);
-    const use = at && schemaUses(at.block).find((one) => one.side === side);
+    const use = at && findSchemaUses(at.block).find((one) => one.side === side);
     if (document === undefined || at === undefined || use === undefined) return;
     const { origin } = use.format;
     // Also a file with mistakes.
@@ -152,18 +152,18 @@ export class SchemaChecks
     );
   }
 
-  #blocks(document: vscode.TextDocument): readonly PlacedBlock[] {
+  #blocks(document: vscode.TextDocument): readonly PositionedBlock[] {
     const file = parseDocument(document);
-    return this.#owner.isOurs && namesSchemas(file) ? file.blocks.slice(0, mostBlocks) : [];
+    return this.#owner.isOurs && usesSchemas(file) ? file.blocks.slice(0, mostBlocks) : [];
   }
 
   /** One request at a time, and none for a text that has changed since. */
-  async #find(document: vscode.TextDocument, blocks: readonly PlacedBlock[]): Promise<readonly Found[]> {
+  async #find(document: vscode.TextDocument, blocks: readonly PositionedBlock[]): Promise<readonly Found[]> {
     const { version } = document;
     const now = Date.now();
     const found: Found[] = [];
     for (const at of blocks) {
-      for (const use of schemaUses(at.block)) {
+      for (const use of findSchemaUses(at.block)) {
         if (document.isClosed || document.version !== version) return [];
         const one = await this.#load(document, at, use, now);
         found.push(this.#matters(document, one) ? one : { ...one, failure: undefined });
@@ -172,7 +172,12 @@ export class SchemaChecks
     return found;
   }
 
-  async #load(document: vscode.TextDocument, at: PlacedBlock, use: SchemaUse, now: number): Promise<Found> {
+  async #load(
+    document: vscode.TextDocument,
+    at: PositionedBlock,
+    use: SchemaUse,
+    now: number,
+  ): Promise<Found> {
     const { uri } = document;
     const registry = this.#connection(document, at)?.registry;
     const request = { ...use.format, topic: use.topic, side: use.side };
@@ -194,7 +199,7 @@ export class SchemaChecks
     return failure?.cause !== 'noRegistry' || this.#connection(document, at) !== undefined;
   }
 
-  #connection(document: vscode.TextDocument, at: PlacedBlock): ClusterConnection | undefined {
+  #connection(document: vscode.TextDocument, at: PositionedBlock): ClusterConnection | undefined {
     const { current } = this.#dependencies.clusters;
     const wanted = clusterAt(parseDocument(document), at);
     return current && insistsOnAnother(wanted, current.service.profile, vscode.l10n) === undefined
@@ -210,16 +215,16 @@ function diagnosticsOf(
 ): readonly vscode.Diagnostic[] {
   const said = (span: Span, message: string, code: string, isCertain = true): vscode.Diagnostic => {
     const severity = isCertain ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;
-    const diagnostic = new vscode.Diagnostic(rangeOf(document, placed(span, at.start)), message, severity);
+    const diagnostic = new vscode.Diagnostic(rangeOf(document, shiftSpan(span, at.start)), message, severity);
     return Object.assign(diagnostic, { source: 'Eddy', code });
   };
-  const ofSchema = failure ? [said(use.place, failure.message, 'schema', failure.cause !== 'registry')] : [];
+  const ofSchema = failure ? [said(use.span, failure.message, 'schema', failure.cause !== 'registry')] : [];
   const { text } = use;
   if (text === undefined || encoder === undefined) return ofSchema;
   const texts = (use.side === 'value' ? writtenRows(at.block) : undefined) ?? [text];
   const ofTexts = texts.flatMap((each) =>
     (tryEncoding(each.text, encoder, Date.now(), functions)?.problems ?? []).map((one) =>
-      said(isVerbatim(each) ? placed(one, each.start) : each, one.message, 'schema-value'),
+      said(isVerbatim(each) ? shiftSpan(one, each.start) : each, one.message, 'schema-value'),
     ),
   );
   return [...ofSchema, ...ofTexts];
@@ -240,17 +245,17 @@ function exampleActions(
   offset: number,
 ): readonly vscode.CodeAction[] {
   const { side } = use;
-  const text = use.text && placed(use.text, at.start);
+  const text = use.text && shiftSpan(use.text, at.start);
   if (encoder === undefined || at.block.kind === 'consumer') return [];
   if (text !== undefined && (offset < text.start || offset > text.end || !isVerbatim(text))) return [];
-  const above = side === 'key' ? use.place.end : document.getText(rangeOf(document, at)).trimEnd().length;
-  const span = text ?? placed({ start: above, end: above }, at.start);
+  const above = side === 'key' ? use.span.end : document.getText(rangeOf(document, at)).trimEnd().length;
+  const span = text ?? shiftSpan({ start: above, end: above }, at.start);
   const before = text !== undefined ? '' : side === 'key' ? '\nkey: ' : '\n';
   const titles =
     side === 'key'
       ? [vscode.l10n.t('Use an example key'), vscode.l10n.t('Use an example key with random data')]
       : [vscode.l10n.t('Use an example value'), vscode.l10n.t('Use an example value with random data')];
-  const examples = new Set([exampleText(encoder, side, false), exampleText(encoder, side, true)]);
+  const examples = new Set([schemaExampleText(encoder, side, false), schemaExampleText(encoder, side, true)]);
   return [...examples].map((example, index) => {
     const action = new vscode.CodeAction(titles[index] ?? '', vscode.CodeActionKind.QuickFix);
     action.edit = new vscode.WorkspaceEdit();

@@ -3,7 +3,7 @@
  * that cannot be read.
  */
 import * as vscode from 'vscode';
-import { type KafkaFile, type Problem, placed, problem } from '../../kafkaFile/syntax.ts';
+import { createProblem, type KafkaFile, type KafkaFileProblem, shiftSpan } from '../../kafkaFile/syntax.ts';
 import { undefinedVariables, unknownColumns } from '../../kafkaFile/variables/problems.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
@@ -25,7 +25,7 @@ const mostShown = 1000;
 
 export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vscode.Disposable {
   const collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.variables');
-  const problemsOf = async (document: vscode.TextDocument): Promise<readonly Problem[]> =>
+  const problemsOf = async (document: vscode.TextDocument): Promise<readonly KafkaFileProblem[]> =>
     owner.isOurs ? await problemsWithOtherFiles(parseDocument(document), document.uri, files) : [];
   const look = async (document: vscode.TextDocument): Promise<void> => {
     const { version, uri } = document;
@@ -57,7 +57,7 @@ export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vsc
   );
 }
 
-function diagnosticOf(document: vscode.TextDocument, found: Problem): vscode.Diagnostic {
+function diagnosticOf(document: vscode.TextDocument, found: KafkaFileProblem): vscode.Diagnostic {
   const severity = vscode.DiagnosticSeverity[found.severity === 'error' ? 'Error' : 'Warning'];
   const diagnostic = new vscode.Diagnostic(
     rangeOf(document, found),
@@ -67,7 +67,11 @@ function diagnosticOf(document: vscode.TextDocument, found: Problem): vscode.Dia
   return Object.assign(diagnostic, { source: 'Eddy', code: found.code });
 }
 
-function fixesAt(document: vscode.TextDocument, range: vscode.Range, { fix }: Problem): vscode.CodeAction[] {
+function fixesAt(
+  document: vscode.TextDocument,
+  range: vscode.Range,
+  { fix }: KafkaFileProblem,
+): vscode.CodeAction[] {
   if (fix === undefined || rangeOf(document, fix).intersection(range) === undefined) return [];
   const edit = new vscode.WorkspaceEdit();
   edit.replace(document.uri, rangeOf(document, fix), fix.newText);
@@ -78,8 +82,8 @@ async function problemsWithOtherFiles(
   file: KafkaFile,
   uri: vscode.Uri,
   { environments, rowFiles }: OtherFiles,
-): Promise<readonly Problem[]> {
-  const found: (readonly Problem[])[] = [];
+): Promise<readonly KafkaFileProblem[]> {
+  const found: (readonly KafkaFileProblem[])[] = [];
   if (mayHaveVariables(file.text)) {
     const { values, secrets } = await environments.of(uri);
     found.push(undefinedVariables(file, [...values.keys(), ...secrets]));
@@ -90,7 +94,7 @@ async function problemsWithOtherFiles(
     const rows = await rowFiles.summary(uri, path.text);
     found.push(
       'failure' in rows
-        ? [problem('messages', 'error', placed(path, at.start), '{0}', rows.failure)]
+        ? [createProblem('messages', 'error', shiftSpan(path, at.start), '{0}', rows.failure)]
         : unknownColumns(at, rows.columns),
     );
   }

@@ -4,7 +4,7 @@
  * of the workspace.
  */
 import * as vscode from 'vscode';
-import { placed } from '../../kafkaFile/syntax.ts';
+import { shiftSpan } from '../../kafkaFile/syntax.ts';
 import type { PlacedName } from '../../lint/control.ts';
 import type { Finding } from '../../naming/convention.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
@@ -45,7 +45,7 @@ export function placesInKafkaFile(
         isVerbatim: true,
         // A large file has thousands of names: who wants one of the two does not wait for the other.
         get range() {
-          return rangeOf(document, placed(value, start));
+          return rangeOf(document, shiftSpan(value, start));
         },
         get findings() {
           return conventions.check(value.text, topics.current, document.uri);

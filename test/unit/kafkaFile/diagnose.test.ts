@@ -4,12 +4,12 @@ import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { callsFunctions, diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import type { Problem } from '../../../src/kafkaFile/syntax.ts';
+import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
 import { check } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { countingFunctions } from './functions.ts';
 
-function found(text: string): readonly Problem[] {
+function found(text: string): readonly KafkaFileProblem[] {
   return diagnose(parseKafkaFile(text), countingFunctions());
 }
 

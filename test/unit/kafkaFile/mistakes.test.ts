@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import type { Fix } from '../../../src/kafkaFile/syntax.ts';
+import type { QuickFix } from '../../../src/kafkaFile/syntax.ts';
 
 const block = (...lines: readonly string[]): string => ['PRODUCER p', 'topic: a', ...lines].join('\n');
 
@@ -15,7 +15,7 @@ function warnings(text: string) {
   );
 }
 
-function applied(text: string, fix: Fix | undefined): string {
+function applied(text: string, fix: QuickFix | undefined): string {
   assert.ok(fix, `no fix for ${JSON.stringify(text)}`);
   return text.slice(0, fix.start) + fix.newText + text.slice(fix.end);
 }
@@ -52,7 +52,7 @@ describe('mistyped lines of a producer', () => {
       const found = warnings(text);
       assert.equal(found.length, 1);
       assert.equal(applied(text, found[0]?.fix), block(meant, json));
-      const kept = applied(text, found[0]?.keep);
+      const kept = applied(text, found[0]?.keepFix);
       assert.deepEqual(warnings(kept), [], 'an empty line above says that it is meant');
       const values = [text, kept].map((one) => {
         const [first] = parseKafkaFile(one).blocks;

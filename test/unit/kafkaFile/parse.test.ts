@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import type { KafkaFileBlock, Text } from '../../../src/kafkaFile/syntax.ts';
+import type { KafkaFileBlock, TextSpan } from '../../../src/kafkaFile/syntax.ts';
 
 const example = [
   '-- a comment',
@@ -174,7 +174,7 @@ describe('.kafka files: pragmas', () => {
 
 describe('.kafka files: places', () => {
   /** Every part of a block that claims to stand somewhere in the text. */
-  function texts(block: KafkaFileBlock): readonly Text[] {
+  function texts(block: KafkaFileBlock): readonly TextSpan[] {
     const value = block.kind === 'producer' && block.value !== undefined ? [block.value] : [];
     const pairs = [...block.properties, ...block.pragmas].flatMap(({ name, value: text }) => [name, text]);
     return [block.label, ...pairs, ...value];

@@ -5,7 +5,7 @@ import {
   isTemplate,
   literalKey,
   type ProducerText,
-  planText,
+  planProducerText,
   readProducerText,
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
@@ -30,7 +30,7 @@ const order: ProducerText = {
 };
 
 function problemsOf(change: Partial<ProducerText>): readonly string[] {
-  const planned = planText({ ...order, ...change }, countingFunctions());
+  const planned = planProducerText({ ...order, ...change }, countingFunctions());
   return 'plan' in planned ? [] : planned.problems.map(({ field, problem }) => `${field} ${problem.code}`);
 }
 
@@ -68,10 +68,10 @@ describe('a producer as fields', () => {
     fc.assert(
       fc.property(key, text, (key, value) => {
         fc.pre(!value.includes('{{') && !value.includes('\0'));
-        const before = planText({ ...order, key, value });
+        const before = planProducerText({ ...order, key, value });
         const after = readProducerText(writeProducerText({ ...order, key, value }));
         assert.ok('plan' in before && after !== undefined);
-        const planned = planText(after);
+        const planned = planProducerText(after);
         assert.ok('plan' in planned);
         assert.deepEqual(
           renderRecord(planned.plan, 1, 0, countingFunctions()),

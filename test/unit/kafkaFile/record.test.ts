@@ -133,7 +133,7 @@ describe('templates in records', () => {
 describe('plans', () => {
   it('of a producer: interval, cluster, whether functions are needed', () => {
     const plan = producerPlan('PRODUCER', 'topic: t', 'every: 3s', '-- @cluster: embedded', '{{$timestamp}}');
-    assert.deepEqual([plan.interval, plan.cluster, plan.callsFunctions], [3000, 'embedded', false]);
+    assert.deepEqual([plan.intervalMs, plan.cluster, plan.callsFunctions], [3000, 'embedded', false]);
     assert.ok(producerPlan('PRODUCER', 'topic: t', 'headers: a={{string.uuid}}', 'v').callsFunctions);
   });
 

@@ -2,11 +2,15 @@ import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
+import {
+  planProducerText,
+  readProducerText,
+  writeProducerText,
+} from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
-import { exampleText } from '../../../src/kafkaFile/schemaExample.ts';
+import { schemaExampleText } from '../../../src/kafkaFile/schemaExample.ts';
 import { writeSchemaFormat } from '../../../src/kafkaFile/schemaFormat.ts';
-import { schemaFormatOf, schemaUses, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';
+import { findSchemaUses, parseSchemaFormat, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';
 import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 import { readSchema } from '../../../src/schema/kinds.ts';
 import { countingFunctions } from './functions.ts';
@@ -39,7 +43,7 @@ describe('schema formats', () => {
     ],
   ] as const) {
     it(`are read and written: ${format} ${schema}`, () => {
-      const read = schemaFormatOf(format, schema);
+      const read = parseSchemaFormat(format, schema);
       assert.ok(read);
       assert.deepEqual([read.origin, read.message], [origin, message]);
       assert.deepEqual(writeSchemaFormat(read), { format, schema });
@@ -71,7 +75,7 @@ describe('schema formats', () => {
 
   it('send nothing without their encoder', () => {
     const form = readProducerText(block('value-format: avro', '{"id":"a","amount":1}'));
-    const planned = form && planText(form);
+    const planned = form && planProducerText(form);
     assert.ok(planned && 'plan' in planned);
     assert.ok('problem' in renderRecord(planned.plan, 0, 0));
     const made = renderRecord({ ...planned.plan, encoders: { value: order } }, 0, 0);
@@ -81,7 +85,7 @@ describe('schema formats', () => {
   it('are found before a block has its value, and not for that of a tombstone', () => {
     const sides = (more: string) =>
       parseKafkaFile(block('key-format: avro', 'value-format: avro', more))
-        .blocks.flatMap((one) => schemaUses(one.block))
+        .blocks.flatMap((one) => findSchemaUses(one.block))
         .map(({ side }) => side);
     assert.deepEqual(sides(''), ['key', 'value']);
     assert.deepEqual(sides('-- @tombstone'), ['key']);
@@ -110,7 +114,7 @@ describe('a value that does not match its schema', () => {
 
 describe('an example', () => {
   it('has one line as a key', () => {
-    assert.doesNotMatch(exampleText(order, 'key', true), /\n/);
+    assert.doesNotMatch(schemaExampleText(order, 'key', true), /\n/);
   });
 
   it('has templates where name and type suggest one, and stays valid', () => {
@@ -127,7 +131,7 @@ describe('an example', () => {
       quantity: 'int',
     });
     for (const side of ['key', 'value'] as const) {
-      const text = exampleText(schema, side, true);
+      const text = schemaExampleText(schema, side, true);
       assert.equal(text.match(/\{\{/g)?.length, texts.length + 4);
       assert.match(text, /"KR"/);
       assert.ok('bytes' in (tryEncoding(text, schema, 0, templateFunctions(faker)) ?? {}), text);

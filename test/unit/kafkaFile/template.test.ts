@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { readArguments } from '../../../src/kafkaFile/arguments.ts';
-import { asLiteral } from '../../../src/kafkaFile/literal.ts';
-import type { Problem } from '../../../src/kafkaFile/syntax.ts';
-import { parseTemplate, renderTemplate, unknownCalls } from '../../../src/kafkaFile/template.ts';
+import { escapeTemplate } from '../../../src/kafkaFile/literal.ts';
+import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
+import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
 import { countingFunctions } from './functions.ts';
 
 const now = Date.UTC(2026, 10, 2, 10, 0, 0, 250);
@@ -20,7 +20,10 @@ function render(text: string, seed = 0): string {
 /** `severity "text at the place": sentence` */
 function problems(text: string): readonly string[] {
   const template = parseTemplate(text);
-  const found: readonly Problem[] = [...template.problems, ...unknownCalls(template, countingFunctions())];
+  const found: readonly KafkaFileProblem[] = [
+    ...template.problems,
+    ...unknownCallProblems(template, countingFunctions()),
+  ];
   return found.map(
     (each) =>
       `${each.severity} "${text.slice(each.start, each.end)}": ${fillPlaceholders(each.template, ...each.values)}`,
@@ -162,8 +165,8 @@ describe('mistakes in templates', () => {
 
 describe('text that is no template', () => {
   it('stands in quotes', () => {
-    assert.equal(asLiteral('Hello {{person.firstName}}'), "Hello {{'{{person.firstName}}'}}");
-    assert.equal(asLiteral('{"a":{"b":1}}'), '{"a":{"b":1}}');
+    assert.equal(escapeTemplate('Hello {{person.firstName}}'), "Hello {{'{{person.firstName}}'}}");
+    assert.equal(escapeTemplate('{"a":{"b":1}}'), '{"a":{"b":1}}');
     assert.equal(renderTemplate(parseTemplate("{{'{{a}}'}} {{'a'}}"), 0), "{{a}} {{'a'}}");
   });
 
@@ -187,7 +190,7 @@ describe('text that is no template', () => {
     const text = fastCheck.array(fastCheck.constantFrom(...pieces), { maxLength: 12 });
     fastCheck.assert(
       fastCheck.property(text, (parts) => {
-        const template = parseTemplate(asLiteral(parts.join('')));
+        const template = parseTemplate(escapeTemplate(parts.join('')));
         assert.deepEqual(template.problems, []);
         assert.ok(template.calls.every(({ kind }) => kind === 'literal'));
         assert.equal(renderTemplate(template, 0), parts.join(''));

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { decode, encode, type Format, readFormat } from '../../../src/kafkaFile/formats.ts';
-import type { Problem, Read } from '../../../src/kafkaFile/syntax.ts';
+import { type DataFormat, decode, encode, readFormat } from '../../../src/kafkaFile/formats.ts';
+import type { KafkaFileProblem, ValueOrProblem } from '../../../src/kafkaFile/syntax.ts';
 import {
   readAcks,
   readFrom,
@@ -15,12 +15,12 @@ import {
   readTimestamp,
 } from '../../../src/kafkaFile/values.ts';
 
-function sentence(problem: Problem): string {
+function sentence(problem: KafkaFileProblem): string {
   return fillPlaceholders(problem.template, ...problem.values);
 }
 
 /** The value, or the sentence that says why there is none. */
-function outcome<T>(read: Read<T>): T | string {
+function outcome<T>(read: ValueOrProblem<T>): T | string {
   return 'problem' in read ? sentence(read.problem) : read.value;
 }
 
@@ -145,7 +145,7 @@ describe('pragma values', () => {
 });
 
 describe('formats', () => {
-  const format = (text: string, forConsumer = false): Format => {
+  const format = (text: string, forConsumer = false): DataFormat => {
     const read = readFormat(text, forConsumer);
     assert.ok('value' in read, text);
     return read.value;

@@ -3,7 +3,11 @@
  * same.
  */
 import assert from 'node:assert/strict';
-import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
+import {
+  planProducerText,
+  readProducerText,
+  writeProducerText,
+} from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { producerTextOf } from '../../../src/messages/producerForm.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
@@ -44,7 +48,7 @@ describe('a message as it is changed and sent again', () => {
     const text = form('Hello {{person.firstName}}, {{name}}', '{{$timestamp}}');
     assert.equal(text.value, "Hello {{'{{person.firstName}}'}}, {{'{{name}}'}}");
     assert.equal(text.key, "{{'{{$timestamp}}'}}");
-    const planned = planText({ ...text, value: `${text.value} {{$timestamp}}` }, countingFunctions());
+    const planned = planProducerText({ ...text, value: `${text.value} {{$timestamp}}` }, countingFunctions());
     assert.ok('plan' in planned);
     const read = renderRecord(planned.plan, 1, 7, countingFunctions());
     assert.ok('value' in read);

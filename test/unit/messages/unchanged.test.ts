@@ -7,7 +7,11 @@ import fc from 'fast-check';
 import { decodeText } from '../../../src/base/decodeText.ts';
 import { jsonOf } from '../../../src/dashboard/messages/exportRecords.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { planText, readProducerText, writeProducerText } from '../../../src/kafkaFile/producerText.ts';
+import {
+  planProducerText,
+  readProducerText,
+  writeProducerText,
+} from '../../../src/kafkaFile/producerText.ts';
 import { type ProducerPlan, planProducer } from '../../../src/kafkaFile/record.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { csvHead, writeCsvRow } from '../../../src/messages/csvRow.ts';
@@ -47,11 +51,11 @@ const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<type
     const text = writeProducerText(producerTextOf({ ...message, topic: 'orders' }));
     const form = readProducerText(text);
     assert.ok(form !== undefined);
-    return sentBy(planText(form, countingFunctions()), text);
+    return sentBy(planProducerText(form, countingFunctions()), text);
   },
   'the Publish form': (message) => {
     const form = producerTextOf({ ...message, topic: 'orders' });
-    return sentBy(planText(form, countingFunctions()), JSON.stringify(form));
+    return sentBy(planProducerText(form, countingFunctions()), JSON.stringify(form));
   },
 };
 

@@ -1,7 +1,7 @@
 /** faker behind templates: what it offers is found, the seed rules, and nothing else can be called. */
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
-import { parseTemplate, renderTemplate, unknownCalls } from '../../../src/kafkaFile/template.ts';
+import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
 import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 
 const functions = templateFunctions(faker);
@@ -9,7 +9,7 @@ const functions = templateFunctions(faker);
 function render(text: string, seed = 1): string {
   functions.seed(seed);
   const template = parseTemplate(text);
-  assert.deepEqual([...template.problems, ...unknownCalls(template, functions)], [], text);
+  assert.deepEqual([...template.problems, ...unknownCallProblems(template, functions)], [], text);
   return renderTemplate(template, 0, functions);
 }
 

@@ -4,13 +4,13 @@ import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
-import type { SeenMessage, TopicShape } from '../../../kafkaFile/service/facts.ts';
+import type { SampleMessage, TopicLayout } from '../../../kafkaFile/service/facts.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import { messagesText } from '../../../sidebar/labels.ts';
 import { messagesByTopic, topicGroupText } from '../../../sidebar/topicItems.ts';
 
 /** By name, Kafka's own last. */
-export async function topicShapes(service: ClusterService): Promise<readonly TopicShape[]> {
+export async function topicShapes(service: ClusterService): Promise<readonly TopicLayout[]> {
   const { topics } = await service.metadata();
   const rank = (name: string): number => Number(name.startsWith('_'));
   return topics
@@ -50,7 +50,7 @@ export async function lastMessages(
   service: ClusterService,
   topic: string,
   decoder: RecordDecoder,
-): Promise<readonly SeenMessage[]> {
+): Promise<readonly SampleMessage[]> {
   const ranges = (await service.offsets([topic], { isolation: 'read_committed' }))
     .filter(({ low, high }) => high > low)
     .slice(0, mostPartitions)

@@ -12,10 +12,10 @@ import type { ClusterService } from '../../../client/clusterService.ts';
 import { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../../client/schemas/registryService.ts';
 import { choiceFor } from '../../../client/schemas/topicChoices.ts';
-import { schemaUses } from '../../../kafkaFile/schemaUses.ts';
-import type { Context } from '../../../kafkaFile/service/context.ts';
-import type { AllFacts, Facts } from '../../../kafkaFile/service/facts.ts';
-import { propertyOf } from '../../../kafkaFile/syntax.ts';
+import { findSchemaUses } from '../../../kafkaFile/schemaUses.ts';
+import type { CursorContext } from '../../../kafkaFile/service/context.ts';
+import type { FullServiceData, ServiceData } from '../../../kafkaFile/service/facts.ts';
+import { findProperty } from '../../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../../kafkaFile/variables/definitions.ts';
 import { fillText } from '../../../kafkaFile/variables/fill.ts';
 import { rowFileOf } from '../../../kafkaFile/variables/rows.ts';
@@ -31,7 +31,7 @@ import { lastMessages, topicLines, topicShapes } from './clusterFacts.ts';
 
 interface Question {
   readonly uri: vscode.Uri;
-  readonly context: Context;
+  readonly context: CursorContext;
   /** The one that the block names, else the selected one. */
   readonly cluster: ClusterName;
   readonly isSelected: boolean;
@@ -39,7 +39,9 @@ interface Question {
 }
 
 type Finders = {
-  readonly [Name in keyof AllFacts]: (question: Question) => Facts[Name] | Promise<Facts[Name]>;
+  readonly [Name in keyof FullServiceData]: (
+    question: Question,
+  ) => ServiceData[Name] | Promise<ServiceData[Name]>;
 };
 
 const freshMilliseconds = 5000;
@@ -91,12 +93,12 @@ export class FactFinder implements vscode.Disposable {
    */
   async find(
     uri: vscode.Uri,
-    context: Context,
-    needed: readonly (keyof Facts)[],
+    context: CursorContext,
+    needed: readonly (keyof ServiceData)[],
     patience = 2000,
-  ): Promise<{ readonly facts: Facts; readonly isLate: boolean }> {
+  ): Promise<{ readonly facts: ServiceData; readonly isLate: boolean }> {
     const question = this.#question(uri, context);
-    const facts: Facts = {};
+    const facts: ServiceData = {};
     const all = Promise.allSettled(
       needed.map(async (name) => Object.assign(facts, { [name]: await this.#finders[name](question) })),
     );
@@ -111,7 +113,7 @@ export class FactFinder implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  #question(uri: vscode.Uri, context: Context): Question {
+  #question(uri: vscode.Uri, context: CursorContext): Question {
     const { choices, current } = this.#dependencies.clusters;
     const wanted = clusterAt(context.file, context.file.blocks[context.index]) ?? choices.selected;
     const isWanted = (text: string): boolean => text.toLowerCase() === wanted.toLowerCase();
@@ -124,24 +126,24 @@ export class FactFinder implements vscode.Disposable {
     return { uri, context, cluster, isSelected, registry: isSelected ? current?.registry : undefined };
   }
 
-  async #topic(question: Question): Promise<Facts['topic']> {
+  async #topic(question: Question): Promise<ServiceData['topic']> {
     const name = await this.#topicName(question);
     const topics = await this.#finders.topics(question);
     if (name === undefined || topics === undefined) return undefined;
-    const shape = topics.find((one) => one.name === name);
+    const layout = topics.find((one) => one.name === name);
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
     const lines =
-      shape && (await this.#ask(question, `topic ${name}`, (service) => topicLines(service, name, l10n)));
+      layout && (await this.#ask(question, `topic ${name}`, (service) => topicLines(service, name, l10n)));
     return {
       name,
       cluster: question.cluster.name,
       isSelected: question.isSelected,
-      shape,
+      layout,
       lines: lines ?? [],
     };
   }
 
-  async #messages(question: Question): Promise<Facts['messages']> {
+  async #messages(question: Question): Promise<ServiceData['messages']> {
     const topic = await this.#topicName(question);
     if (topic === undefined) return undefined;
     return await this.#ask(question, `messages ${topic}`, async (service) => {
@@ -157,10 +159,10 @@ export class FactFinder implements vscode.Disposable {
     });
   }
 
-  async #schema(question: Question): Promise<Facts['schema']> {
+  async #schema(question: Question): Promise<ServiceData['schema']> {
     const { uri, context, registry, cluster } = question;
     const side = context.owner === 'key' ? 'key' : 'value';
-    const use = context.block && schemaUses(context.block).find((one) => one.side === side);
+    const use = context.block && findSchemaUses(context.block).find((one) => one.side === side);
     if (use === undefined) return undefined;
     const request = { ...use.format, topic: (await this.#topicName(question)) ?? use.topic, side: use.side };
     const loaded = await this.#once([request, cluster.id, uri.path], () =>
@@ -169,7 +171,7 @@ export class FactFinder implements vscode.Disposable {
     return loaded.failure ? loaded.local : loaded.encoder;
   }
 
-  async #columns({ uri, context: { block } }: Question): Promise<Facts['columns']> {
+  async #columns({ uri, context: { block } }: Question): Promise<ServiceData['columns']> {
     const path = block && rowFileOf(block)?.text;
     if (path === undefined) return undefined;
     const read = await this.#once(['rows', uri.path, path], () => readRowFile(path, fileAccessOf(uri)));
@@ -179,7 +181,7 @@ export class FactFinder implements vscode.Disposable {
   /** undefined where it is known only in a run. */
   async #topicName({ uri, context: { file, index }, cluster }: Question): Promise<string | undefined> {
     const at = file.blocks[index];
-    const written = at && propertyOf(at.block, 'topic')?.value.text;
+    const written = at && findProperty(at.block, 'topic')?.value.text;
     if (at === undefined || !written) return undefined;
     const variables = newVariables({ environment: await this.#environments.of(uri, cluster) });
     const filled = fillText(written, scopeAt(file, at, variables));

@@ -4,12 +4,16 @@
  */
 
 import * as vscode from 'vscode';
-import { complete, opensList, triggerCharacters } from '../../../kafkaFile/service/complete.ts';
+import { complete, shouldTriggerCompletion, triggerCharacters } from '../../../kafkaFile/service/complete.ts';
 import { contextAt } from '../../../kafkaFile/service/context.ts';
-import { neededToComplete, neededToHover, type Sentence } from '../../../kafkaFile/service/facts.ts';
-import { hover } from '../../../kafkaFile/service/hover.ts';
-import { folds, type OutlineItem, outline } from '../../../kafkaFile/service/structure.ts';
-import type { Suggestion } from '../../../kafkaFile/service/suggestion.ts';
+import {
+  dataNeededForCompletion,
+  dataNeededForHover,
+  type LocalizableText,
+} from '../../../kafkaFile/service/facts.ts';
+import { getHover } from '../../../kafkaFile/service/hover.ts';
+import { getFoldingRanges, getOutline, type OutlineItem } from '../../../kafkaFile/service/structure.ts';
+import type { CompletionSuggestion } from '../../../kafkaFile/service/suggestion.ts';
 import { topicLinks } from '../../code/topicHover.ts';
 import { languageId, parseDocument } from '../../common/blocks.ts';
 import { rangeOf } from '../../common/openBlock.ts';
@@ -40,14 +44,14 @@ export function registerLanguage(
     }),
     languages.registerFoldingRangeProvider(languageId, {
       provideFoldingRanges: (document) =>
-        folds(parseDocument(document)).map((span) => {
+        getFoldingRanges(parseDocument(document)).map((span) => {
           const { start, end } = rangeOf(document, span);
           return new vscode.FoldingRange(start.line, end.line);
         }),
     }),
     languages.registerDocumentSymbolProvider(languageId, {
       provideDocumentSymbols: (document) =>
-        outline(parseDocument(document)).map((item) => symbolOf(document, item)),
+        getOutline(parseDocument(document)).map((item) => symbolOf(document, item)),
     }),
   );
 }
@@ -59,8 +63,8 @@ async function completionAt(
   finder: FactFinder,
 ): Promise<vscode.CompletionList | undefined> {
   const context = contextAt(parseDocument(document), document.offsetAt(position));
-  if (trigger !== undefined && !opensList(context, trigger)) return undefined;
-  const { facts, isLate } = await finder.find(document.uri, context, neededToComplete(context));
+  if (trigger !== undefined && !shouldTriggerCompletion(context, trigger)) return undefined;
+  const { facts, isLate } = await finder.find(document.uri, context, dataNeededForCompletion(context));
   // The document may have changed meanwhile, and the editor expects ranges in the text that it asked about.
   const at = (offset: number) => position.translate(0, offset - context.offset);
   const items = complete(context, facts).map((suggestion, index) =>
@@ -69,7 +73,7 @@ async function completionAt(
   return new vscode.CompletionList(items, isLate);
 }
 
-const itemKinds: Readonly<Record<Suggestion['kind'], keyof typeof vscode.CompletionItemKind>> = {
+const itemKinds: Readonly<Record<CompletionSuggestion['kind'], keyof typeof vscode.CompletionItemKind>> = {
   keyword: 'Keyword',
   property: 'Property',
   value: 'EnumMember',
@@ -80,17 +84,25 @@ const itemKinds: Readonly<Record<Suggestion['kind'], keyof typeof vscode.Complet
   field: 'Field',
 };
 
-function itemOf(suggestion: Suggestion, range: vscode.Range, index: number): vscode.CompletionItem {
-  const { label, kind, detail = '', meaning, insert = label, filter = label, continues } = suggestion;
+function itemOf(suggestion: CompletionSuggestion, range: vscode.Range, index: number): vscode.CompletionItem {
+  const {
+    label,
+    kind,
+    detail = '',
+    documentation,
+    insertText = label,
+    filterText = label,
+    retriggers,
+  } = suggestion;
   return {
     label: { label, description: detail },
     kind: vscode.CompletionItemKind[itemKinds[kind]],
     range,
-    insertText: insert,
-    filterText: filter,
+    insertText,
+    filterText,
     sortText: String(index).padStart(6, '0'),
-    ...(meaning && { documentation: translated(meaning) }),
-    ...(continues && { command: { title: '', command: 'editor.action.triggerSuggest' } }),
+    ...(documentation && { documentation: translated(documentation) }),
+    ...(retriggers && { command: { title: '', command: 'editor.action.triggerSuggest' } }),
   };
 }
 
@@ -100,8 +112,8 @@ async function hoverAt(
   finder: FactFinder,
 ): Promise<vscode.Hover | undefined> {
   const context = contextAt(parseDocument(document), document.offsetAt(position));
-  const { facts } = await finder.find(document.uri, context, neededToHover(context), hoverPatience);
-  const found = hover(context, facts);
+  const { facts } = await finder.find(document.uri, context, dataNeededForHover(context), hoverPatience);
+  const found = getHover(context, facts);
   if (found === undefined) return undefined;
   const text = new vscode.MarkdownString();
   for (const sentence of found.sentences) {
@@ -110,7 +122,7 @@ async function hoverAt(
   }
   if (found.code !== undefined) text.appendCodeblock(found.code, 'text');
   const { topic } = facts;
-  const links = topic?.shape !== undefined && topic.isSelected ? [topicLinks(topic.name)] : [];
+  const links = topic?.layout !== undefined && topic.isSelected ? [topicLinks(topic.name)] : [];
   return new vscode.Hover([text, ...links], rangeOf(document, found.span));
 }
 
@@ -130,6 +142,6 @@ function symbolOf(document: vscode.TextDocument, item: OutlineItem): vscode.Docu
   return new vscode.DocumentSymbol(item.name, item.detail, kind, range, range.with({ end: range.start }));
 }
 
-function translated([template, ...values]: Sentence): string {
+function translated([template, ...values]: LocalizableText): string {
   return vscode.l10n.t(template, ...values);
 }

@@ -6,7 +6,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { type EncoderContext, loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import { RegistryError } from '../../../../src/client/schemas/registryService.ts';
 import { noChoices, parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import { schemaFormatOf } from '../../../../src/kafkaFile/schemaUses.ts';
+import { parseSchemaFormat } from '../../../../src/kafkaFile/schemaUses.ts';
 import { listedRegistry, orderSchema } from './listedRegistry.ts';
 
 describe('the encoder of a topic', () => {
@@ -23,7 +23,7 @@ describe('the encoder of a topic', () => {
   after(() => rmSync(folder, { recursive: true }));
 
   function load(format: string, schema = '', context: Partial<EncoderContext> = {}, topic = 'orders') {
-    const wanted = schemaFormatOf(format, schema);
+    const wanted = parseSchemaFormat(format, schema);
     assert.ok(wanted);
     return loadEncoder(
       { ...wanted, topic, side: 'value' },

@@ -5,7 +5,7 @@ import type { SentRecord } from '../../../../src/client/model.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
 import type { Draft } from '../../../../src/dashboard/panelProtocol.ts';
 import { added, publish, rangesOf, recordsOf } from '../../../../src/dashboard/publish/publishing.ts';
-import { planText } from '../../../../src/kafkaFile/producerText.ts';
+import { planProducerText } from '../../../../src/kafkaFile/producerText.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { countingFunctions } from '../../kafkaFile/functions.ts';
 
@@ -67,7 +67,7 @@ class Broker {
 
 const planOf = (change: Partial<Draft>) => {
   const whole = { ...draft, ...change };
-  const planned = planText(whole, countingFunctions());
+  const planned = planProducerText(whole, countingFunctions());
   assert.ok('plan' in planned);
   let clock = 1_000;
   const now = (): number => {

@@ -2,15 +2,16 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { complete, opensList } from '../../../../src/kafkaFile/service/complete.ts';
+import { complete, shouldTriggerCompletion } from '../../../../src/kafkaFile/service/complete.ts';
 import { contextAt } from '../../../../src/kafkaFile/service/context.ts';
 import { sampleArguments } from '../../../../src/kafkaFile/service/examples.ts';
-import { neededToComplete } from '../../../../src/kafkaFile/service/facts.ts';
-import { hover } from '../../../../src/kafkaFile/service/hover.ts';
+import { dataNeededForCompletion } from '../../../../src/kafkaFile/service/facts.ts';
+import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
 import { readSchema } from '../../../../src/schema/kinds.ts';
 import { at, consumer, only, producer, shop } from './support.ts';
 
-const offered = (text: string, facts = shop) => complete(at(text), only(neededToComplete(at(text)), facts));
+const offered = (text: string, facts = shop) =>
+  complete(at(text), only(dataNeededForCompletion(at(text)), facts));
 const labels = (text: string, facts = shop) => offered(text, facts).map(({ label }) => label);
 
 describe('completion', () => {
@@ -61,7 +62,7 @@ describe('completion', () => {
       assert.ok(found, labels(above + typed).join());
       const { text } = at(above + typed).file;
       assert.equal(
-        text.slice(0, found.span.start) + (found.insert ?? label) + text.slice(found.span.end),
+        text.slice(0, found.span.start) + (found.insertText ?? label) + text.slice(found.span.end),
         above + result,
       );
     });
@@ -97,7 +98,7 @@ describe('completion', () => {
   });
 
   it('does not open where Enter follows', () => {
-    const opens = (typed: string) => opensList(at(`${producer}${typed}|`), typed.slice(-1));
+    const opens = (typed: string) => shouldTriggerCompletion(at(`${producer}${typed}|`), typed.slice(-1));
     assert.deepEqual(['{', '{ ', '{{', '{"', 'every: ', 'every: 3s ', '-- @'].filter(opens), [
       '{{',
       '{"',
@@ -147,7 +148,7 @@ describe('completion', () => {
       const file = parseKafkaFile(parts.join(''));
       for (let offset = 0; offset <= file.text.length; offset += 1) {
         const context = contextAt(file, offset);
-        for (const { span } of [...complete(context, facts), hover(context, facts) ?? []].flat()) {
+        for (const { span } of [...complete(context, facts), getHover(context, facts) ?? []].flat()) {
           assert.ok(
             context.line.start <= span.start &&
               span.start <= offset &&

@@ -5,11 +5,11 @@
 import assert from 'node:assert/strict';
 import { diagnose } from '../../../../src/kafkaFile/diagnose.ts';
 import { encode, readFormat } from '../../../../src/kafkaFile/formats.ts';
-import { formerNames } from '../../../../src/kafkaFile/formerNames.ts';
+import { legacyFunctionNames } from '../../../../src/kafkaFile/formerNames.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { planConsumer, planProducer } from '../../../../src/kafkaFile/record.ts';
-import { exampleOf } from '../../../../src/kafkaFile/service/examples.ts';
-import { fixes } from '../../../../src/kafkaFile/service/fixes.ts';
+import { renderExample } from '../../../../src/kafkaFile/service/examples.ts';
+import { getQuickFixes } from '../../../../src/kafkaFile/service/fixes.ts';
 import { scopeAt } from '../../../../src/kafkaFile/variables/scope.ts';
 import { newVariables } from '../../../../src/run/variables.ts';
 import { consumer, functions, producer } from './support.ts';
@@ -43,7 +43,7 @@ describe('quick fixes', () => {
     it(JSON.stringify(typed), () => {
       const text = above + typed;
       assert.equal(severities(text), severity);
-      const [fix] = problems(text).flatMap((found) => fixes(parseKafkaFile(text), found, functions));
+      const [fix] = problems(text).flatMap((found) => getQuickFixes(parseKafkaFile(text), found, functions));
       assert.equal(fix && text.slice(0, fix.start) + fix.newText + text.slice(fix.end), above + fixed);
     });
   }
@@ -112,9 +112,13 @@ describe('files of Tools for Apache Kafka', () => {
   });
 
   it('may call former functions: each runs or is an error, and its fix runs', () => {
-    for (const name of formerNames) {
+    for (const name of legacyFunctionNames) {
       const [found] = problems(`${producer}{{${name}}}`);
-      assert.equal(exampleOf(`{{${name}}}`, { functions }) === undefined, found?.severity === 'error', name);
+      assert.equal(
+        renderExample(`{{${name}}}`, { functions }) === undefined,
+        found?.severity === 'error',
+        name,
+      );
       assert.equal(severities(`${producer}{{${found?.fix?.newText ?? 'no.fix'}}}`), '', name);
     }
   });

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { neededToHover } from '../../../../src/kafkaFile/service/facts.ts';
-import { hover } from '../../../../src/kafkaFile/service/hover.ts';
-import { folds, outline } from '../../../../src/kafkaFile/service/structure.ts';
+import { dataNeededForHover } from '../../../../src/kafkaFile/service/facts.ts';
+import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
+import { getFoldingRanges, getOutline } from '../../../../src/kafkaFile/service/structure.ts';
 import { at, consumer, only, producer } from './support.ts';
 
 describe('hover', () => {
@@ -28,7 +28,7 @@ describe('hover', () => {
   ];
   for (const [text, expected] of rows) {
     it(JSON.stringify(text), () => {
-      const { sentences = [], code = '' } = hover(at(text), only(neededToHover(at(text)))) ?? {};
+      const { sentences = [], code = '' } = getHover(at(text), only(dataNeededForHover(at(text)))) ?? {};
       assert.match(
         [...sentences.map((sentence) => englishLocalizer.t(...sentence)), code].join(' ').trim(),
         expected,
@@ -45,7 +45,7 @@ describe('the structure of a file', () => {
       const file = parseKafkaFile(text.replaceAll('\n', ending));
       const line = (offset: number) => file.text.slice(0, offset).split('\n').length;
       assert.deepEqual(
-        folds(file).map(({ start, end }) => `${line(start)}-${line(end)}`),
+        getFoldingRanges(file).map(({ start, end }) => `${line(start)}-${line(end)}`),
         ['2-7', '4-6', '10-11'],
       );
     }
@@ -53,7 +53,7 @@ describe('the structure of a file', () => {
 
   it('lists blocks, variables and steps, also those below a consumer', () => {
     assert.deepEqual(
-      outline(parseKafkaFile(text)).map(({ name }) => name),
+      getOutline(parseKafkaFile(text)).map(({ name }) => name),
       ['a', 'PRODUCER p', 'CONSUMER g', 'kill 2', 'b', 'CONSUMER'],
     );
   });

@@ -1,22 +1,22 @@
 /** Texts with `|` for the cursor, and facts of a small shop. */
 import { faker } from '@faker-js/faker/locale/en';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { type Context, contextAt } from '../../../../src/kafkaFile/service/context.ts';
-import type { Facts } from '../../../../src/kafkaFile/service/facts.ts';
+import { type CursorContext, contextAt } from '../../../../src/kafkaFile/service/context.ts';
+import type { ServiceData } from '../../../../src/kafkaFile/service/facts.ts';
 import { templateFunctions } from '../../../../src/run/templateFunctions.ts';
 
 export const producer = 'PRODUCER p\ntopic: orders\n';
 export const consumer = 'CONSUMER g\ntopic: orders\n';
 export const functions = templateFunctions(faker);
 
-const shape = { name: 'orders', partitions: 3, replicas: 2 };
+const layout = { name: 'orders', partitions: 3, replicas: 2 };
 
-export const shop: Facts = {
+export const shop: ServiceData = {
   now: 5000,
   functions,
   clusters: ['embedded', 'prod'],
-  topics: [shape],
-  topic: { name: 'orders', cluster: 'prod', isSelected: true, shape, lines: ['7 messages'] },
+  topics: [layout],
+  topic: { name: 'orders', cluster: 'prod', isSelected: true, layout, lines: ['7 messages'] },
   groups: ['billing'],
   subjects: ['orders-value'],
   files: ['order.avsc', 'order.proto', 'rows.csv'],
@@ -37,11 +37,11 @@ export const shop: Facts = {
   ],
 };
 
-export function at(marked: string): Context {
+export function at(marked: string): CursorContext {
   return contextAt(parseKafkaFile(marked.replace('|', '')), marked.indexOf('|'));
 }
 
 /** As the editor hands them in: only those that were asked for. */
-export function only(needed: readonly (keyof Facts)[], facts = shop): Facts {
+export function only(needed: readonly (keyof ServiceData)[], facts = shop): ServiceData {
   return Object.fromEntries(needed.map((name) => [name, facts[name]]));
 }
