@@ -1,23 +1,26 @@
 /**
- * Reads the arguments of a template call: JSON, and beyond it single quotes and bare keys, so that
- * `{{helpers.arrayElement(['a','b'])}}` is a list and not the text of one.
+ * Parses the arguments of a template call. The syntax is JSON plus single quotes and unquoted keys, so the
+ * argument in `{{helpers.arrayElement(['a','b'])}}` is an array, not a string.
  */
 
 export interface ParsedArguments {
   readonly values: readonly unknown[];
-  /** Offset after the closing parenthesis. */
+  /** The offset after the closing parenthesis. */
   readonly end: number;
 }
 
 const maxDepth = 32;
 
-/** Arguments from the offset after "(" to the matching ")"; undefined when they are not written as values. */
+/**
+ * Parses from the offset after "(" to the matching ")". Returns undefined if the arguments are not valid
+ * literals.
+ */
 export function readArguments(text: string, start: number): ParsedArguments | undefined {
   const list = readList({ text, at: start, depth: 0 }, ')');
   return list === undefined ? undefined : { values: list.values, end: list.at };
 }
 
-/** A place in the text; `depth` bounds the nesting of values, since templates come from anywhere. */
+/** A position in the text. `depth` limits nesting, because templates are untrusted input. */
 interface Cursor {
   readonly text: string;
   readonly at: number;
@@ -114,7 +117,9 @@ export function unescapeString(text: string): string {
   );
 }
 
-/** After a value: past the comma, or at the closing character. */
+/**
+ * Skips the comma after an item, or stops at the closing bracket. Returns undefined for any other character.
+ */
 function skipSeparator(cursor: Cursor, close: string): Cursor | undefined {
   const next = skipWhitespace(cursor);
   if (next.text[next.at] === ',') {

@@ -1,6 +1,6 @@
 /**
- * What is to be said about a `.kafka` file: what keeps a block from running, and what silently does
- * something else than it looks like. Topic names are the linter's business.
+ * Computes the diagnostics of a `.kafka` file: errors that prevent a block from running, and warnings about
+ * text that does not do what it appears to do. The linter checks topic names separately.
  */
 import { expectationProblems } from './expectation.ts';
 import { misattachedGuardProblems, trailingGuardProblems } from './guards.ts';
@@ -31,7 +31,10 @@ import { readHeaders, readPartitions } from './values.ts';
 import { variableProblems } from './variables/problems.ts';
 import { consumerProperties } from './vocabulary.ts';
 
-/** Problems in the order of the text. With template functions, calls of functions that do not exist, too. */
+/**
+ * Returns all problems in text order. If `functions` is passed, calls to unknown template functions are also
+ * reported.
+ */
 export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readonly KafkaFileProblem[] {
   const problems: KafkaFileProblem[] = [];
   for (const { start, block } of file.blocks) {
@@ -47,12 +50,13 @@ export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readon
   return fileProblems.length === 0 ? problems : sortByPosition([...problems, ...fileProblems]);
 }
 
-/** One object for all blocks without problems, which are most. */
+/** The result that all blocks without problems share, to save allocations. */
 let noProblems: BlockDiagnostics = { functions: undefined, problems: [] };
 
 /**
- * Problems of a block alone, at their places in it. They are remembered: a block that an edit has not touched
- * is the same object after it, and a large file may be gone through beforehand, piece by piece.
+ * Returns the problems of one block, with offsets relative to the block. The result is cached on the block
+ * object, which survives edits elsewhere in the file. This also lets the editor check a large file
+ * incrementally.
  */
 export function diagnoseBlock(
   block: KafkaFileBlock,
@@ -74,8 +78,8 @@ export function diagnoseBlock(
 }
 
 /**
- * What goes out with the message, though it looks as if it were not meant to: to be seen before the block is
- * run.
+ * Returns the warnings about text that is probably sent with the message by accident. The user should see
+ * them before running the block.
  */
 export function findAccidentalContent(block: KafkaFileBlock): readonly KafkaFileProblem[] {
   const problems = block.diagnostics?.problems ?? diagnoseBlock(block);
@@ -94,7 +98,7 @@ function sortByPosition(problems: readonly KafkaFileProblem[]): readonly KafkaFi
   return problems.toSorted((a, b) => a.start - b.start || a.end - b.end);
 }
 
-/** True when some template of the file calls a function: only then is loading the functions worth while. */
+/** Returns true if a template in the file calls a function. The functions are only loaded in that case. */
 export function callsFunctions(file: KafkaFile): boolean {
   return /\{\{[a-z]\w{0,99}\./.test(file.text);
 }
@@ -104,7 +108,7 @@ function producerProblems(
   functions: TemplateFunctions | undefined,
 ): readonly KafkaFileProblem[] {
   return [
-    // A wrong interval only shows when the block is run, as in "Tools for Apache Kafka".
+    // An invalid interval is only reported when the block runs, as in "Tools for Apache Kafka".
     ...planProblems(planProducer(block, functions)).filter(({ code }) => code !== 'interval'),
     ...duplicateProblems(block.properties),
     ...headerProblems(findProperty(block, 'headers')?.value),
@@ -159,7 +163,7 @@ function checkConsumerProperty(property: BlockProperty): readonly KafkaFileProbl
       ];
 }
 
-/** The property that is meant by `Topic`, `topic：a` or `form = latest`. */
+/** Returns a fix for a mistyped property name, such as `Topic`, `topic：a` or `form = latest`. */
 function propertyNameFix({ text, start, end }: TextSpan): Pick<KafkaFileProblem, 'fix'> {
   const named = readNamedLine(text);
   const intended = findSimilarName(named?.name ?? text, consumerProperties)?.name;
@@ -169,7 +173,7 @@ function propertyNameFix({ text, start, end }: TextSpan): Pick<KafkaFileProblem,
   return { fix: replacementFix(span, newText) };
 }
 
-/** For `from` and `from earliest`. */
+/** Returns a fix that adds the missing colon in lines such as `from` and `from earliest`. */
 function colonFix({ text, start }: TextSpan): Pick<KafkaFileProblem, 'fix'> {
   const [word = ''] = text.split(/\s/, 1);
   const intended = findSimilarName(word, consumerProperties)?.name;

@@ -1,5 +1,6 @@
 /**
- * What a CONSUMER block expects, as its pragmas say it. The expressions stay text here: `run/` compiles them.
+ * Reads the expectation of a CONSUMER block from its pragmas. Expressions remain text here, and `run/`
+ * compiles them.
  */
 import { readDuration } from './steps.ts';
 import {
@@ -13,9 +14,9 @@ import {
 } from './syntax.ts';
 
 export interface Expectation {
-  /** A message matches when all are true of it. */
+  /** A message matches if all expressions are true for it. */
   readonly expressions: readonly TextSpan[];
-  /** Exactly so many must match; undefined = at least one. */
+  /** The exact number of messages that must match. Undefined means at least one. */
   readonly count: number | undefined;
   readonly withinMs: number;
   readonly group: TextSpan | undefined;
@@ -32,7 +33,7 @@ export function hasExpectation(block: KafkaFileBlock): boolean {
   return block.kind === 'consumer' && block.pragmas.some(isExpectation);
 }
 
-/** Of a block that `hasExpectation`, and has no `expectationProblems`. */
+/** Reads the expectation. The block must have one, and must have no `expectationProblems`. */
 export function readExpectation(block: KafkaFileBlock): Expectation {
   const countPragma = block.pragmas.find(({ name }) => countPragmas.includes(name.text));
   const within = readDuration(findPragma(block, 'within')?.value.text ?? '');

@@ -1,6 +1,6 @@
 /**
- * Formats of keys and values: `string(base64)`, `long` … Text to bytes and back. Numbers are big-endian,
- * as Kafka's own serializers write them.
+ * Encodes and decodes keys and values in formats such as `string(base64)` and `long`. Numbers are big-endian,
+ * as in Kafka's serializers.
  */
 
 import { formatOfKind, readOrigin } from '../schema/origin.ts';
@@ -10,7 +10,7 @@ import { createProblem, truncateText, type ValueOrProblem } from './syntax.ts';
 import { formats } from './vocabulary.ts';
 
 export const encodings = ['utf8', 'utf16le', 'base64', 'latin1', 'hex', 'ascii'] as const;
-/** Node's other names for them. */
+/** Alternative encoding names that Node accepts. */
 const aliases = new Map([
   ['utf-8', 'utf8'],
   ['utf-16le', 'utf16le'],
@@ -25,15 +25,18 @@ export type DataFormat =
   | { readonly name: 'string'; readonly encoding: Encoding }
   | { readonly name: 'double' | 'float' | 'integer' | 'long' | 'short' }
   | SchemaFormat
-  /** Consumers only: not shown. */
+  /** Hides the key or value. Only consumers can use it. */
   | { readonly name: 'none' };
 
-/** Makes the bytes of a schema format, with their frame. */
+/** Encodes text with a schema, including the wire format header. */
 export type SchemaEncoder = Pick<Schema, 'encode'>;
 
 export const plainText: DataFormat = { name: 'string', encoding: 'utf8' };
 
-/** Reads `name` or `name(argument)`; `none` only where `forConsumer`. Problems point into the text. */
+/**
+ * Parses `name` or `name(argument)`. `none` is only valid for consumers. Problem offsets are relative to
+ * `text`.
+ */
 export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<DataFormat> {
   const match = /^([^(]*)(?:\(([^)]*)\)?)?/.exec(text);
   const name = (match?.[1] ?? '').trim();
@@ -78,7 +81,10 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
   };
 }
 
-/** The format with the schema that `key-schema:` or `value-schema:` names. Problems point into that text. */
+/**
+ * Applies the schema from `key-schema:` or `value-schema:` to a format. Problem offsets are relative to
+ * `text`.
+ */
 export function withSchema(format: DataFormat, text: string): ValueOrProblem<DataFormat> {
   if (text === '') return { value: format };
   if (format.name === 'schema' && format.origin.type !== 'file') {
@@ -103,7 +109,7 @@ function readEncoding(text: string, argument: string): ValueOrProblem<DataFormat
   return { problem: createProblem('encoding', 'error', span, template, argument, encodings.join(', ')) };
 }
 
-/** The bytes of a text in a format; the problem says why the text cannot be written so. */
+/** Encodes text in a format, or returns a problem if the format cannot represent it. */
 export function encode(
   text: string,
   format: DataFormat,
@@ -165,7 +171,7 @@ function encodeNumber(
   return { value: bytes };
 }
 
-/** Whole numbers go through bigint: a long has more digits than a JavaScript number keeps. */
+/** Parses with bigint, because a long can exceed the precision of a JavaScript number. */
 function encodeInteger(
   text: string,
   sizeBytes: number,
@@ -199,11 +205,13 @@ function encodingError(text: string, formatName: string): ValueOrProblem<Uint8Ar
   };
 }
 
-/** The text of bytes in a format; '' for `none`; the problem says why the bytes are not of that format. */
+/**
+ * Decodes bytes to text, or returns a problem if they do not match the format. The format `none` returns ''.
+ */
 export function decode(bytes: Uint8Array, format: DataFormat): ValueOrProblem<string> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   switch (format.name) {
-    // What its schema has not decoded stays hex.
+    // Bytes that were not already decoded with their schema are shown as hex.
     case 'schema':
       return { value: buffer.toString('hex') };
     case 'string':

@@ -1,6 +1,6 @@
 /**
- * Functions of older releases of faker, which files of "Tools for Apache Kafka" still call, and what took
- * their place.
+ * Maps functions from older faker releases to their replacements. Files written for "Tools for Apache Kafka"
+ * still call the old names.
  */
 import { createProblem, type KafkaFileProblem, replacementFix, type Span } from './syntax.ts';
 
@@ -13,9 +13,9 @@ interface FunctionCall {
 export interface FunctionReplacement {
   readonly module: string;
   readonly method: string;
-  /** What makes it behave as the former function did without arguments. */
+  /** The arguments that make the replacement behave like the old function called without arguments. */
   readonly defaults: readonly unknown[];
-  /** It can be called in place of the former function. */
+  /** True if the replacement can be called automatically instead of the old function. */
   readonly isDropIn: boolean;
 }
 
@@ -28,7 +28,7 @@ const renamedModules = new Map([
   ['address', 'location'],
 ]);
 
-/** With the same arguments. */
+/** Replacements that take the same arguments. */
 const renamed: ReplacementTable = {
   'company.bs': 'company.buzzPhrase',
   'company.bsAdjective': 'company.buzzAdjective',
@@ -60,7 +60,7 @@ const renamed: ReplacementTable = {
 const images =
   'abstract animals business cats city fashion food image imageUrl nature nightlife people sports technics transport urlPlaceholder';
 
-/** With other arguments, so only a call without any still runs. */
+/** Replacements that take different arguments. Only calls without arguments still work. */
 const changed: ReplacementTable = {
   ...Object.fromEntries(images.split(' ').map((name) => [`image.${name}`, 'image.url'])),
   'commerce.color': 'color.human',
@@ -75,7 +75,7 @@ const changed: ReplacementTable = {
   'random.float': ['number.float', { max: 99_999, fractionDigits: 2 }],
 };
 
-/** With another kind of result. */
+/** Replacements that return a different kind of result. */
 const replaced: ReplacementTable = {
   'company.companySuffix': 'company.name',
   'company.suffixes': 'company.name',
@@ -88,7 +88,7 @@ const replaced: ReplacementTable = {
 
 const writeJsonHint = '"{0}" no longer exists. Write the JSON itself, with a template for each value.';
 
-/** What to do instead. */
+/** Advice for removed functions that have no replacement. */
 export const removedFunctionHints: ReadonlyMap<string, string> = new Map([
   ['datatype.array', writeJsonHint],
   ['datatype.json', writeJsonHint],
@@ -97,7 +97,10 @@ export const removedFunctionHints: ReadonlyMap<string, string> = new Map([
 
 export const legacyFunctionNames: readonly string[] = Object.keys({ ...renamed, ...changed, ...replaced });
 
-/** undefined for a function that exists, and for one that never did. */
+/**
+ * Returns the replacement for a legacy function. Returns undefined if the function still exists or never
+ * existed.
+ */
 export function findReplacement(
   call: FunctionCall,
   functions: { readonly modules: ReadonlyMap<string, ReadonlySet<string>> },
@@ -114,7 +117,10 @@ export function findReplacement(
     : undefined;
 }
 
-/** @param text of the template that the call stands in */
+/**
+ * Reports a call to a legacy function, with a fix.
+ * @param text The template that contains the call.
+ */
 export function legacyCallProblem(
   call: FunctionCall & Span,
   { module, method, defaults, isDropIn }: FunctionReplacement,

@@ -1,6 +1,6 @@
 /**
- * `-- @cluster:` where it does not guard what it seems to: misspelt, taken by the consumer above, or below
- * all blocks.
+ * Finds `-- @cluster:` guards that do not protect the intended block: they are misspelled, belong to the
+ * consumer above, or come after the last block.
  */
 import { pragmasAbove } from './outerPragmas.ts';
 import { readPragma } from './parse.ts';
@@ -16,8 +16,8 @@ import {
 const malformedGuardCache = new WeakMap<KafkaFile, readonly KafkaFileProblem[]>();
 
 /**
- * A misspelt guard at the top of the file, above the block or in it. Its offsets count from the block, which
- * must not run.
+ * Finds a misspelled guard at the top of the file, above the block or inside it. Such a block must not run.
+ * Offsets are relative to the block.
  */
 export function findMalformedGuard(file: KafkaFile, at: PositionedBlock): KafkaFileProblem | undefined {
   const guards = malformedGuardCache.get(file) ?? findMalformedGuards(file);
@@ -44,7 +44,10 @@ function findMalformedGuards({ text }: KafkaFile): readonly KafkaFileProblem[] {
   );
 }
 
-/** Below an empty line of a consumer, and directly on the next header. */
+/**
+ * Reports guards that appear directly above a block header, after an empty line, but still belong to the
+ * preceding consumer.
+ */
 export function misattachedGuardProblems({ text, blocks }: KafkaFile): readonly KafkaFileProblem[] {
   if (!text.includes('@cluster')) return [];
   return blocks.flatMap(({ start, block }, index) => {

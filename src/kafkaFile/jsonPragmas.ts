@@ -1,17 +1,17 @@
 /**
- * What a line of a block cannot say is said in a comment, as JSON: `-- @header: ["name", "value"]` for each
- * header that `headers:` has no words for, `-- @key: ""` and `-- @value: ""` for what is empty or has blanks
- * around it.
+ * Pragmas that hold JSON, for content that a property line cannot express. `-- @header: ["name", "value"]`
+ * adds a header that does not fit the `headers:` syntax. `-- @key: ""` and `-- @value: ""` hold text that is
+ * empty or has surrounding whitespace.
  */
 import { createProblem, type Pragma, type TextSpan, type ValueOrProblem } from './syntax.ts';
 
-/** The format of a header without a value. */
+/** The format of a header with a null value. */
 export const nullFormat = 'null';
 
 export interface HeaderField {
   readonly key: string;
   readonly value: TextSpan;
-  /** `string(base64)` … as for keys and values, or `null`; empty = text. */
+  /** A key or value format such as `string(base64)`, or `null`. Empty means plain text. */
   readonly format: string;
 }
 
@@ -24,7 +24,7 @@ export function formatTextPragma(name: 'key' | 'value', text: string): string {
   return `-- @${name}: ${JSON.stringify(text)}`;
 }
 
-/** A comment that is none of this stays a comment, with a warning. */
+/** Parses a `@header` pragma. An invalid one produces a warning and is treated as a comment. */
 export function readHeaderPragma({ value }: Pragma): ValueOrProblem<HeaderField> {
   const item = tryParseJson(value.text);
   const [key, text, format = ''] = Array.isArray(item) && item.length <= 3 ? (item as unknown[]) : [];

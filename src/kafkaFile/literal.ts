@@ -1,31 +1,31 @@
 /**
- * Text that is no template, whatever stands in it: `{{'{{name}}'}}` is `{{name}}`. A message that is sent
- * again is written so. Between the quotes stand braces and what belongs to them, never `'}}`.
+ * Escapes template syntax: `{{'{{name}}'}}` renders as `{{name}}`. This is used when an existing message is
+ * published again. The quoted text contains the braces and their content, but never `'}}`.
  */
 import type { Span } from './syntax.ts';
 
-/** The longest there is: what is longer is written in pieces. */
+/** The maximum length of one literal. Longer text is escaped in pieces. */
 const maxLiteralLength = 300;
 
 /**
- * `string.uuid}}` without its opening. Finds the braces first and then looks back, so that the many of nested
- * JSON cost nothing.
+ * Matches a call without its opening braces, such as `string.uuid}}`. It matches the braces first and then
+ * looks behind, which is fast for nested JSON.
  */
 export const unopenedCall =
   /\}\}(?<=(?<![\w.$-])([a-z]\w{0,99}\.[a-z]\w{0,99}(?:\([^{}]{0,500}\))?|\$timestamp|\$date\.(?:now|iso|unix))\}\})/g;
 
-/** Whole calls where they can be, else the braces alone. */
+/** Matches a whole call if possible, or else only its braces. */
 const braces = new RegExp(
   String.raw`\{\{(?:(?:[^{}'\r\n]|'(?!\}\})){0,200}\}\})?|${unopenedCall.source}`,
   'g',
 );
 
-/** The text as a template that gives it back. */
+/** Returns a template that renders as exactly `text`. */
 export function escapeTemplate(text: string): string {
   return text.replace(braces, "{{'$&'}}");
 }
 
-/** The literal that begins at these `{{`; undefined when none does. */
+/** Returns the literal that starts at the `{{` at offset `open`, if there is one. */
 export function literalAt(text: string, open: number): (Span & { readonly text: string }) | undefined {
   const inside = open + 3;
   if (!/^\{\{'(?:\{\{|\}\})/.test(text.slice(open, inside + 2))) return undefined;

@@ -1,4 +1,4 @@
-/** Lines outside of all blocks that were meant to begin one, or to belong to one: nothing of them runs. */
+/** Reports lines outside of blocks that look like a block header or part of a block. Such lines never run. */
 
 import { readPragma } from './parse.ts';
 import { checkMalformedPragma, pragmaProblems } from './pragmaProblems.ts';
@@ -18,8 +18,8 @@ const keywords = ['PRODUCER', 'CONSUMER'] as const;
 const properties = [...new Set([...producerProperties, ...consumerProperties])];
 
 /**
- * Notes may stand outside of blocks: a stretch without such a word, or full-width letters, is not looked at
- * closely.
+ * Free text is allowed between blocks. It is only checked if it contains one of these fragments or full-width
+ * letters.
  */
 const suspiciousText = /produc|consum|ducer|sumer|topic|@|[\uff21-\uff5a]/i;
 
@@ -52,7 +52,8 @@ function gapProblems(gap: string): readonly KafkaFileProblem[] {
     else if (malformed !== undefined) problems.push(malformed);
     if (text.startsWith('--') || text.trim() === '') continue;
     const mistypedHeader = checkMistypedHeader(line);
-    // Prose does not begin so. Any other spelling counts only above a property.
+    // Prose does not start with seven capital letters. Other spellings are only reported if a property
+    // follows.
     const isCertain = mistypedHeader !== undefined && /^[A-Z]{7}/.test(text);
     if (isCertain) problems.push(mistypedHeader);
     const name = mistypedHeader === undefined ? readNamedLine(text)?.name : undefined;
@@ -67,7 +68,7 @@ function gapProblems(gap: string): readonly KafkaFileProblem[] {
   return problems;
 }
 
-/** `producer x`, `  PRODUCER`, `### PRODUCER`: the start of a block, but for how it is written. */
+/** Reports a mistyped block header, such as `producer x`, `  PRODUCER` or `### PRODUCER`. */
 export function checkMistypedHeader(line: TextSpan): KafkaFileProblem | undefined {
   const match = /^(###)?\W*([a-z]+)/i.exec(normalizeLookalikes(line.text.slice(0, 100)));
   const [matched, separator, word] = match ?? [];

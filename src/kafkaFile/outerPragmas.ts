@@ -1,13 +1,13 @@
 /**
- * Pragmas outside of blocks: at the top of the file, between blocks, and below the last. Their offsets count
- * in the file.
+ * Finds the pragmas outside of blocks: at the top of the file, between blocks and after the last one. Offsets
+ * are relative to the file.
  */
 import { readPragma } from './parse.ts';
 import type { KafkaFile, Pragma } from './syntax.ts';
 
 /**
- * Those between the block of this index and the one before: 0 is the top of the file, `blocks.length` its
- * end.
+ * Returns the pragmas between block `index` and the previous block. Use 0 for the top of the file and
+ * `blocks.length` for its end.
  */
 export function pragmasAbove({ text, blocks }: KafkaFile, index: number): readonly Pragma[] {
   const start = blocks[index - 1]?.end ?? (text.startsWith('\uFEFF') ? 1 : 0);

@@ -1,6 +1,6 @@
 /**
- * Reads a `.kafka` file into blocks, agreeing with "Tools for Apache Kafka" on what is a block, a property
- * and a value. It reports nothing: whatever the text is, it has a parse; see `diagnose.ts`.
+ * Parses a `.kafka` file into blocks, properties and values in the same way as "Tools for Apache Kafka".
+ * Parsing never fails. `diagnose.ts` reports the problems.
  */
 import { findUnchangedBlocks } from './reparse.ts';
 import type {
@@ -17,7 +17,7 @@ import type {
 } from './syntax.ts';
 import { producerProperties } from './vocabulary.ts';
 
-/** With the parse of an earlier text, blocks that an edit has not touched are the same objects again. */
+/** Parses a file. If `previous` is passed, the block objects that the edit did not touch are reused. */
 export function parseKafkaFile(text: string, previous?: KafkaFile): KafkaFile {
   const unchanged = previous === undefined ? undefined : findUnchangedBlocks(previous, text);
   const blocks: PositionedBlock[] = [...(unchanged?.above ?? [])];
@@ -36,13 +36,13 @@ export function parseKafkaFile(text: string, previous?: KafkaFile): KafkaFile {
 
 const keywordLength = 'PRODUCER'.length;
 const blockStart = /PRODUCER|CONSUMER/g;
-/** Only a separator ends a producer: its value may hold anything else. */
+/** Only a separator ends a producer, because its value can contain any other text. */
 const producerEnd = /###/g;
 const consumerEnd = /###|PRODUCER|CONSUMER/g;
 
 /**
- * Where the next line begins that starts with the pattern, -1 without one. VS Code ends lines at `\r\n`, `\n`
- * and `\r`.
+ * Returns the offset of the next line that starts with the pattern, or -1. As in VS Code, lines end with
+ * `\r\n`, `\n` or `\r`.
  */
 function findLineStartingWith(pattern: RegExp, text: string, from: number): number {
   pattern.lastIndex = from;
@@ -77,7 +77,8 @@ function readBlock(text: string, start: number): PositionedBlock {
 }
 
 /**
- * A consumer ends above the steps below it, and above the variables that stand directly on the next header.
+ * Removes the trailing lines that do not belong to a consumer: `@do` steps, and `@var` lines directly above
+ * the next header.
  */
 function trimTrailingPragmas(source: string, isBeforeHeader: boolean): string {
   if (!/@(?:do|var)/.test(source)) return source;
@@ -93,17 +94,16 @@ function trimTrailingPragmas(source: string, isBeforeHeader: boolean): string {
 }
 
 /**
- * Blocks outlive the text they were read from. A plain slice would keep all of it in memory, for every edit
- * anew.
+ * Copies a string. Blocks outlive the text that they were parsed from, and a plain slice would retain the
+ * full text of every edit.
  */
 function detachString(slice: string): string {
   return ` ${slice}`.slice(1);
 }
 
 /**
- * A block is read when somebody asks for a part of it, and keeps its parts until another one is asked: a
- * large file has tens of thousands of blocks, and what is read of all of them at once is slow to make and to
- * keep.
+ * A block that is parsed on first access. Only the most recently parsed block caches its parts, because a
+ * large file has tens of thousands of blocks, and parsing and retaining them all is slow.
  */
 abstract class LazyBlock<Parts extends KafkaFileBlock> {
   static #lastParsed: LazyBlock<KafkaFileBlock> | undefined;
@@ -171,9 +171,9 @@ class LazyConsumerBlock extends LazyBlock<ConsumerBlock> implements ConsumerBloc
   }
 }
 
-/** Lines that say nothing before the value. */
+/** Matches the comments and blank lines that are skipped before the value. */
 const commentOrBlankLine = /--|[^\S\r\n]*(?![^\r\n])/y;
-/** What stands before the first ":" is exactly the name. */
+/** Matches a producer property. The name must be followed directly by ":". */
 const producerProperty = new RegExp(`(?:${producerProperties.join('|')}):`, 'y');
 
 export function isProducerProperty(line: string): boolean {
@@ -235,7 +235,7 @@ function parseConsumer(source: string): ConsumerBlock {
   };
 }
 
-/** Where the keyword stands in every block. */
+/** The span of the keyword, which is the same in every block. */
 const keyword: Span = { start: 0, end: keywordLength };
 
 function startsWith(pattern: RegExp, text: string, at: number): boolean {
@@ -244,8 +244,8 @@ function startsWith(pattern: RegExp, text: string, at: number): boolean {
 }
 
 /**
- * Where the line ends that an offset is in. Lines are short and many: a regular expression would make an
- * object for each.
+ * Returns the end of the line that contains an offset. A regular expression would allocate a match object for
+ * every line.
  */
 function lineEnd(source: string, from: number): number {
   let end = from;
@@ -278,7 +278,7 @@ function addPragma(pragmas: Pragma[], source: string, start: number, end: number
   if (pragma !== undefined) pragmas.push(pragma);
 }
 
-/** The pragma that the line from `start` to `end` is, if it is one. */
+/** Parses the line from `start` to `end` as a pragma. Returns undefined if it is not one. */
 export function readPragma(source: string, start: number, end: number): Pragma | undefined {
   if (!source.startsWith('--', start)) return undefined;
   const match = /^--\s*@([A-Za-z][\w-]*)[ \t]*:?/.exec(source.slice(start, end));

@@ -1,6 +1,6 @@
 /**
- * Pragmas that have no effect because of how or where they are written. A guard, an expectation or a step
- * that is lost so is an error: the block would run on the wrong cluster, or a test would pass without its
+ * Reports pragmas that have no effect because they are mistyped or misplaced. For a guard, an expectation or
+ * a step this is an error, because the block could run on the wrong cluster or a test could pass without its
  * check.
  */
 import {
@@ -35,7 +35,10 @@ export function pragmaProblems(
   });
 }
 
-/** `# @cluster: prod`, `@expect-none`, or blanks before `--`. With a second `--`, it is commented out. */
+/**
+ * Reports lines such as `# @cluster: prod` and `@expect-none`, and pragmas with whitespace before `--`. A
+ * second `--` comments a pragma out.
+ */
 export function checkMalformedPragma({ text, start }: TextSpan): KafkaFileProblem | undefined {
   if (!text.includes('@')) return undefined;
   const [, prefix, name = ''] = /^([\s#/-]*@\s*)([\w-]+)/.exec(normalizeLookalikes(text.slice(0, 100))) ?? [];
@@ -51,7 +54,10 @@ export function checkMalformedPragma({ text, start }: TextSpan): KafkaFileProble
   };
 }
 
-/** `-- @author Kim` is near to none, and stays a comment. */
+/**
+ * Reports an unknown pragma. If it resembles no known one, like `-- @author Kim`, it is only a warning and
+ * the line remains a comment.
+ */
 function unknownPragmaProblem(name: TextSpan): KafkaFileProblem {
   const intended = guessPragmaName(name.text);
   if (intended === undefined) {

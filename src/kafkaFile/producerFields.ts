@@ -1,4 +1,7 @@
-/** What a producer is told, field by field and each with its place, by a block of a file or by a form. */
+/**
+ * The input fields of a producer with their positions. They come from a PRODUCER block or from the Publish
+ * form.
+ */
 import { type HeaderField, readHeaderPragma, readTextPragma } from './jsonPragmas.ts';
 import {
   findPragma,
@@ -10,12 +13,12 @@ import {
 } from './syntax.ts';
 import { readHeaders } from './values.ts';
 
-/** What is left out is undefined. */
+/** Omitted fields are undefined. */
 export interface ProducerFields {
   readonly topic: TextSpan | undefined;
-  /** An empty text is empty key. */
+  /** An empty text means a key of zero bytes. */
   readonly key: TextSpan | undefined;
-  /** undefined = tombstone. */
+  /** Undefined means a tombstone. */
   readonly value: TextSpan | undefined;
   readonly headers: readonly HeaderField[];
   readonly keyFormat: TextSpan | undefined;
@@ -27,16 +30,19 @@ export interface ProducerFields {
   readonly acks: TextSpan | undefined;
   readonly every: TextSpan | undefined;
   readonly cluster: string | undefined;
-  /** A block can name variables; the form cannot. */
+  /** True for a block. The Publish form does not support variables. */
   readonly hasVariables?: boolean;
 }
 
 export type ProducerField = Exclude<keyof ProducerFields, 'hasVariables'>;
 
-/** Hears of what is wrong, and in which field. */
+/** Receives a problem and the field that it belongs to. */
 export type FieldProblemReporter = (field: ProducerField, problem: KafkaFileProblem) => void;
 
-/** `-- @key:` and `-- @value:` count where the block says nothing else. */
+/**
+ * Collects the fields of a block. `-- @key:` and `-- @value:` only apply if the block has no regular key or
+ * value.
+ */
 export function readProducerFields(block: ProducerBlock, report: FieldProblemReporter): ProducerFields {
   const pragma = (name: string): TextSpan | undefined => findPragma(block, name)?.value;
   const property = (name: string): TextSpan | undefined => findProperty(block, name)?.value;

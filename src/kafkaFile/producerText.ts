@@ -1,7 +1,4 @@
-/**
- * A record as a person writes it, field by field: what a form holds, and what a PRODUCER block says. From one
- * to the other and back.
- */
+/** Converts between the text fields of the Publish form and a PRODUCER block. */
 import { formatHeaderPragma, formatTextPragma } from './jsonPragmas.ts';
 import { isProducerProperty, parseKafkaFile } from './parse.ts';
 import { type ProducerField, readProducerFields } from './producerFields.ts';
@@ -12,44 +9,41 @@ import { findPragma, type KafkaFileProblem, type TextSpan, type ValueOrProblem }
 import { parseTemplate, renderTemplate, type TemplateFunctions } from './template.ts';
 import { readHeaders } from './values.ts';
 
-/** Every field as it is written; an empty one says nothing, but for the value. */
+/** The fields as the user typed them. An empty field is unset, except for `value`. */
 export interface ProducerText {
   readonly topic: string;
   readonly key: string;
   readonly value: string;
-  /** A null value goes out, whatever stands in `value`. */
+  /** If true, a null value is sent and `value` is ignored. */
   readonly tombstone: boolean;
   readonly headers: readonly HeaderText[];
-  /** `string`, `long`, `string(base64)` … and `emptyFormat`. */
+  /** A format such as `string`, `long` or `string(base64)`, or `emptyFormat`. */
   readonly keyFormat: string;
   readonly valueFormat: string;
   /**
-   * Of a schema format: `orders-value 3`, `order.avsc`; without it, the latest version of the topic's
-   * subject.
+   * The schema for a schema format, such as `orders-value 3` or `order.avsc`. Defaults to the latest version
+   * of the topic's subject.
    */
   readonly keySchema?: string | undefined;
   readonly valueSchema?: string | undefined;
-  /** null = chosen from the key, as Kafka's default partitioner does. */
+  /** If null, the partition is derived from the key, as in Kafka's default partitioner. */
   readonly partition: number | null;
-  /** Milliseconds since the epoch, or a date; empty = when it is sent. */
+  /** Milliseconds since the epoch, or a date. Empty means the send time. */
   readonly timestamp: string;
-  /** `all`, `1` or `0`, as Kafka's producers write it; empty = `all`. */
+  /** `all`, `1` or `0`, as in Kafka's producer config. Empty means `all`. */
   readonly acks: string;
-  /** `3s`, `5m`; empty = once. */
+  /** An interval such as `3s` or `5m`. If empty, the message is sent once. */
   readonly every: string;
 }
 
 export interface HeaderText {
   readonly key: string;
   readonly value: string;
-  /**
-   * As of keys and values, or `nullFormat` for a header without a value. A row with neither name nor format
-   * is no header yet.
-   */
+  /** A key or value format, or `nullFormat` for a null value. A row with no name and no format is ignored. */
   readonly format?: string | undefined;
 }
 
-/** The format of a key that is there and has no bytes, whatever stands in `key`. */
+/** The format of a non-null key of zero bytes. The `key` field is ignored. */
 export const emptyFormat = 'empty';
 
 export interface FieldProblem {
@@ -57,7 +51,10 @@ export interface FieldProblem {
   readonly problem: KafkaFileProblem;
 }
 
-/** What the fields send, or what is wrong with which. Templates are looked up when functions are given. */
+/**
+ * Returns the plan for the fields, or their errors. If `functions` is passed, template calls are also
+ * validated.
+ */
 export function planProducerText(
   text: ProducerText,
   functions?: TemplateFunctions,
@@ -91,12 +88,15 @@ export function planProducerText(
   return problems.length > 0 ? { problems } : { plan };
 }
 
-/** Whether every copy may come out as another one. */
+/** Returns true if the text can render differently for each message. */
 export function isTemplate(text: string): boolean {
   return text.includes('{{') && parseTemplate(text).calls.some(({ kind }) => kind !== 'literal');
 }
 
-/** The bytes of a key without templates; undefined when there are none, or they cannot be told. */
+/**
+ * Returns the bytes of a key. Returns undefined if there is no key, if it contains templates or if it cannot
+ * be encoded.
+ */
 export function literalKey({
   key,
   keyFormat,
@@ -108,7 +108,7 @@ export function literalKey({
   return rendered !== undefined && 'value' in rendered ? rendered.value.key : undefined;
 }
 
-/** The first PRODUCER block of a text; undefined when there is none. */
+/** Reads the first PRODUCER block of a text. Returns undefined if there is none. */
 export function readProducerText(text: string): ProducerText | undefined {
   const block = parseKafkaFile(text)
     .blocks.map((item) => item.block)
@@ -136,13 +136,16 @@ export function readProducerText(text: string): ProducerText | undefined {
   };
 }
 
-/** One that has no name has a format instead, or it would be taken for a row that nobody has filled in. */
+/**
+ * Creates a header row. A header with an empty name gets an explicit format, so that it is not ignored as a
+ * blank row.
+ */
 export function createHeaderText(key: string, value: string, format: string): HeaderText {
   if (format === '') return key === '' ? { key, value, format: 'string' } : { key, value };
   return { key, value, format };
 }
 
-/** Ends with the separator and a newline, so that blocks can be put one after the other. */
+/** Formats a PRODUCER block. It ends with a separator and a newline, so blocks can be concatenated. */
 export function writeProducerText(text: ProducerText): string {
   const lines = [
     'PRODUCER',
@@ -168,7 +171,10 @@ function keyLines({ key, keyFormat, keySchema }: ProducerText): readonly string[
   ].flat();
 }
 
-/** As many as the line can say, from the first on, so that their order stays. */
+/**
+ * Writes headers into the `headers:` property until one does not fit. The rest become pragmas, which
+ * preserves the order.
+ */
 function headerLines(headers: readonly HeaderText[]): readonly string[] {
   const named = headers.filter(({ key, format = '' }) => key !== '' || format !== '');
   const fitsInline = named.map(({ key, value, format = '' }, index) => {
@@ -183,7 +189,7 @@ function headerLines(headers: readonly HeaderText[]): readonly string[] {
   ];
 }
 
-/** Whether `headers:` says just this. */
+/** Returns true if the header is parsed back unchanged from a `headers:` property. */
 function fitsHeadersProperty(key: string, value: string): boolean {
   if (!fitsOnLine(key) || !fitsOnLine(value)) return false;
   const [header, ...others] = readHeaders(`${key}=${value}, ${key}x=`).headers;
@@ -195,14 +201,18 @@ function valueLines({ value, valueFormat, valueSchema }: ProducerText): readonly
   if (isSafeValue(value)) {
     return [...format, ...(hasStrayLines(value) ? [''] : []), value];
   }
-  // What the language would read otherwise goes out as bytes, which other tools read, too; a template cannot.
+  // A value that the parser would misread is written as base64, which other tools also support. That is not
+  // possible for a template.
   const bytes =
     isPlainFormat(valueFormat) && value !== '' && !isTemplate(value) ? renderToBytes(value) : undefined;
   if (bytes !== undefined) return ['value-format: string(base64)', base64(bytes)];
   return [...format, formatTextPragma('value', value)];
 }
 
-/** Below an empty line, lines that look like a property or a comment are known to be meant. */
+/**
+ * Returns true if the value starts with lines that look like properties or comments. An empty line above it
+ * suppresses the warning.
+ */
 function hasStrayLines(value: string): boolean {
   const [item] = parseKafkaFile(`PRODUCER\ntopic: a\n${value}`).blocks;
   return item?.block.kind === 'producer' && strayLineProblems(item.block).length > 0;
@@ -238,7 +248,10 @@ function fitsOnLine(text: string): boolean {
   return text === text.trim() && !/[\r\n]/.test(text);
 }
 
-/** The first line must not be a property or a comment, and no line may end the block. */
+/**
+ * Returns true if the text can be written as is: it does not start with a property or a comment, and no line
+ * ends the block.
+ */
 function isSafeValue(text: string): boolean {
   const looksLikeSyntax = text.startsWith('--') || isProducerProperty(text);
   return (

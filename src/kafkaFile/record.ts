@@ -1,5 +1,5 @@
 /**
- * From a block to what it does: a plan that is checked once. `render.ts` makes records of it; nothing is sent
+ * Validates a block once and turns it into a plan. `render.ts` creates records from the plan. Nothing is sent
  * here.
  */
 
@@ -42,12 +42,12 @@ import { readRowSource, splitValue } from './variables/rows.ts';
 import type { Scope } from './variables/scope.ts';
 import { secretsNamed } from './variables/secrets.ts';
 
-/** A record as a producer block describes it; the same shape as the client's `RecordToSend`. */
+/** A record created from a producer block. It has the same shape as the record that the client sends. */
 export interface FileRecord {
   readonly topic: string;
   readonly partition: number | undefined;
   readonly key: Uint8Array | undefined;
-  /** null = tombstone. */
+  /** Null means a tombstone. */
   readonly value: Uint8Array | null;
   readonly headers: readonly { readonly key: string; readonly value: Uint8Array | null }[];
   readonly timestamp: number | undefined;
@@ -56,39 +56,39 @@ export interface FileRecord {
 export interface ProducerPlan {
   readonly topic: TextSpan;
   readonly key: Template | undefined;
-  /** undefined = tombstone. */
+  /** Undefined means a tombstone. */
   readonly value: Template | undefined;
-  /** `-- @messages: lines` or `array`: the value of each message. */
+  /** The value of each message, for `-- @messages: lines` or `array`. */
   readonly values?: readonly Template[] | undefined;
-  /** `-- @messages: orders.csv` */
+  /** The path of the data file, as in `-- @messages: orders.csv`. */
   readonly rowFile?: string;
   readonly headers: readonly HeaderPlan[];
   readonly keyFormat: DataFormat;
   readonly valueFormat: DataFormat;
-  /** Added by who has loaded the schemas that the formats name. */
+  /** Set by the caller after it has loaded the schemas that the formats refer to. */
   readonly encoders?: Readonly<Partial<Record<Side, SchemaEncoder>>>;
   readonly partition: number | undefined;
   readonly timestamp: number | undefined;
-  /** undefined = `all`. */
+  /** Undefined means `all`. */
   readonly acks: Acks | undefined;
-  /** Milliseconds between records; undefined when the block is run by hand. */
+  /** The time between records. Undefined if the block does not repeat. */
   readonly intervalMs: number | undefined;
-  /** The cluster the block insists on (`-- @cluster: embedded`). */
+  /** The cluster that the block requires (`-- @cluster: embedded`). */
   readonly cluster: string | undefined;
-  /** True when `renderRecord` needs template functions. */
+  /** True if `renderRecord` needs template functions. */
   readonly callsFunctions: boolean;
 }
 
 interface HeaderPlan {
   readonly key: string;
-  /** undefined = null. */
+  /** Undefined means a null value. */
   readonly value: Template | undefined;
   readonly format: DataFormat;
 }
 
 export interface ConsumerPlan {
   readonly topic: TextSpan;
-  /** undefined = read without a group. */
+  /** Undefined means that the consumer reads without a group. */
   readonly group: string | undefined;
   readonly from: StartPosition;
   readonly partitions: readonly number[] | undefined;
@@ -99,12 +99,12 @@ export interface ConsumerPlan {
 
 export type PlanResult<T> =
   | { readonly plan: T; readonly warnings: readonly KafkaFileProblem[] }
-  /** `error` is the first error among them. */
+  /** `error` is the first problem with error severity. */
   | { readonly problems: readonly KafkaFileProblem[]; readonly error: KafkaFileProblem };
 
 /**
- * What a producer block sends, or every reason why it cannot. Templates are looked up when functions are
- * given. Without a scope the plan only checks the block: its variables are not filled in.
+ * Returns the plan for a producer block, or all of its problems. If `functions` is passed, template calls are
+ * also validated. Without a scope, variables are not resolved, so the plan is only useful for validation.
  */
 export function planProducer(
   block: ProducerBlock,
@@ -149,7 +149,7 @@ function valueTemplate({ text }: TextSpan): Template {
   return parseTemplate(normalizeLineEndings(text), true);
 }
 
-/** Lines end as the file was saved; what is sent does not depend on it. */
+/** Converts line endings to `\n`, so that the message does not depend on how the file was saved. */
 export function normalizeLineEndings(value: string): string {
   return value.replace(/\r\n?/g, '\n');
 }
@@ -159,7 +159,7 @@ function toPlanResult<T>(plan: T, problems: readonly KafkaFileProblem[]): PlanRe
   return error === undefined ? { plan, warnings: problems } : { problems, error };
 }
 
-/** The plan is of use only when no error was reported. */
+/** Builds a plan from producer fields. The plan is only valid if no error was reported. */
 export function planFields(
   fields: ProducerFields,
   report: FieldProblemReporter,
@@ -206,7 +206,7 @@ export function planFields(
 }
 
 /**
- * How a consumer block reads, or every reason why it cannot. Without a scope its variables are not filled in.
+ * Returns the plan for a consumer block, or all of its problems. Without a scope, variables are not resolved.
  */
 export function planConsumer(block: ConsumerBlock, scope?: Scope): PlanResult<ConsumerPlan> {
   const problems = initialProblems(block, scope);
@@ -214,7 +214,7 @@ export function planConsumer(block: ConsumerBlock, scope?: Scope): PlanResult<Co
     readOptional(text, reader, (error) => problems.push(error));
   const format = (side: Side): DataFormat => {
     const baseFormat = read(findProperty(block, `${side}-format`)?.value, readConsumerFormat) ?? plainText;
-    // Reading without the schema does no harm.
+    // This is only a warning, because consuming without the schema is harmless.
     const warn = (error: KafkaFileProblem) => problems.push({ ...error, severity: 'warning' });
     return (
       readOptional(
@@ -254,8 +254,8 @@ function readConsumerFormat(text: string): ValueOrProblem<DataFormat> {
 }
 
 /**
- * A text that is the same for all messages of a block. undefined when it has templates that cannot be filled
- * in.
+ * Resolves the templates in a text that is the same for all messages of a block. Returns undefined if they
+ * cannot be resolved.
  */
 function resolveVariables(
   text: TextSpan | undefined,
@@ -308,7 +308,10 @@ function resolveTopic(
   return { text: '', ...block.keyword };
 }
 
-/** What does not stand in the file letter for letter, as in JSON, is marked as a whole. */
+/**
+ * Converts the offsets of a problem from the field to the block. If the field is not verbatim (it came from
+ * JSON), the whole field is marked.
+ */
 function relocateProblem(text: TextSpan, original: KafkaFileProblem): KafkaFileProblem {
   const { start, end } = text;
   if (isVerbatim(text)) return shiftProblem(original, start);
@@ -316,7 +319,7 @@ function relocateProblem(text: TextSpan, original: KafkaFileProblem): KafkaFileP
   return { ...rest, start, end };
 }
 
-/** Reads an optional value; its problem is reported at its place. */
+/** Parses an optional field and reports any problem at the position of the field. */
 function readOptional<T>(
   text: TextSpan | undefined,
   read: (text: string) => ValueOrProblem<T>,

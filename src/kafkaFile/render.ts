@@ -1,4 +1,4 @@
-/** From a plan to a record: first the texts of key, value and headers, then their bytes. */
+/** Creates a record from a plan. It renders the key, value and headers as text and then encodes them. */
 import { type DataFormat, encode, type SchemaEncoder } from './formats.ts';
 import type { FileRecord, ProducerPlan } from './record.ts';
 import type { ValueOrProblem } from './syntax.ts';
@@ -6,9 +6,9 @@ import { renderTemplate, type Template, type TemplateFunctions, tryRendering } f
 import type { MessageText } from './variables/scope.ts';
 
 /**
- * One record. Key, each header and the value start from the same seed, so that the same template gives the
- * same value in all of them. The problem is a text that its format cannot hold, or a template's function
- * that refuses its arguments.
+ * Renders one record. The key, the value and each header start from the same seed, so the same template
+ * yields the same value in all of them. Returns a problem if a text cannot be encoded or a template function
+ * rejects its arguments.
  */
 export function renderRecord(
   plan: ProducerPlan,
@@ -35,7 +35,7 @@ export function renderText(
   }
   const [key = null, value = null, ...rest] = texts;
   const headers = plan.headers.map((header, index) => ({ key: header.key, value: rest[index] ?? null }));
-  // A template may come out as no key; only what is written as empty is a key of no bytes.
+  // A template that renders as empty text yields a null key. Only an explicitly empty key has zero bytes.
   return { value: { key: key === '' && plan.key?.text !== '' ? null : key, value, headers } };
 }
 

@@ -1,9 +1,15 @@
-/** What an edit has left of an earlier parse: the blocks above it, and those below it at their new places. */
+/**
+ * Supports incremental parsing. Finds the blocks above and below an edit that can be reused from the previous
+ * parse.
+ */
 import type { KafkaFile, PositionedBlock, Span } from './syntax.ts';
 
 interface UnchangedBlocks {
   readonly above: readonly PositionedBlock[];
-  /** All blocks from an offset on, if everything from there on was read before; a block must start there. */
+  /**
+   * Returns the blocks from `start` on, at their new offsets. Returns undefined unless a block starts there
+   * and the rest of the text is unchanged.
+   */
   below(start: number): readonly PositionedBlock[] | undefined;
 }
 
@@ -11,7 +17,7 @@ export function findUnchangedBlocks(before: KafkaFile, text: string): UnchangedB
   const { blocks } = before;
   const edit = findChangedRange(before.text, text);
   const shift = text.length - before.text.length;
-  // The keyword of the next block has shown where a block ends, so that must be unchanged, too.
+  // A block ends at the keyword of the next block, so that keyword must also be unchanged.
   const next = firstBlockIndexFrom(blocks, edit.start - 'PRODUCER'.length + 1);
   return {
     above: blocks.slice(0, Math.max(next - 1, 0)),
@@ -27,7 +33,7 @@ export function findUnchangedBlocks(before: KafkaFile, text: string): UnchangedB
   };
 }
 
-/** The stretch of the old text outside of which both are the same. */
+/** Returns the range of the old text that remains after removing the common prefix and suffix. */
 function findChangedRange(before: string, after: string): Span {
   const shortest = Math.min(before.length, after.length);
   const start = commonLength(shortest, (from, to) => before.slice(from, to) === after.slice(from, to));
@@ -40,7 +46,10 @@ function findChangedRange(before: string, after: string): Span {
   return { start, end: before.length - suffixLength };
 }
 
-/** How far two texts agree, by halves: long pieces are compared as fast as memory is read. */
+/**
+ * Finds the length of the common part by binary search. Comparing long slices is much faster than comparing
+ * characters.
+ */
 function commonLength(limit: number, isSame: (from: number, to: number) => boolean): number {
   let low = 0;
   let high = limit;
@@ -52,7 +61,7 @@ function commonLength(limit: number, isSame: (from: number, to: number) => boole
   return low;
 }
 
-/** Index of the first block that starts at the offset or behind it. */
+/** Returns the index of the first block that starts at or after the offset. */
 function firstBlockIndexFrom(blocks: readonly PositionedBlock[], offset: number): number {
   let low = 0;
   let high = blocks.length;

@@ -1,13 +1,10 @@
-/**
- * A schema's example as the text of a key or value: as it is, or with templates where the name of a field
- * suggests one.
- */
+/** Creates an example key or value from a schema, optionally with templates that match the field names. */
 import { type JsonMember, type JsonNode, parseJson, printJson } from '../schema/exactJson.ts';
 import type { Schema } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';
 import { escapeTemplate } from './literal.ts';
 
-/** A key has one line. */
+/** Returns the example text. A key is printed on one line. */
 export function schemaExampleText(
   schema: Pick<Schema, 'example' | 'encode'>,
   side: Side,
@@ -33,10 +30,13 @@ export function schemaExampleText(
   return text + escapeTemplate(json.slice(at));
 }
 
-/** Each is tried by encoding the whole example. */
+/** Limits the cost, because checking a field encodes the whole example. */
 const maxFields = 200;
 
-/** The first is taken whose sample the schema accepts there: `country` may be an enum, and `id` a number. */
+/**
+ * Templates by field name. The first one whose sample the schema accepts is used, because `country` may be an
+ * enum and `id` a number.
+ */
 const suggestions: readonly (readonly [names: RegExp, template: string, sample: string])[] = [
   [/(^|_)(uu)?id$/, '"{{string.uuid}}"', '"5f0c1c0e-8a4b-4c1d-9e2f-3a6b7c8d9e0f"'],
   [/(^|_)id$/, '{{number.int(100000)}}', '100000'],
@@ -55,7 +55,7 @@ const suggestions: readonly (readonly [names: RegExp, template: string, sample: 
   [/(^|_)(count|quantity)$/, '{{number.int({"min":1,"max":9})}}', '9'],
 ];
 
-/** Those with a text or a number, in the order of the JSON. */
+/** Returns the string and number fields in document order. */
 function collectScalarFields(node: JsonNode): readonly JsonMember[] {
   if (node.type === 'array') return node.items.flatMap(collectScalarFields);
   if (node.type !== 'object') return [];

@@ -1,6 +1,6 @@
 /**
- * Formats whose text is JSON of a schema: `avro`, `protobuf(order.proto, shop.Order)` …, and what
- * `value-schema:` adds to them. Only the syntax: files and registries are read elsewhere.
+ * Parses and formats schema-based formats, such as `avro` and `protobuf(order.proto, shop.Order)`, and the
+ * related `value-schema:` property. This module does not load files or query registries.
  */
 import { formatOfKind, readOrigin, type WantedSchema } from '../schema/origin.ts';
 import type { SchemaKind } from '../schema/schema.ts';
@@ -12,8 +12,8 @@ export interface SchemaFormat extends WantedSchema {
 }
 
 /**
- * In the parentheses stands a file; for Protobuf a file, a message, or both. A path may hold parentheses and
- * commas itself.
+ * Parses a schema format. The argument is a file path, and for Protobuf a path, a message name or both. A
+ * path may contain parentheses and commas.
  */
 export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem<SchemaFormat> {
   const open = text.indexOf('(');
@@ -33,7 +33,8 @@ export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem
 }
 
 /**
- * What `value-format:` and `value-schema:` say for a schema; `schema` is empty where that line is not needed.
+ * Returns the values of `value-format:` and `value-schema:` for a schema. `schema` is empty if that property
+ * is not needed.
  */
 export function writeSchemaFormat({ kind, origin, message }: Omit<SchemaFormat, 'name'>): {
   readonly format: string;

@@ -1,6 +1,6 @@
 /**
- * Where a block names a schema, and what that schema says of its key or value. Schemas are loaded elsewhere
- * and handed in.
+ * Finds the schemas that a block uses, and validates its key or value against them. The caller loads the
+ * schemas.
  */
 import type { Encoded } from '../schema/schema.ts';
 import type { Side } from '../schema/wire.ts';
@@ -27,18 +27,18 @@ export interface SchemaUse {
   readonly topic: string;
   readonly side: Side;
   readonly format: SchemaFormat;
-  /** The value of `value-schema:`, else that of `value-format:`. */
+  /** The span of the `value-schema:` value, or else of the `value-format:` value. */
   readonly span: Span;
-  /** What a producer encodes with it. */
+  /** The text that a producer encodes with the schema. */
   readonly text: TextSpan | undefined;
 }
 
-/** False for most files, without reading their blocks. */
+/** A fast check that rules out most files without parsing their blocks. */
 export function usesSchemas({ text }: KafkaFile): boolean {
   return /-format[ \t]*:[ \t]*(?:avro|protobuf|json-schema)/.test(text);
 }
 
-/** Also of a block that cannot run yet. A tombstone needs no schema for its value. */
+/** Returns the schemas that a block uses, even if the block has errors. A tombstone needs no value schema. */
 export function findSchemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
   const topic = findProperty(block, 'topic')?.value.text ?? '';
   const sides: readonly Side[] = findPragma(block, 'tombstone') === undefined ? ['key', 'value'] : ['key'];
@@ -53,7 +53,7 @@ export function findSchemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
   });
 }
 
-/** undefined for any other format, and for a mistake in either text. */
+/** Returns undefined if the format is not a schema format, or if either text is invalid. */
 export function parseSchemaFormat(format: string, schema = ''): SchemaFormat | undefined {
   const baseFormat = readFormat(format, false);
   const result = 'value' in baseFormat ? withSchema(baseFormat.value, schema) : baseFormat;
@@ -61,9 +61,9 @@ export function parseSchemaFormat(format: string, schema = ''): SchemaFormat | u
 }
 
 /**
- * Encodes one rendering of a template, with seed 0. Problems point into the text as it is written.
- * @returns undefined when the template itself is wrong, which is told elsewhere, or names values that only a
- * run has
+ * Renders a template once with seed 0 and encodes the result. Problem offsets refer to the template text.
+ * @returns Undefined if the template is invalid (which is reported elsewhere) or refers to values that only
+ * exist at run time.
  */
 export function tryEncoding(
   text: string,
@@ -90,7 +90,7 @@ export function tryEncoding(
 
 interface RenderedSample {
   readonly json: string;
-  /** Where each stands in the template, and its result in the JSON. */
+  /** The span of each call in the template, and the span of its result in the JSON. */
   readonly calls: readonly { readonly call: Span; readonly result: Span }[];
 }
 

@@ -1,4 +1,4 @@
-/** Reads `-- @do:`, what a run does between blocks, and the durations of steps and of `@within`. */
+/** Parses `-- @do:` steps, which run between blocks, and the durations in steps and `@within`. */
 import { parseDuration } from '../base/duration.ts';
 import { pragmasAbove } from './outerPragmas.ts';
 import {
@@ -12,7 +12,7 @@ import {
 export type RunStep =
   | { readonly verb: 'kill' | 'stop' | 'start' | 'isolate'; readonly broker: number }
   | { readonly verb: 'slow'; readonly broker: number; readonly ms: number }
-  /** undefined = all of them. */
+  /** An undefined broker means all brokers. */
   | { readonly verb: 'heal'; readonly broker: number | undefined }
   | { readonly verb: 'wait'; readonly ms: number };
 
@@ -37,7 +37,7 @@ export function stepProblems(file: KafkaFile): readonly KafkaFileProblem[] {
     });
 }
 
-/** In milliseconds. */
+/** Parses a duration and returns it in milliseconds. */
 export function readDuration(text: string): ValueOrProblem<number> {
   const ms = parseLimitedDuration(text);
   if (ms !== undefined) return { value: ms };

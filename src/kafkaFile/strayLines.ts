@@ -1,6 +1,6 @@
 /**
- * Lines that are sent with the message although they look like a property or a comment. Messages hold such
- * lines honestly, too: below an empty line everything is the message, and nothing is said of it.
+ * Reports lines that look like a property or a comment but are sent as part of the message. Real messages can
+ * contain such lines, so an empty line above the value suppresses the warnings.
  */
 import { isProducerProperty } from './parse.ts';
 import {
@@ -17,17 +17,20 @@ import { findSimilarName, type NamedLine, normalizeLookalikes, readNamedLine } f
 import { readAcks, readPartition, readTimestamp } from './values.ts';
 import { producerProperties } from './vocabulary.ts';
 
-/** What a line was meant to be. */
+/** A line that was probably intended as a property or a comment. */
 interface StrayLine {
   readonly problem: KafkaFileProblem;
-  /** False where it may as well be part of a message that consists of such lines. */
+  /** False if the line could also be part of a message that consists of similar lines. */
   readonly isCertain: boolean;
 }
 
-/** Nobody writes more properties; a bound for values of megabytes. */
+/** More lines than any realistic list of properties. The limit keeps multi-megabyte values fast. */
 const maxLines = 50;
 
-/** In the order of the text; also shown above the block, so that they are seen before it is run. */
+/**
+ * Returns the problems in text order. They are also shown above the block, so that the user sees them before
+ * running it.
+ */
 export function strayLineProblems(block: ProducerBlock): readonly KafkaFileProblem[] {
   const { value, valueLine } = block;
   const hasTopic = findProperty(block, 'topic') !== undefined;
@@ -50,7 +53,7 @@ export function strayLineProblems(block: ProducerBlock): readonly KafkaFileProbl
     if (stray === undefined && !isValidSyntax) break;
     if (stray !== undefined) strays.push(stray);
   }
-  // YAML and the like: a message of names and values.
+  // Detect messages that consist of names and values, such as YAML.
   const looksLikeYaml = /^\s*(?:- |["\w.-]+\s*:(?:\s|$))/.test(lines[next]?.text ?? '');
   return strays
     .filter(({ isCertain }) => isCertain || !looksLikeYaml)
@@ -75,7 +78,10 @@ function firstLines({ text, start }: TextSpan): readonly TextSpan[] {
   return lines;
 }
 
-/** @param start where the line begins, with its blanks */
+/**
+ * Checks whether a line is a mistyped property or comment.
+ * @param start The start of the line, including leading whitespace.
+ */
 function checkLine(line: TextSpan, start: number, below: readonly TextSpan[]): StrayLine | undefined {
   return (
     checkStrayProperty(line, start, readNamedLine(line.text) ?? readPropertyWithoutColon(line, below)) ??
@@ -83,7 +89,10 @@ function checkLine(line: TextSpan, start: number, below: readonly TextSpan[]): S
   );
 }
 
-/** `topic orders` above JSON or a property. Anywhere else it may be prose. */
+/**
+ * Recognizes a line such as `topic orders`, but only above JSON or a property. Anywhere else it could be
+ * prose.
+ */
 function readPropertyWithoutColon({ text }: TextSpan, below: readonly TextSpan[]): NamedLine | undefined {
   const name = producerProperties.find((property) => text.startsWith(`${property} `));
   return name !== undefined && startsWithJsonOrProperty(below)
@@ -126,7 +135,7 @@ function checkStrayProperty(
   };
 }
 
-/** What other tools have as a property is an instruction in a comment here. */
+/** Returns the pragma for a setting that other tools write as a property. */
 function guessPragma(name: string, value: string): string | undefined {
   const readers = { partition: readPartition, timestamp: readTimestamp, acks: readAcks };
   const pragma = findSimilarName(name, ['partition', 'timestamp', 'acks'])?.name;
@@ -136,7 +145,8 @@ function guessPragma(name: string, value: string): string | undefined {
 const foreignCommentMarker = /^\s*(?:#+|\/\/+|--?)(?=\s)/;
 
 /**
- * `# comment`, as most languages have it, and as Markdown begins a heading, which has an empty line below it.
+ * Reports comments in the syntax of other languages, such as `# comment`. If an empty line follows, the line
+ * may be a Markdown heading instead.
  */
 function checkStrayComment(line: TextSpan, start: number, below: readonly TextSpan[]): StrayLine | undefined {
   const marker = foreignCommentMarker.exec(normalizeLookalikes(line.text.slice(0, 100)))?.[0];
@@ -157,7 +167,7 @@ function checkStrayComment(line: TextSpan, start: number, below: readonly TextSp
   };
 }
 
-/** Says that the line is meant as it is. */
+/** Returns a fix that marks the line as an intended part of the message. */
 function keepInMessageFix(fix: QuickFix | undefined): QuickFix {
   const start = fix?.start ?? 0;
   return {

@@ -1,7 +1,6 @@
 /**
- * What a `.kafka` file consists of, every part with its place in the text. Offsets count UTF-16 units and
- * `end` is exclusive, as in VS Code. Those inside a block count from its start: an edit elsewhere leaves the
- * block as it is.
+ * The syntax tree of a `.kafka` file. As in VS Code, offsets are UTF-16 code units and `end` is exclusive.
+ * Offsets inside a block are relative to its start, so an edit elsewhere does not change the block.
  */
 
 export interface Span {
@@ -9,19 +8,19 @@ export interface Span {
   readonly end: number;
 }
 
-/** A trimmed part of a text; when it is empty its span is, too. */
+/** A trimmed piece of text with its position. An empty text has an empty span. */
 export interface TextSpan extends Span {
   readonly text: string;
 }
 
 export interface BlockProperty extends Span {
   readonly name: TextSpan;
-  /** Offset of the ":"; undefined when a consumer's line has none. */
+  /** The offset of the ":". Undefined for a consumer line that has none. */
   readonly colon: number | undefined;
   readonly value: TextSpan;
 }
 
-/** `-- @partition: 2`: an instruction to us inside a comment, which other tools pass over. */
+/** A directive in a comment, such as `-- @partition: 2`. Other tools ignore it. */
 export interface Pragma extends Span {
   readonly name: TextSpan;
   readonly value: TextSpan;
@@ -35,13 +34,14 @@ interface Block {
   readonly properties: readonly BlockProperty[];
   readonly pragmas: readonly Pragma[];
   /**
-   * Set by `examine`, which remembers here what it has found: a map of all blocks of a large file is slow.
+   * The cached result of `diagnoseBlock`. It is stored here because a map of all blocks is slow for large
+   * files.
    */
   diagnostics?: BlockDiagnostics;
 }
 
 export interface BlockDiagnostics {
-  /** The template functions it was examined with. */
+  /** The template functions that were used for the check. */
   readonly functions: unknown;
   readonly problems: readonly KafkaFileProblem[];
 }
@@ -49,20 +49,19 @@ export interface BlockDiagnostics {
 export interface ProducerBlock extends Block {
   readonly kind: 'producer';
   readonly value: TextSpan | undefined;
-  /** Where the value's first line starts; the value itself is trimmed. */
+  /** The start of the value's first line, before trimming. */
   readonly valueLine: number | undefined;
-  /** An empty line stands directly above the value. */
   readonly hasBlankLineAboveValue: boolean;
 }
 
-/** `label` is the group's id; it may be empty. */
+/** A CONSUMER block. Its `label` is the group ID, which may be empty. */
 export interface ConsumerBlock extends Block {
   readonly kind: 'consumer';
 }
 
 export type KafkaFileBlock = ProducerBlock | ConsumerBlock;
 
-/** A block at its place in the file. */
+/** A block with its position in the file. */
 export interface PositionedBlock extends Span {
   readonly block: KafkaFileBlock;
 }
@@ -74,21 +73,21 @@ export interface KafkaFile {
 
 export type ProblemSeverity = 'error' | 'warning' | 'information';
 
-/** An edit that repairs a problem; its title has `{0}` placeholders like the problem's text. */
+/** An edit that fixes a problem. Its title has `{0}` placeholders, like the problem's template. */
 export interface QuickFix extends Span {
   readonly title: string;
   readonly values: readonly string[];
   readonly newText: string;
 }
 
-/** Something to tell the author. `template` is an English sentence with `{0}` placeholders for `values`. */
+/** A diagnostic. `template` is an English sentence with `{0}` placeholders for `values`. */
 export interface KafkaFileProblem extends Span {
   readonly code: ProblemCode;
   readonly severity: ProblemSeverity;
   readonly template: string;
   readonly values: readonly string[];
   readonly fix?: QuickFix;
-  /** An edit that says that all is meant as it is. */
+  /** An alternative edit that marks the text as intentional. */
   readonly keepFix?: QuickFix;
 }
 
@@ -121,7 +120,7 @@ export type ProblemCode =
   | 'value-quotes'
   | 'variable';
 
-/** A problem of a piece of text that does not know its place in the file: offsets count within the piece. */
+/** Creates a problem. The span may be relative to a fragment, and `shiftProblem` can move it later. */
 export function createProblem(
   code: ProblemCode,
   severity: ProblemSeverity,
@@ -136,12 +135,12 @@ export function replacementFix({ start, end }: Span, newText: string): QuickFix 
   return { start, end, newText, title: 'Change to {0}', values: [newText] };
 }
 
-/** The same, for a piece of text that starts at `offset`. */
+/** Moves a span by `offset`. */
 export function shiftSpan<Part extends Span>(part: Part, offset: number): Part {
   return { ...part, start: part.start + offset, end: part.end + offset };
 }
 
-/** The same problem, with its fix, for a piece of text that starts at `offset`. */
+/** Moves a problem and its fixes by `offset`. */
 export function shiftProblem(original: KafkaFileProblem, offset: number): KafkaFileProblem {
   const { fix, keepFix } = original;
   return {
@@ -151,20 +150,20 @@ export function shiftProblem(original: KafkaFileProblem, offset: number): KafkaF
   };
 }
 
-/** Whether it stands in the file letter for letter, and not as JSON in a comment. */
+/** Returns true if the text appears in the file exactly as is, rather than as JSON in a pragma. */
 export function isVerbatim({ text, start, end }: TextSpan): boolean {
   return text.length === end - start;
 }
 
-/** As much of a text as a sentence about it needs. */
+/** Shortens a text so that it can be quoted in a problem message. */
 export function truncateText(text: string): string {
   return text.length > 40 ? `${text.slice(0, 40)}…` : text;
 }
 
-/** A value read from text, or why it could not be. */
+/** A parsed value, or the problem that prevented parsing it. */
 export type ValueOrProblem<T> = { readonly value: T } | { readonly problem: KafkaFileProblem };
 
-/** The property that counts when one is given several times: the last; one without ":" does not count. */
+/** Returns the last property with this name. Lines without ":" are ignored. */
 export function findProperty({ properties }: KafkaFileBlock, name: string): BlockProperty | undefined {
   for (let index = properties.length - 1; index >= 0; index -= 1) {
     const property = properties[index];

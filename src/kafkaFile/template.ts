@@ -1,6 +1,6 @@
 /**
- * Templates in keys, headers and values: `{{string.uuid}}`, `{{$timestamp}}`. Finds them, tells mistakes
- * from ordinary nested JSON, and fills them in; it does not know the functions themselves.
+ * Parses and renders templates such as `{{string.uuid}}` and `{{$timestamp}}` in keys, headers and values. It
+ * distinguishes malformed templates from ordinary nested JSON. The caller provides the functions.
  */
 
 import { errorMessage } from '../base/errors.ts';
@@ -11,24 +11,27 @@ import { createProblem, type KafkaFileProblem, type Span, type ValueOrProblem } 
 import { type Reference, referenceAt } from './variables/reference.ts';
 import { clocks } from './vocabulary.ts';
 
-/** The functions templates call, handed in: there are hundreds and they are random. */
+/**
+ * The functions that templates can call. They are injected because there are hundreds of them and their
+ * results are random.
+ */
 export interface TemplateFunctions {
-  /** Methods by module; what is not listed is reported. */
+  /** Method names by module. Calls to anything else are reported as problems. */
   readonly modules: ReadonlyMap<string, ReadonlySet<string>>;
-  /** After the same seed the same calls give the same values. */
+  /** Seeds the generator. The same seed and the same calls yield the same values. */
   seed(seed: number): void;
-  /** Throws an Error when the function refuses its arguments. */
+  /** Calls a function. Throws if the function rejects its arguments. */
   call(module: string, method: string, values: readonly unknown[]): unknown;
 }
 
 export type ClockVariable = (typeof clocks)[number]['text'];
 const clockNames = clocks.map(({ text }) => text);
 
-/** A `{{…}}` with a meaning; the span includes the braces. */
+/** A recognized `{{…}}` expression. The span includes the braces. */
 export type TemplateCall =
   | Reference
   | (Span & { readonly kind: 'clock'; readonly name: ClockVariable })
-  /** `{{'{{name}}'}}`: what is sent as it stands. */
+  /** Escaped text that is sent unchanged, such as `{{'{{name}}'}}`. */
   | (Span & { readonly kind: 'literal'; readonly text: string })
   | (Span & {
       readonly kind: 'function';
@@ -40,11 +43,11 @@ export type TemplateCall =
 export interface Template {
   readonly text: string;
   readonly calls: readonly TemplateCall[];
-  /** Mistakes of writing, with offsets in the text; those of severity `error` make it useless. */
+  /** Syntax problems, with offsets relative to the text. A template with errors cannot be used. */
   readonly problems: readonly KafkaFileProblem[];
 }
 
-/** A function of a template that refused its arguments, or failed on them. */
+/** Thrown when a template function rejects its arguments or fails. */
 export class TemplateCallError extends Error {
   readonly call: string;
 
@@ -54,13 +57,17 @@ export class TemplateCallError extends Error {
   }
 }
 
-/** More than anybody reads. With an error nothing is sent, so what follows need not be looked at. */
+/**
+ * Limits the number of reported problems. Any error prevents sending, so the rest of the text need not be
+ * parsed.
+ */
 const maxErrors = 100;
 const maxWarnings = 100;
 
 /**
- * @param isInFile the Publish form has no variables, and no warnings: an unfinished template is an error
- * there
+ * Parses a template.
+ * @param isInFile False for the Publish form, which has no variables and treats an unclosed template as an
+ * error.
  */
 export function parseTemplate(text: string, isInFile = false): Template {
   const calls: TemplateCall[] = [];
@@ -68,7 +75,7 @@ export function parseTemplate(text: string, isInFile = false): Template {
   let errors = 0;
   let at = 0;
   const acceptsWarnings = (): boolean => problems.length - errors < maxWarnings;
-  // In a file, only warnings can follow the last "}}".
+  // In a file, the text after the last "}}" can only produce warnings.
   const lastClose = isInFile ? text.lastIndexOf('}}') : text.length;
   while (at < (acceptsWarnings() ? text.length : lastClose) && errors < maxErrors) {
     const open = findOpeningBraces(text, at);
@@ -93,7 +100,7 @@ export function parseTemplate(text: string, isInFile = false): Template {
   return { text, calls, problems };
 }
 
-/** Problems of calls that are well written but call nothing there is. */
+/** Reports syntactically valid calls to functions that do not exist. */
 export function unknownCallProblems(
   template: Template,
   functions: Pick<TemplateFunctions, 'modules'>,
@@ -130,8 +137,8 @@ export function unknownCallProblems(
 }
 
 /**
- * The text with its calls replaced. `now` is in milliseconds since the epoch. Functions may be left out
- * when no call needs them; one that refuses its arguments ends it with a `TemplateCallError`.
+ * Replaces the calls in a template with their results. `now` is in milliseconds since the epoch. `functions`
+ * may be omitted if no call needs them. Throws a `TemplateCallError` if a function fails.
  */
 export function renderTemplate(
   template: Template,
@@ -150,7 +157,7 @@ export function renderTemplate(
   return rendered + template.text.slice(at);
 }
 
-/** What is rendered, or a `TemplateCallError` as a problem. */
+/** Runs `render` and converts a `TemplateCallError` to a problem. */
 export function tryRendering(render: () => string): ValueOrProblem<string> {
   try {
     return { value: render() };
@@ -207,7 +214,8 @@ function renderClock(name: ClockVariable, now: number): string {
 }
 
 /**
- * Where the next `{{` opens: of three or more braces the last two do. The text's length when there is none.
+ * Returns the offset of the next `{{`, or the text length if there is none. In a run of three or more braces,
+ * the last two open the template.
  */
 function findOpeningBraces(text: string, from: number): number {
   let open = text.indexOf('{{', from);
@@ -220,11 +228,11 @@ function findOpeningBraces(text: string, from: number): number {
   return open;
 }
 
-/** Enough for any call a person writes; a bound for values of megabytes on one line. */
+/** Longer than any handwritten call. The limit keeps multi-megabyte lines fast. */
 const maxCallLength = 500;
 /**
- * `}}` without its `{{`: in JSON the usual end of nested objects, a mistake only after what looks like a
- * call.
+ * Reports `}}` without a matching `{{`. Nested JSON objects also end this way, so it is only an error after
+ * text that looks like a call.
  */
 function unopenedCallProblems(text: string, from: number, to: number): readonly KafkaFileProblem[] {
   const fragment = text.slice(from, to);
@@ -266,7 +274,10 @@ function readCall(text: string, open: number, isInFile: boolean): ReadCallResult
   return diagnoseInvalidCall(text, open, isInFile);
 }
 
-/** Arguments as values, else everything up to `)}}` as one text, as faker itself takes it. */
+/**
+ * Parses the arguments as literals. If that fails, everything up to `)}}` becomes one string argument, as in
+ * faker.
+ */
 function readCallArguments(text: string, start: number): ReturnType<typeof readArguments> {
   const parsed = readArguments(text, start);
   if (parsed !== undefined && text.startsWith('}}', parsed.end)) {
@@ -279,16 +290,22 @@ function readCallArguments(text: string, start: number): ReturnType<typeof readA
     : undefined;
 }
 
-/** Whichever comes first: the next template begins no later than this one has ended. */
+/**
+ * Matches the end of a call or the start of the next template, because a call cannot extend into the next
+ * one.
+ */
 const callEnd = /\{\{|\)\}\}/g;
 
-/** What is wrong with a `{{` that begins no call; most other tools' braces are none of our business. */
+/**
+ * Reports the problems of a `{{` that does not start a valid call. Most template syntax of other tools is
+ * ignored.
+ */
 function diagnoseInvalidCall(text: string, open: number, isInFile: boolean): ReadCallResult {
   const start = open + 2;
   const relativeClose = text.slice(start, start + maxCallLength).indexOf('}}');
   const close = relativeClose === -1 ? -1 : start + relativeClose;
   const startsCall = /[a-z$]/.test(text[start] ?? '');
-  // Braces behind the end of its string or its line close something else.
+  // Braces after the end of the current string or line do not close this template.
   const unfinished = /^[a-z][\w.]*\}?(?=[",\r\n])/.exec(text.slice(start, start + maxCallLength))?.[0];
   if (close === -1 || unfinished !== undefined) {
     const rest = unfinished ?? text.slice(start, start + maxCallLength);

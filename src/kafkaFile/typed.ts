@@ -1,10 +1,9 @@
 /**
- * What people and input methods type in place of what the language asks for: full-width letters, other blanks
- * and quotes, capitals, a "=" for the ":", a letter too many. It only recognises; whether a line is meant so
- * is decided elsewhere.
+ * Recognizes common typing variations: full-width letters, Unicode spaces and quotes, wrong case, "=" instead
+ * of ":", and typos. The callers decide whether to report them.
  */
 
-/** The same text with the plain character for each that looks like it; no offset changes. */
+/** Replaces lookalike characters with their ASCII equivalents. Offsets do not change. */
 export function normalizeLookalikes(text: string): string {
   return text.replace(
     /[\u00a0\u200b-\u200d\u2013\u2014\u2018-\u201f\u2060\u2236\u3000\ufe55\ufeff-\uff5e]/g,
@@ -22,7 +21,7 @@ export function normalizeLookalikes(text: string): string {
 export interface NamedLine {
   readonly name: string;
   readonly value: string;
-  /** Behind the separator. */
+  /** The offset after the separator. */
   readonly end: number;
 }
 
@@ -35,7 +34,10 @@ export function readNamedLine(line: string): NamedLine | undefined {
   return { name, value: line.slice(matched.length).trim(), end: matched.length };
 }
 
-/** Which of the names is meant, and whether it is the name itself but for its spelling. */
+/**
+ * Finds the name that the user probably intended. `isCertain` is true if only the case or the separators
+ * differ.
+ */
 export function findSimilarName<Name extends string>(
   input: string,
   names: readonly Name[],
@@ -49,8 +51,8 @@ export function findSimilarName<Name extends string>(
 }
 
 /**
- * One letter too many, too few or another; or two that have changed places. Short words are too near to
- * others.
+ * Returns true if one letter was added, removed or replaced, or if two were swapped. For short names only
+ * swaps count, because other edits often yield a different word.
  */
 function isTypo(typed: string, name: string): boolean {
   let at = 0;

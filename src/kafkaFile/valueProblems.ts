@@ -1,5 +1,6 @@
 /**
- * What the value of a producer has swallowed: a separator that is none, the next block, properties below it.
+ * Reports text that became part of a producer's value by accident: a malformed separator, the next block, or
+ * trailing properties.
  */
 
 import { isProducerProperty } from './parse.ts';
@@ -36,7 +37,7 @@ function checkIgnoredValue(block: ProducerBlock, value: TextSpan): readonly Kafk
     : [createProblem('tombstone-value', 'information', value, template)];
 }
 
-/** Quotes that a word processor has turned are no quotes of JSON. */
+/** Reports typographic quotes, which word processors insert and JSON does not allow. */
 function checkSmartQuotes({ text, start }: TextSpan): readonly KafkaFileProblem[] {
   const match = /^[{[]\s*([\u201c-\u201f\uff02])/.exec(text);
   const [whole, quote] = match ?? [];
@@ -48,7 +49,7 @@ function checkSmartQuotes({ text, start }: TextSpan): readonly KafkaFileProblem[
   return [{ ...createProblem('value-quotes', 'warning', { start: at, end: at + 1 }, template, quote), fix }];
 }
 
-/** `＃＃＃`, or blanks before `###`. */
+/** Reports `＃＃＃`, and `###` with leading whitespace. */
 function checkMalformedSeparators({ text, start }: TextSpan): readonly KafkaFileProblem[] {
   if (!/[#\uff03]{3}/.test(text)) return [];
   const lines = text.matchAll(/[\r\n]([^\S\r\n]*[#\uff03]{3,}[^\S\r\n]*)(?![^\r\n])/g);
@@ -60,7 +61,7 @@ function checkMalformedSeparators({ text, start }: TextSpan): readonly KafkaFile
   });
 }
 
-/** Looks for the word first and then back, which is many times as fast. */
+/** Matches the keyword first and then looks behind for the line start, which is several times faster. */
 const headerLine = /(?:PRODUCER|CONSUMER)(?<=[\r\n].{8})/g;
 
 function checkBlocksInValue({ text, start: offset }: TextSpan): readonly KafkaFileProblem[] {
@@ -82,7 +83,7 @@ function checkPragmasInValue({ text, start }: TextSpan): readonly KafkaFileProbl
     .filter(({ 1: name = '' }) => guessPragmaName(name) !== undefined)
     .map(({ index, 0: matched }) =>
       createProblem(
-        // A message may well begin with "@group", and must still run.
+        // A real message can start with "@group", so the block must still run.
         /^(?:--|@cluster$)/.test(matched) ? 'pragma-in-value' : 'comment-misplaced',
         'warning',
         { start: start + index, end: start + index + matched.length },
@@ -92,10 +93,10 @@ function checkPragmasInValue({ text, start }: TextSpan): readonly KafkaFileProbl
     );
 }
 
-/** Properties end no further up; a bound for values of megabytes. */
+/** Only this many characters at the end are searched, which keeps multi-megabyte values fast. */
 const maxTailLength = 2000;
 
-/** `key: a` below the last brace of JSON, which then is JSON no more. */
+/** Reports properties such as `key: a` after the last brace of a JSON value. They make the JSON invalid. */
 function checkTrailingProperties(
   { text, start, end }: TextSpan,
   valueLine: number,

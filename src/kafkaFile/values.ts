@@ -1,6 +1,6 @@
 /**
- * Reads the values of properties and pragmas: `from`, `partitions`, `every`, `headers`, `@partition`,
- * `@timestamp`, `@acks`. Lenient exactly where "Tools for Apache Kafka" is.
+ * Parses the values of `from`, `partitions`, `every`, `headers`, `@partition`, `@timestamp` and `@acks`. It
+ * is lenient in the same cases as "Tools for Apache Kafka".
  */
 import { parseDuration } from '../base/duration.ts';
 import {
@@ -14,7 +14,7 @@ import { findSimilarName, normalizeLookalikes } from './typed.ts';
 
 export type StartPosition = 'earliest' | 'latest' | number;
 
-/** `earliest`, `latest` or an offset; what follows the digits is passed over (`1abc` is 1). */
+/** Parses `earliest`, `latest` or an offset. Text after the digits is ignored, so `1abc` is 1. */
 export function readFrom(text: string): ValueOrProblem<StartPosition> {
   if (text === '') return { value: 'latest' };
   if (text === 'earliest' || text === 'latest') {
@@ -32,11 +32,12 @@ export function readFrom(text: string): ValueOrProblem<StartPosition> {
   return { problem: { ...error, ...spellingFix(text, intended) } };
 }
 
-/** Kafka itself has not seen topics of more; a range beyond it is a slip of the keyboard. */
+/** No real topic has this many partitions, so a higher number is a typo. */
 const maxPartitions = 100_000;
 
 /**
- * `0`, `0,1`, `0-2`, `0,2-3`: sorted, each once. Blanks do not count; a range that runs backwards is empty.
+ * Parses lists such as `0`, `0,1`, `0-2` and `0,2-3` into sorted, unique numbers. Whitespace is ignored, and
+ * a descending range is empty.
  */
 export function readPartitions(text: string): ValueOrProblem<readonly number[]> {
   const invalid = /[^0-9,\-\s]/.exec(text);
@@ -63,12 +64,15 @@ export function readPartitions(text: string): ValueOrProblem<readonly number[]> 
   return { value: [...partitions].sort((a, b) => a - b) };
 }
 
-/** Ten times a second: enough to watch a lag grow, and little enough for a cluster to take. */
+/** Ten messages per second are enough to watch lag grow without overloading a cluster. */
 const minIntervalMs = 100;
-/** The longest delay a timer of the host can wait. */
+/** The maximum delay of a JavaScript timer. */
 const maxIntervalMs = 2 ** 31 - 1;
 
-/** `500ms`, `1.5s`, `5m`, `1h` in milliseconds, from a tenth of a second to 24 days. */
+/**
+ * Parses an interval such as `500ms`, `1.5s`, `5m` or `1h` into milliseconds. The valid range is 100 ms to 24
+ * days.
+ */
 export function readInterval(text: string): ValueOrProblem<number> {
   const milliseconds = parseDuration(text) ?? 0;
   if (milliseconds >= minIntervalMs && milliseconds <= maxIntervalMs) {
@@ -78,20 +82,22 @@ export function readInterval(text: string): ValueOrProblem<number> {
   return { problem: createProblem('interval', 'error', fullSpan(text), template, text) };
 }
 
-/** One `key=value` of a `headers` property. */
+/** One `key=value` item of a `headers` property. */
 export interface HeaderItem {
   readonly key: TextSpan;
   readonly value: TextSpan;
 }
 
 export interface HeaderList {
-  /** The headers to send: of several with one key the last counts, in the place of the first. */
+  /** The headers to send. A duplicate key keeps its first position and its last value. */
   readonly headers: readonly HeaderItem[];
-  /** Items without "=", which are not sent. */
+  /** The items without "=", which are not sent. */
   readonly dropped: readonly TextSpan[];
 }
 
-/** Reads `k=v, k=v`. Only the first "=" separates; commas and "=" inside `{{…}}` belong to the template. */
+/**
+ * Parses `k=v, k=v`. Only the first "=" is a separator. Commas and "=" inside `{{…}}` belong to the template.
+ */
 export function readHeaders(text: string): HeaderList {
   const headers = new Map<string, HeaderItem>();
   const dropped: TextSpan[] = [];
@@ -109,7 +115,7 @@ export function readHeaders(text: string): HeaderList {
   return { headers: [...headers.values()], dropped };
 }
 
-/** `@partition`: a number from 0. */
+/** Parses `@partition`, a non-negative integer. */
 export function readPartition(text: string): ValueOrProblem<number> {
   const partition = /^\d+$/.test(text) ? Number(text) : Number.NaN;
   if (partition < maxPartitions) {
@@ -126,7 +132,10 @@ export function readPartition(text: string): ValueOrProblem<number> {
   };
 }
 
-/** `@timestamp`: milliseconds since the epoch, or a date with its time zone such as 2026-11-02T10:00:00Z. */
+/**
+ * Parses `@timestamp`: milliseconds since the epoch, or a date with a time zone, such as
+ * 2026-11-02T10:00:00Z.
+ */
 export function readTimestamp(text: string): ValueOrProblem<number> {
   const isDate = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d))?$/.test(text);
   const timestamp = /^\d+$/.test(text) ? Number(text) : isDate ? Date.parse(text) : Number.NaN;
@@ -138,10 +147,10 @@ export function readTimestamp(text: string): ValueOrProblem<number> {
   return { problem: createProblem('pragma', 'error', fullSpan(text), template, text) };
 }
 
-/** Kafka's own `acks`; the same shape as the client's. */
+/** Kafka's `acks` setting. The client uses the same type. */
 export type Acks = 'all' | '1' | '0';
 
-/** `@acks`: `all` (or `-1`), `1` or `0`, as Kafka's producers write it. */
+/** Parses `@acks`: `all` (or `-1`), `1` or `0`, as in Kafka's producer config. */
 export function readAcks(text: string): ValueOrProblem<Acks> {
   switch (text) {
     case 'all':
@@ -163,7 +172,7 @@ export function readAcks(text: string): ValueOrProblem<Acks> {
   }
 }
 
-/** The fix for a value that is only spelt otherwise. */
+/** Returns a fix that replaces a misspelled value with the intended one. */
 function spellingFix(text: string, intended: string | undefined): Pick<KafkaFileProblem, 'fix'> {
   return intended === undefined ? {} : { fix: replacementFix(fullSpan(text), intended) };
 }
@@ -178,7 +187,7 @@ function parseDigits(digits: string | undefined): number {
 
 const bracesAndSeparators = /\{\{|\}\}|[,=]/g;
 
-/** Splits at a character, trims, and leaves `{{…}}` whole; offsets stay those of the outer text. */
+/** Splits at a separator outside of `{{…}}` and trims the pieces. Offsets use the same origin as `outer`. */
 function splitOutsideTemplates(outer: TextSpan, separator: ',' | '='): readonly TextSpan[] {
   const pieces: TextSpan[] = [];
   let start = 0;

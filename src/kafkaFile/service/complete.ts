@@ -1,6 +1,6 @@
 /**
- * What may be typed at a place of a `.kafka` file, the most useful first. The editor filters it by what is
- * typed.
+ * Computes the completions at a position in a `.kafka` file, with the most useful first. The editor filters
+ * them by the typed text.
  */
 import { encodings } from '../formats.ts';
 import { findProperty, type Span } from '../syntax.ts';
@@ -21,8 +21,8 @@ export function complete(context: CursorContext, facts: ServiceData): readonly C
 export const triggerCharacters = ['@', '{', '.', '"', '(', '=', ' '] as const;
 
 /**
- * Whether the character just typed opens the list. It stays closed where Enter usually follows, which would
- * accept an entry.
+ * Returns true if the typed character should open the completion list. The list stays closed where the user
+ * is likely to press Enter next, because that would accept an item.
  */
 export function shouldTriggerCompletion({ kind, owner, part }: CursorContext, character: string): boolean {
   if (kind === 'template' || kind === 'pragma') return true;
@@ -81,7 +81,10 @@ function completeLineStart(context: CursorContext): readonly CompletionSuggestio
   ];
 }
 
-/** With what follows the name in its example, unless the line goes on. */
+/**
+ * Suggests a property or pragma name. At the end of a line, it also inserts the separator from the term's
+ * example.
+ */
 function termSuggestion(
   { name, example, meaning }: Word,
   prefix: string,
@@ -106,7 +109,7 @@ function termSuggestion(
   };
 }
 
-/** Their values are not in the table. */
+/** The properties and pragmas whose values are not listed in the vocabulary. */
 const dynamicValueNames = new Set(['topic', 'key-schema', 'value-schema', 'cluster', 'group', 'expect']);
 
 function completeSetting(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
@@ -158,7 +161,7 @@ const schemaExtensions = new Map<string | undefined, RegExp>([
   ['json-schema', /\.json$/i],
 ]);
 
-/** undefined before the parenthesis. */
+/** Completes the argument of a format. Returns undefined if the cursor is before the parenthesis. */
 function completeFormatArgument(
   { part, offset }: CursorContext,
   facts: ServiceData,
@@ -176,7 +179,7 @@ function completeFormatArgument(
     : suggestions.map((suggestion) => ({ ...suggestion, insert: `${suggestion.label})` }));
 }
 
-/** Those of the cluster, then those that only the file has. */
+/** Suggests the topics of the cluster, followed by the topics that only appear in the file. */
 function completeTopics(
   context: CursorContext,
   { topics: completeTopics = [] }: ServiceData,
@@ -204,7 +207,7 @@ function completeHeaders(
     readHeaders(text).headers.map(({ key, value }) => [key.text, value.text] as const);
   const used = [
     ...valuesInOtherBlocks(context, 'headers').flatMap(pairs),
-    // The line has no way to write the others.
+    // Skip headers that the `headers:` syntax cannot express.
     ...messages
       .flatMap(({ headers: completeHeaders }) => completeHeaders)
       .filter((pair) => !/[,\p{Cc}\uFFFD]|\{\{/u.test(pair.join(''))),

@@ -1,6 +1,6 @@
 /**
- * Field names and their values, in JSON and in the filter of `@expect`: from the schema, else from messages
- * of the topic.
+ * Completes field names and values in JSON and in `@expect` filters. It uses the schema if there is one, or
+ * else messages from the topic.
  */
 import type { SchemaField } from '../../schema/schema.ts';
 import type { Side } from '../../schema/wire.ts';
@@ -17,12 +17,12 @@ export function completeJson(
 ): readonly CompletionSuggestion[] {
   const { part, offset } = context;
   const at = offset - part.start;
-  // With a letter at the cursor there is a word, even where nothing is typed yet.
+  // Insert a letter at the cursor, so that there is a token even if nothing is typed yet.
   const json = `${part.text.slice(0, at)}x${part.text.slice(at)}`;
   const tokens = tokenizeJson(json);
   const token = tokens.find(({ start, end }) => start <= at && at < end);
   if (token === undefined || token.text.includes('{{') || json[token.start - 1] === '"') return [];
-  // A quote that is not closed yet has taken what follows it.
+  // An unterminated string token also includes the text that follows it.
   const isUnterminated = /^"(?:.*[^"]|.*,\s*")$/.test(token.text);
   const span = shiftSpan({ start: token.start, end: isUnterminated ? at : token.end - 1 }, part.start);
   const fields = (path: readonly string[]) => fieldsAt(context, facts, side, path);
@@ -91,7 +91,7 @@ function completeSymbols(
     .map((symbol) => ({ label: JSON.stringify(symbol), kind: 'value', span }));
 }
 
-/** So many producers of the file count as messages of their topic. */
+/** The maximum number of producer blocks that serve as sample messages for their topic. */
 const maxProducerSamples = 20;
 
 function fieldsAt(

@@ -1,6 +1,6 @@
 /**
- * What may stand between `{{` and `}}`: variables, columns of rows, results of earlier blocks, and functions
- * with an example.
+ * Completes the text between `{{` and `}}`: variables, data file columns, results of earlier blocks, and
+ * functions with an example.
  */
 import { findProperty, type ProducerBlock, truncateText } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
@@ -39,7 +39,7 @@ export function completeTemplate(
   }));
 }
 
-/** The one that counts comes first. */
+/** Suggests variables. If a name is defined more than once, the effective definition comes first. */
 function completeVariables(
   { file, index, line }: CursorContext,
   { environment }: ServiceData,
@@ -54,7 +54,7 @@ function completeVariables(
   }));
 }
 
-/** The names of the producers above; behind the dot, the parts of that one's message. */
+/** Suggests the names of earlier producers and, after the dot, the parts of that producer's message. */
 function completeResults({ file, index, part, offset }: CursorContext): readonly TemplateSuggestion[] {
   return file.blocks.slice(0, index).flatMap(({ block }): readonly TemplateSuggestion[] => {
     if (block.kind !== 'producer' || !isVariableName(block.label.text)) return [];

@@ -1,28 +1,31 @@
 /**
- * What stands at an offset of a `.kafka` file, also while its line is half typed. Completion and hover begin
- * here.
+ * Determines the syntax element at an offset of a `.kafka` file, even on an incomplete line. Completion and
+ * hover both use it.
  */
 import { readPragma } from '../parse.ts';
 import type { KafkaFile, KafkaFileBlock, PositionedBlock, TextSpan } from '../syntax.ts';
 import { type Place, pragmas, properties, type Word } from '../vocabulary.ts';
 
-/** Offsets count in the file. */
+/** The element at the cursor and its surroundings. Offsets are relative to the file. */
 export interface CursorContext extends CursorTarget {
   readonly file: KafkaFile;
   readonly offset: number;
   readonly line: TextSpan;
   readonly location: Place;
   readonly block: KafkaFileBlock | undefined;
-  /** Of the block; outside of blocks, of the next one. */
+  /** The index of the block. Outside of blocks, it is the index of the next one. */
   readonly index: number;
 }
 
 interface CursorTarget {
-  /** `name` is of a property, `setting` what follows a property or pragma, `value` that of the message. */
+  /**
+   * `name` is a property name, `setting` is the value of a property or pragma, and `value` is the message
+   * value.
+   */
   readonly kind: 'keyword' | 'label' | 'name' | 'pragma' | 'setting' | 'template' | 'value' | 'comment';
-  /** All of that part. Of a template, the name in its braces. */
+  /** The full text of the element. For a template, it is the name inside the braces. */
   readonly part: TextSpan;
-  /** Whose setting it is: `topic`, `@expect`. */
+  /** The property or pragma that a setting belongs to, such as `topic` or `@expect`. */
   readonly owner?: string;
 }
 
@@ -45,12 +48,12 @@ export function contextAt(file: KafkaFile, offset: number): CursorContext {
   };
 }
 
-/** The row of the table for `topic` or `@expect`. */
+/** Returns the vocabulary entry for a name such as `topic` or `@expect`. */
 export function findTerm(owner = ''): Word | undefined {
   return properties.find(({ name }) => name === owner) ?? pragmas.find(({ name }) => `@${name}` === owner);
 }
 
-/** The run of such characters that the offset touches. */
+/** Returns the longest run of matching characters around the offset. */
 export function expandSpan(outer: TextSpan, offset: number, character: RegExp): TextSpan {
   const matches = (at: number): boolean => character.test(outer.text.charAt(at - outer.start));
   let [start, end] = [offset, offset];
@@ -82,7 +85,7 @@ function targetAt(
   const isWord = /^[a-z-]*$/i.test(line.text);
   if (at?.block.kind === 'producer' && at.block.valueLine !== undefined) {
     const start = at.start + at.block.valueLine;
-    // To the parser, a property is the first line of the value until its ":" is typed.
+    // The parser treats a property as the first line of the value until its ":" is typed.
     if (line.start > start || (line.start === start && !isWord)) {
       return { kind: 'value', part: { text: file.text.slice(start, at.end), start, end: at.end } };
     }
@@ -106,7 +109,7 @@ function commentTargetAt({ text }: KafkaFile, line: TextSpan, offset: number): C
   return { kind: 'setting', owner: `@${pragma.name.text}`, part };
 }
 
-/** Trimmed, but so that the offset stays inside. */
+/** Returns the rest of the line, trimmed as far as possible while still containing the offset. */
 function restOfLine(line: TextSpan, from: number, offset: number): TextSpan {
   const { text } = sliceSpan(line, from);
   const start = Math.min(line.end - text.trimStart().length, offset);

@@ -1,4 +1,4 @@
-/** What a template gives, as completion and hover show it. */
+/** Renders example results of templates for completion and hover. */
 import {
   parseTemplate,
   renderTemplate,
@@ -8,7 +8,10 @@ import {
 } from '../template.ts';
 import type { ServiceData } from './facts.ts';
 
-/** undefined when it is no call, or fails. @param call with its braces */
+/**
+ * Returns an example result, or undefined if the text is not a call or the call fails.
+ * @param call The call, including its braces.
+ */
 export function renderExample(call: string, { now = 0, functions }: ServiceData): string | undefined {
   const template = parseTemplate(call);
   const problems = unknownCallProblems(template, functions ?? { modules: new Map() });
@@ -18,10 +21,13 @@ export function renderExample(call: string, { now = 0, functions }: ServiceData)
 }
 
 const exampleCache = new WeakMap<TemplateFunctions, ReadonlyMap<string, string | undefined>>();
-/** It writes a warning to the log at each call. */
+/** This function is excluded because it logs a warning on every call. */
 const deprecated = 'image.urlLoremFlickr';
 
-/** Every function by name, with an example. Made once, since there are hundreds. */
+/**
+ * Returns an example for every function, by name. The result is cached because there are hundreds of
+ * functions.
+ */
 export function getFunctionExamples(functions: TemplateFunctions): ReadonlyMap<string, string | undefined> {
   const examples =
     exampleCache.get(functions) ??
@@ -36,7 +42,7 @@ export function getFunctionExamples(functions: TemplateFunctions): ReadonlyMap<s
   return examples;
 }
 
-/** For functions that are of no use without arguments. */
+/** Example arguments for the functions that require them. */
 export const sampleArguments: Readonly<Record<string, string>> = {
   'date.between': "({from: '2026-01-01', to: '2026-12-31'})",
   'helpers.arrayElement': "(['a', 'b'])",

@@ -1,6 +1,6 @@
 /**
- * What completion and hover cannot read in the file, and which of it a place needs. The editor fetches only
- * that.
+ * The data from outside the file that completion and hover use. The editor fetches only the parts that a
+ * cursor position needs.
  */
 import type { Schema } from '../../schema/schema.ts';
 import type { TemplateFunctions } from '../template.ts';
@@ -11,24 +11,24 @@ export interface FullServiceData {
   readonly now: number;
   readonly functions: TemplateFunctions;
   readonly clusters: readonly string[];
-  /** Topics, groups and subjects are of the cluster that the block runs on. */
+  /** Topics, groups and subjects come from the cluster that the block runs on. */
   readonly topics: readonly TopicLayout[];
   readonly groups: readonly string[];
   readonly subjects: readonly string[];
   readonly topic: HoveredTopic;
-  /** The last messages of the block's topic, the newest first. */
+  /** The latest messages of the block's topic, newest first. */
   readonly messages: readonly SampleMessage[];
-  /** Of the key in `key:`, else of the value. */
+  /** The key schema if the cursor is in `key:`, or else the value schema. */
   readonly schema: Pick<Schema, 'fieldsAt'>;
-  /** Schemas and rows, relative to the file. */
+  /** The paths of schema and data files, relative to the `.kafka` file. */
   readonly files: readonly string[];
-  /** Of the file that `@messages` names. */
+  /** The columns of the `@messages` file. */
   readonly columns: readonly string[];
-  /** The variables of the cluster. A secret has no value. */
+  /** The variables of the cluster. Secrets have an undefined value. */
   readonly environment: ReadonlyMap<string, string | undefined>;
 }
 
-/** What is not known is left out. */
+/** Unavailable data is omitted. */
 export type ServiceData = { readonly [Name in keyof FullServiceData]?: FullServiceData[Name] | undefined };
 
 export interface TopicLayout {
@@ -38,13 +38,13 @@ export interface TopicLayout {
 }
 
 export interface HoveredTopic {
-  /** With its variables filled in. */
+  /** The topic name with its variables resolved. */
   readonly name: string;
   readonly cluster: string;
   readonly isSelected: boolean;
-  /** undefined when the cluster has no such topic. */
+  /** Undefined if the topic does not exist in the cluster. */
   readonly layout: TopicLayout | undefined;
-  /** Its messages and consumer groups, in the words of the tree. */
+  /** Descriptions of the topic's messages and consumer groups, as shown in the tree view. */
   readonly lines: readonly string[];
 }
 
@@ -54,7 +54,7 @@ export interface SampleMessage {
   readonly headers: readonly (readonly [name: string, value: string])[];
 }
 
-/** An English sentence, to be translated, and the values for its placeholders. */
+/** An English text to translate, followed by the values for its placeholders. */
 export type LocalizableText = readonly [template: string, ...values: readonly (string | number)[]];
 
 type DataKeys = readonly (keyof ServiceData)[];

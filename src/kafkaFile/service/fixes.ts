@@ -1,6 +1,6 @@
 /**
- * The edits that repair a problem, the preferred one first. Most problems bring their own; the others need
- * the text around them.
+ * Computes the quick fixes for a problem, with the preferred one first. Most problems include their fix. The
+ * others need the surrounding text.
  */
 import { type KafkaFile, type KafkaFileProblem, type QuickFix, replacementFix } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
@@ -29,7 +29,7 @@ function fixInContext(
     return { start: line.end, end: line.end, newText: '\ntopic: ', title: 'Add "{0}"', values: ['topic:'] };
   }
   if (kind !== 'template' && code !== 'format' && code !== 'encoding') return undefined;
-  // What is misspelt is near to something that completion offers there.
+  // Look for a similar name among the completions at this position.
   const span = kind === 'template' ? part : { start, end };
   const typed = file.text.slice(span.start, span.end);
   const intended = findSimilarName(

@@ -1,7 +1,4 @@
-/**
- * What is said of the word under the pointer: a keyword, a property or pragma, its value, a template, or a
- * topic.
- */
+/** Computes the hover for a keyword, property, pragma, setting value, template or topic. */
 import { type Span, shiftSpan } from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
 import { definitionsAt } from '../variables/definitions.ts';
@@ -14,7 +11,7 @@ import type { HoveredTopic, LocalizableText, ServiceData, TopicLayout } from './
 export interface HoverInfo {
   readonly span: Span;
   readonly sentences: readonly LocalizableText[];
-  /** Shown below them: an example, or a value. */
+  /** An example or a value, shown below the sentences. */
   readonly code?: string;
 }
 

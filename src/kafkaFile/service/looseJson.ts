@@ -1,24 +1,27 @@
 /**
- * Reads JSON that is half typed or holds templates: its names and values, each with the names that lead to
- * it.
+ * A tolerant tokenizer for JSON that is incomplete or contains templates. It returns the names and values
+ * with their paths.
  */
 import type { SchemaField } from '../../schema/schema.ts';
 import type { TextSpan } from '../syntax.ts';
 
 export interface JsonToken extends TextSpan {
   readonly isName: boolean;
-  /** The names above it; arrays do not count. That of a value ends with its own name. */
+  /**
+   * The names of the enclosing fields, without array indexes. The path of a value ends with its own field
+   * name.
+   */
   readonly path: readonly string[];
-  /** Where the object or array around it opens. */
+  /** The start offset of the enclosing object or array. */
   readonly parent: number;
 }
 
 const tokenPattern = /\{\{[^\s"{}][^\r\n]{0,500}?\}\}|"(?:[^"\\\r\n]|\\.)*"?|[{}[\]:,]|[^\s"{}[\]:,]+/g;
-/** Bounds for values of megabytes. */
+/** Limits that keep multi-megabyte values fast. */
 const maxLength = 500_000;
 const maxDepth = 50;
 
-/** An object or array is a value, too, whose text is its bracket. */
+/** Tokenizes JSON. An object or array yields a value token whose text is the opening bracket. */
 export function tokenizeJson(json: string): readonly JsonToken[] {
   const result: JsonToken[] = [];
   const open: { readonly start: number; readonly path: readonly string[] }[] = [];
@@ -40,8 +43,8 @@ export function tokenizeJson(json: string): readonly JsonToken[] {
 }
 
 /**
- * The fields that these texts have at a path. Their first value stands for the type, and their strings for
- * symbols.
+ * Infers the fields at a path from sample texts. A field's first value is shown as its type, and its string
+ * values become its symbols.
  */
 export function inferFields(texts: readonly string[], at: readonly string[]): readonly SchemaField[] {
   const values = texts

@@ -1,4 +1,4 @@
-/** The parts of a `.kafka` file as the outline lists them and as the editor folds them. */
+/** Computes the outline and the folding ranges of a `.kafka` file. */
 import { pragmasAbove } from '../outerPragmas.ts';
 import { findProperty, type KafkaFile, type PositionedBlock, type Span, shiftSpan } from '../syntax.ts';
 
@@ -8,7 +8,7 @@ export interface OutlineItem extends Span {
   readonly detail: string;
 }
 
-/** Blocks with their topics, and the variables and steps between them. */
+/** Returns the blocks with their topics, and the variables and steps between them. */
 export function getOutline(file: KafkaFile): readonly OutlineItem[] {
   const itemsAbove = (index: number) =>
     pragmasAbove(file, index).flatMap(({ name, value, start, end }): readonly OutlineItem[] => {
@@ -26,8 +26,8 @@ export function getOutline(file: KafkaFile): readonly OutlineItem[] {
 }
 
 /**
- * Blocks, and the objects and arrays of their values. A fold hides the lines below its start, down to that of
- * its end.
+ * Returns the ranges of blocks and of the objects and arrays in their values. Folding hides all lines of a
+ * range except the first.
  */
 export function getFoldingRanges(file: KafkaFile): readonly Span[] {
   return file.blocks.flatMap((at) => {
@@ -39,7 +39,7 @@ export function getFoldingRanges(file: KafkaFile): readonly Span[] {
   });
 }
 
-/** The line of the closing bracket stays in sight. */
+/** Returns the ranges of objects and arrays. The line with the closing bracket stays visible. */
 function bracketFolds(json: string): readonly Span[] {
   const spans: Span[] = [];
   const open: { readonly start: number; readonly line: number }[] = [];

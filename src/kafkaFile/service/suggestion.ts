@@ -1,19 +1,19 @@
-/** One entry of the completion list. Types only. */
+/** An item of the completion list. */
 import type { Span } from '../syntax.ts';
 import type { LocalizableText } from './facts.ts';
 
 export interface CompletionSuggestion {
   readonly label: string;
   readonly kind: 'keyword' | 'property' | 'value' | 'name' | 'file' | 'function' | 'variable' | 'field';
-  /** What it replaces: in one line, around the cursor. */
+  /** The range to replace. It is on one line and contains the cursor. */
   readonly span: Span;
-  /** The label unless told. */
+  /** Defaults to the label. */
   readonly insertText?: string;
-  /** What the typed text is matched with; the label unless told. */
+  /** The text to match against the user's input. Defaults to the label. */
   readonly filterText?: string;
-  /** Beside the label: an example or a type. */
+  /** An example or a type, shown next to the label. */
   readonly detail?: string | undefined;
   readonly documentation?: LocalizableText | undefined;
-  /** A value follows, so the list opens again. */
+  /** True if a value follows, so the completion list should open again. */
   readonly retriggers?: boolean;
 }

@@ -1,6 +1,7 @@
 /**
- * What a file defines for a block. `-- @var` and `-- @cluster:` above the first block hold for all; above or
- * inside any other block, for that one. Offsets count in the file.
+ * Finds the variables and the cluster guard that apply to a block. `-- @var` and `-- @cluster:` above the
+ * first block apply to the whole file. Above or inside any other block, they apply only to that block.
+ * Offsets are relative to the file.
  */
 import { pragmasAbove } from '../outerPragmas.ts';
 import {
@@ -16,14 +17,14 @@ import { isVariableName } from './reference.ts';
 
 export interface VariableDefinition {
   readonly name: TextSpan;
-  /** A template. */
+  /** The value, which may contain templates. */
   readonly value: TextSpan;
 }
 
 export const invalidNameMessage =
   '"{0}" is not a valid variable name. Start with a letter, and use letters, digits, _ and -. The names env and row are reserved.';
 
-/** `-- @var region = eu` */
+/** Parses a definition such as `-- @var region = eu`. */
 export function readDefinition(pragma: Pragma): ValueOrProblem<VariableDefinition> {
   const { text, start, end } = pragma.value;
   const equals = text.indexOf('=');
@@ -46,7 +47,7 @@ export function readDefinition(pragma: Pragma): ValueOrProblem<VariableDefinitio
     : { problem: createProblem('variable', 'error', name, invalidNameMessage, left) };
 }
 
-/** In the order of the text; without a block, those of the file. */
+/** Returns the definitions for a block in text order. Without a block, returns the file-level definitions. */
 export function definitionsAt(file: KafkaFile, block?: PositionedBlock): readonly VariableDefinition[] {
   return pragmasAt(file, block, 'var').flatMap((pragma) => {
     const result = readDefinition(pragma);
@@ -54,12 +55,12 @@ export function definitionsAt(file: KafkaFile, block?: PositionedBlock): readonl
   });
 }
 
-/** The cluster that a block insists on; without a block, that the file does. */
+/** Returns the cluster that a block requires. Without a block, returns the cluster that the file requires. */
 export function clusterAt(file: KafkaFile, block?: PositionedBlock): string | undefined {
   return pragmasAt(file, block, 'cluster').findLast(({ value }) => value.text !== '')?.value.text;
 }
 
-/** The pragmas of a name that hold for a block, those of the file first. */
+/** Returns the pragmas with this name that apply to a block, starting with the file-level ones. */
 export function pragmasAt(file: KafkaFile, at: PositionedBlock | undefined, name: string): readonly Pragma[] {
   const { top, indexes } = getFileIndex(file);
   const hasName = (pragma: Pragma): boolean => pragma.name.text === name;
@@ -74,7 +75,7 @@ export function pragmasAt(file: KafkaFile, at: PositionedBlock | undefined, name
   return [...top, ...(index === 0 ? [] : pragmasAbove(file, index)), ...inside].filter(hasName);
 }
 
-/** Where the first PRODUCER block of each name starts. */
+/** Returns the start offset of the first PRODUCER block with each name. */
 export function producerOffsetsByName(file: KafkaFile): ReadonlyMap<string, number> {
   const fileIndex = getFileIndex(file);
   fileIndex.producers ??= new Map(
@@ -85,10 +86,10 @@ export function producerOffsetsByName(file: KafkaFile): ReadonlyMap<string, numb
   return fileIndex.producers;
 }
 
-/** What would else be looked for once for each block. */
+/** Data that is cached per file, so that it is not computed again for each block. */
 interface FileIndex {
   readonly top: readonly Pragma[];
-  /** Of the blocks, by where they start. */
+  /** Block indexes by start offset. */
   readonly indexes: ReadonlyMap<number, number>;
   producers?: ReadonlyMap<string, number>;
 }
