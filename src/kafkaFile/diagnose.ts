@@ -4,9 +4,9 @@
  */
 import { expectationProblems } from './expectation.ts';
 import { misattachedGuardProblems, trailingGuardProblems } from './guards.ts';
-import { checkMistypedHeader, orphanLineProblems } from './looseLines.ts';
+import { checkMistypedHeader, orphanLineProblems } from './orphanLines.ts';
+import { type PlanResult, planConsumer, planProducer } from './plan.ts';
 import { checkMalformedPragma } from './pragmaProblems.ts';
-import { type PlanResult, planConsumer, planProducer } from './record.ts';
 import { stepProblems } from './steps.ts';
 import { strayLineProblems } from './strayLines.ts';
 import {
@@ -25,7 +25,7 @@ import {
   type TextSpan,
 } from './syntax.ts';
 import type { TemplateFunctions } from './template.ts';
-import { findSimilarName, readNamedLine } from './typed.ts';
+import { findSimilarName, readNamedLine } from './typos.ts';
 import { valueProblems } from './valueProblems.ts';
 import { readHeaders, readPartitions } from './values.ts';
 import { variableProblems } from './variables/problems.ts';

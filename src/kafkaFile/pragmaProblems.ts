@@ -10,7 +10,7 @@ import {
   replacementFix,
   type TextSpan,
 } from './syntax.ts';
-import { findSimilarName, normalizeLookalikes } from './typed.ts';
+import { findSimilarName, normalizeLookalikes } from './typos.ts';
 import { type Place, pragmas } from './vocabulary.ts';
 
 const names = pragmas.map(({ name }) => name);

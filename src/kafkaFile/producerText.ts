@@ -1,8 +1,8 @@
 /** Converts between the text fields of the Publish form and a PRODUCER block. */
 import { formatHeaderPragma, formatTextPragma } from './jsonPragmas.ts';
 import { isProducerProperty, parseKafkaFile } from './parse.ts';
+import { type FileRecord, normalizeLineEndings, type ProducerPlan, planFields } from './plan.ts';
 import { type ProducerField, readProducerFields } from './producerFields.ts';
-import { type FileRecord, normalizeLineEndings, type ProducerPlan, planFields } from './record.ts';
 import { renderRecord } from './render.ts';
 import { strayLineProblems } from './strayLines.ts';
 import { findPragma, type KafkaFileProblem, type TextSpan, type ValueOrProblem } from './syntax.ts';

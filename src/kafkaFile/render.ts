@@ -1,6 +1,6 @@
 /** Creates a record from a plan. It renders the key, value and headers as text and then encodes them. */
 import { type DataFormat, encode, type SchemaEncoder } from './formats.ts';
-import type { FileRecord, ProducerPlan } from './record.ts';
+import type { FileRecord, ProducerPlan } from './plan.ts';
 import type { ValueOrProblem } from './syntax.ts';
 import { renderTemplate, type Template, type TemplateFunctions, tryRendering } from './template.ts';
 import type { MessageText } from './variables/scope.ts';

@@ -13,7 +13,7 @@ import {
   type TextSpan,
   truncateText,
 } from './syntax.ts';
-import { findSimilarName, type NamedLine, normalizeLookalikes, readNamedLine } from './typed.ts';
+import { findSimilarName, type NamedLine, normalizeLookalikes, readNamedLine } from './typos.ts';
 import { readAcks, readPartition, readTimestamp } from './values.ts';
 import { producerProperties } from './vocabulary.ts';
 

@@ -5,7 +5,7 @@
 
 import { errorMessage } from '../base/errors.ts';
 import { readArguments } from './arguments.ts';
-import { findReplacement, legacyCallProblem, removedFunctionHints } from './formerNames.ts';
+import { findReplacement, legacyCallProblem, removedFunctionHints } from './legacyFunctions.ts';
 import { literalAt, unopenedCall } from './literal.ts';
 import { createProblem, type KafkaFileProblem, type Span, type ValueOrProblem } from './syntax.ts';
 import { type Reference, referenceAt } from './variables/reference.ts';

@@ -10,7 +10,7 @@ import {
   type TextSpan,
   type ValueOrProblem,
 } from './syntax.ts';
-import { findSimilarName, normalizeLookalikes } from './typed.ts';
+import { findSimilarName, normalizeLookalikes } from './typos.ts';
 
 export type StartPosition = 'earliest' | 'latest' | number;
 

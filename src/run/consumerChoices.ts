@@ -6,7 +6,7 @@ import type { EncoderContext } from '../client/schemas/encoder.ts';
 import { type DecoderOptions, undecoded } from '../client/schemas/recordDecoder.ts';
 import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import { plainText } from '../kafkaFile/formats.ts';
-import type { ConsumerPlan } from '../kafkaFile/record.ts';
+import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 import type { Side } from '../schema/wire.ts';
 
 export function consumerChoices(

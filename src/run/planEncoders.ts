@@ -1,6 +1,6 @@
 /** Gives a plan the encoders of its schema formats, for blocks and for the form alike. */
 import type { EncoderFailure, EncoderRequest, LoadedEncoder } from '../client/schemas/encoder.ts';
-import type { ProducerPlan } from '../kafkaFile/record.ts';
+import type { ProducerPlan } from '../kafkaFile/plan.ts';
 
 /** A null key or value needs no schema. */
 export async function withEncoders(

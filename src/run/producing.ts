@@ -11,7 +11,7 @@ import type { SentRecord } from '../client/model.ts';
 import { Publisher } from '../client/produce/publisher.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
 import { failureOf } from '../connection/failure.ts';
-import { type ProducerPlan, planProducer } from '../kafkaFile/record.ts';
+import { type ProducerPlan, planProducer } from '../kafkaFile/plan.ts';
 import type { KafkaFileProblem, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';
 import { type BlockResult, type Scope, withoutSecrets } from '../kafkaFile/variables/scope.ts';

@@ -6,7 +6,7 @@
 import type { Localizer } from '../base/localizer.ts';
 import type { ConsumeOptions } from '../client/clusterService.ts';
 import type { PartitionOffset, PartitionOffsets } from '../client/model.ts';
-import type { ConsumerPlan } from '../kafkaFile/record.ts';
+import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 
 /** True when the block's group is joined: it has one, and leaves partitions and offsets to it. */
 export function joinsGroup(plan: ConsumerPlan): boolean {

@@ -7,7 +7,7 @@ import { diagnose } from '../kafkaFile/diagnose.ts';
 import { isExpectation } from '../kafkaFile/expectation.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, KafkaFileProblem, ProblemCode } from '../kafkaFile/syntax.ts';
-import { normalizeLookalikes } from '../kafkaFile/typed.ts';
+import { normalizeLookalikes } from '../kafkaFile/typos.ts';
 import { clusterAt } from '../kafkaFile/variables/definitions.ts';
 import { undefinedVariables } from '../kafkaFile/variables/problems.ts';
 import { mayBeText } from '../kafkaFile/variables/reference.ts';

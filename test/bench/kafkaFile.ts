@@ -6,7 +6,7 @@
 import { diagnose } from '../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
 import { complete } from '../../src/kafkaFile/service/complete.ts';
-import { contextAt } from '../../src/kafkaFile/service/context.ts';
+import { contextAt } from '../../src/kafkaFile/service/cursorContext.ts';
 import { shop } from '../unit/kafkaFile/service/support.ts';
 import { heading, median, milliseconds, say, sayGrowth } from './say.ts';
 

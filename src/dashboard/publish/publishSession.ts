@@ -2,13 +2,13 @@
 
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
+import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import {
   isTemplate,
   planProducerText,
   readProducerText,
   writeProducerText,
 } from '../../kafkaFile/producerText.ts';
-import type { ProducerPlan } from '../../kafkaFile/record.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { withEncoders } from '../../run/planEncoders.ts';

@@ -5,8 +5,8 @@
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
+import type { ProducerPlan } from '../../kafkaFile/plan.ts';
 import { emptyFormat } from '../../kafkaFile/producerText.ts';
-import type { ProducerPlan } from '../../kafkaFile/record.ts';
 import { renderRecord } from '../../kafkaFile/render.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';

@@ -8,9 +8,9 @@ import { readHeaders } from '../values.ts';
 import { keywords, pragmas, properties, type Word, wordsAt } from '../vocabulary.ts';
 import { completeFilter, completeJson } from './completeFields.ts';
 import { completeTemplate } from './completeTemplate.ts';
-import { type CursorContext, expandSpan, findTerm, sliceSpan, textBefore } from './context.ts';
-import type { ServiceData } from './facts.ts';
+import { type CursorContext, expandSpan, findTerm, sliceSpan, textBefore } from './cursorContext.ts';
 import { describeTopicLayout } from './hover.ts';
+import type { ServiceData } from './serviceData.ts';
 import type { CompletionSuggestion } from './suggestion.ts';
 
 export function complete(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {

@@ -5,9 +5,9 @@
 import type { SchemaField } from '../../schema/schema.ts';
 import type { Side } from '../../schema/wire.ts';
 import { findProperty, type Span, shiftSpan, truncateText } from '../syntax.ts';
-import { type CursorContext, expandSpan, textBefore } from './context.ts';
-import type { ServiceData } from './facts.ts';
+import { type CursorContext, expandSpan, textBefore } from './cursorContext.ts';
 import { inferFields, tokenizeJson, unquote } from './looseJson.ts';
+import type { ServiceData } from './serviceData.ts';
 import type { CompletionSuggestion } from './suggestion.ts';
 
 export function completeJson(

@@ -8,10 +8,10 @@ import { definitionsAt } from '../variables/definitions.ts';
 import { isVariableName, resultParts } from '../variables/reference.ts';
 import { hiddenSecret } from '../variables/scope.ts';
 import { clocks } from '../vocabulary.ts';
-import { type CursorContext, sliceSpan, textBefore } from './context.ts';
+import { type CursorContext, sliceSpan, textBefore } from './cursorContext.ts';
 import { getFunctionExamples, renderExample, sampleArguments } from './examples.ts';
-import type { ServiceData } from './facts.ts';
 import { tokenizeJson } from './looseJson.ts';
+import type { ServiceData } from './serviceData.ts';
 import type { CompletionSuggestion } from './suggestion.ts';
 
 type TemplateSuggestion = Omit<CompletionSuggestion, 'span'>;

@@ -6,7 +6,7 @@ import {
   tryRendering,
   unknownCallProblems,
 } from '../template.ts';
-import type { ServiceData } from './facts.ts';
+import type { ServiceData } from './serviceData.ts';
 
 /**
  * Returns an example result, or undefined if the text is not a call or the call fails.

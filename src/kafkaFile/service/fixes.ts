@@ -4,9 +4,9 @@
  */
 import { type KafkaFile, type KafkaFileProblem, type QuickFix, replacementFix } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
-import { findSimilarName } from '../typed.ts';
+import { findSimilarName } from '../typos.ts';
 import { complete } from './complete.ts';
-import { contextAt } from './context.ts';
+import { contextAt } from './cursorContext.ts';
 
 export function getQuickFixes(
   file: KafkaFile,

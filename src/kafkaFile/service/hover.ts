@@ -4,9 +4,9 @@ import { parseTemplate } from '../template.ts';
 import { definitionsAt } from '../variables/definitions.ts';
 import type { Reference } from '../variables/reference.ts';
 import { clocks, keywords, type Word } from '../vocabulary.ts';
-import { type CursorContext, findTerm, sliceSpan } from './context.ts';
+import { type CursorContext, findTerm, sliceSpan } from './cursorContext.ts';
 import { renderExample } from './examples.ts';
-import type { HoveredTopic, LocalizableText, ServiceData, TopicLayout } from './facts.ts';
+import type { HoveredTopic, LocalizableText, ServiceData, TopicLayout } from './serviceData.ts';
 
 export interface HoverInfo {
   readonly span: Span;

@@ -1,6 +1,6 @@
 /** An item of the completion list. */
 import type { Span } from '../syntax.ts';
-import type { LocalizableText } from './facts.ts';
+import type { LocalizableText } from './serviceData.ts';
 
 export interface CompletionSuggestion {
   readonly label: string;

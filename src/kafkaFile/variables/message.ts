@@ -1,6 +1,6 @@
 /** One message of a PRODUCER block, with its variables and its row filled in. */
 import { type JsonNode, parseJson, stringNode } from '../../schema/exactJson.ts';
-import type { FileRecord, ProducerPlan } from '../record.ts';
+import type { FileRecord, ProducerPlan } from '../plan.ts';
 import { encodeRecord, renderText } from '../render.ts';
 import type { ValueOrProblem } from '../syntax.ts';
 import { renderTemplate, type Template, tryRendering } from '../template.ts';

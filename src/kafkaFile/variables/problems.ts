@@ -16,7 +16,7 @@ import {
   type TextSpan,
 } from '../syntax.ts';
 import { parseTemplate, type TemplateFunctions, unknownCallProblems } from '../template.ts';
-import { findSimilarName } from '../typed.ts';
+import { findSimilarName } from '../typos.ts';
 import { definitionsAt, pragmasAt, producerOffsetsByName, readDefinition } from './definitions.ts';
 import { unknownName } from './fill.ts';
 import { mayBeText, mayHaveVariables, type Reference } from './reference.ts';

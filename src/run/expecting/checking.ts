@@ -3,7 +3,7 @@ import { toKafkaError } from '../../client/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { hasExpectation, readExpectation } from '../../kafkaFile/expectation.ts';
-import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
+import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import {
   type ConsumerBlock,
   findProperty,

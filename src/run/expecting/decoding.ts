@@ -6,7 +6,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import { type DataFormat, decode } from '../../kafkaFile/formats.ts';
-import type { ConsumerPlan } from '../../kafkaFile/record.ts';
+import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { Side } from '../../schema/wire.ts';
 import { consumerChoices } from '../consumerChoices.ts';

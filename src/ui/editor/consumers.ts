@@ -11,7 +11,7 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { failureOf } from '../../connection/failure.ts';
-import { type ConsumerPlan, planConsumer } from '../../kafkaFile/record.ts';
+import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { Scope, Variables } from '../../kafkaFile/variables/scope.ts';
 import { consumerChoices } from '../../run/consumerChoices.ts';

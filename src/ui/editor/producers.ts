@@ -10,7 +10,7 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import { unknownTopic } from '../../connection/failure.ts';
 import { findAccidentalContent } from '../../kafkaFile/diagnose.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
-import { type ProducerPlan, planProducer } from '../../kafkaFile/record.ts';
+import { type ProducerPlan, planProducer } from '../../kafkaFile/plan.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { insistsOnAnother, missingPartitions } from '../../run/preconditions.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { planConsumer } from '../../../src/kafkaFile/record.ts';
+import { planConsumer } from '../../../src/kafkaFile/plan.ts';
 import { fillText } from '../../../src/kafkaFile/variables/fill.ts';
 import { undefinedVariables, unknownColumns } from '../../../src/kafkaFile/variables/problems.ts';
 import { referenceAt } from '../../../src/kafkaFile/variables/reference.ts';

@@ -7,12 +7,12 @@ import fc from 'fast-check';
 import { decodeText } from '../../../src/base/decodeText.ts';
 import { jsonOf } from '../../../src/dashboard/messages/exportRecords.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
+import { type ProducerPlan, planProducer } from '../../../src/kafkaFile/plan.ts';
 import {
   planProducerText,
   readProducerText,
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
-import { type ProducerPlan, planProducer } from '../../../src/kafkaFile/record.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { csvHead, writeCsvRow } from '../../../src/messages/csvRow.ts';
 import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';

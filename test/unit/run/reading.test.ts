@@ -5,7 +5,7 @@ import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { KafkaError } from '../../../src/client/errors.ts';
 import { failureOf } from '../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { type ConsumerPlan, planConsumer } from '../../../src/kafkaFile/record.ts';
+import { type ConsumerPlan, planConsumer } from '../../../src/kafkaFile/plan.ts';
 import { insistsOnAnother, missingPartitions } from '../../../src/run/preconditions.ts';
 import { joinsGroup, readingHeader, readingOptions } from '../../../src/run/reading.ts';
 

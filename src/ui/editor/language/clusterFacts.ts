@@ -4,7 +4,7 @@ import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
 import { groupsByTopic } from '../../../client/groups/groupsOfTopic.ts';
 import type { RecordDecoder } from '../../../client/schemas/recordDecoder.ts';
-import type { SampleMessage, TopicLayout } from '../../../kafkaFile/service/facts.ts';
+import type { SampleMessage, TopicLayout } from '../../../kafkaFile/service/serviceData.ts';
 import type { StoredRecord } from '../../../messages/message.ts';
 import { messagesText } from '../../../sidebar/labels.ts';
 import { messagesByTopic, topicGroupText } from '../../../sidebar/topicItems.ts';

@@ -5,13 +5,13 @@
 
 import * as vscode from 'vscode';
 import { complete, shouldTriggerCompletion, triggerCharacters } from '../../../kafkaFile/service/complete.ts';
-import { contextAt } from '../../../kafkaFile/service/context.ts';
+import { contextAt } from '../../../kafkaFile/service/cursorContext.ts';
+import { getHover } from '../../../kafkaFile/service/hover.ts';
 import {
   dataNeededForCompletion,
   dataNeededForHover,
   type LocalizableText,
-} from '../../../kafkaFile/service/facts.ts';
-import { getHover } from '../../../kafkaFile/service/hover.ts';
+} from '../../../kafkaFile/service/serviceData.ts';
 import { getFoldingRanges, getOutline, type OutlineItem } from '../../../kafkaFile/service/structure.ts';
 import type { CompletionSuggestion } from '../../../kafkaFile/service/suggestion.ts';
 import { topicLinks } from '../../code/topicHover.ts';

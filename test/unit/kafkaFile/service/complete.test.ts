@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { complete, shouldTriggerCompletion } from '../../../../src/kafkaFile/service/complete.ts';
-import { contextAt } from '../../../../src/kafkaFile/service/context.ts';
+import { contextAt } from '../../../../src/kafkaFile/service/cursorContext.ts';
 import { sampleArguments } from '../../../../src/kafkaFile/service/examples.ts';
-import { dataNeededForCompletion } from '../../../../src/kafkaFile/service/facts.ts';
 import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
+import { dataNeededForCompletion } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { readSchema } from '../../../../src/schema/kinds.ts';
 import { at, consumer, only, producer, shop } from './support.ts';
 

@@ -5,9 +5,9 @@
 import assert from 'node:assert/strict';
 import { diagnose } from '../../../../src/kafkaFile/diagnose.ts';
 import { encode, readFormat } from '../../../../src/kafkaFile/formats.ts';
-import { legacyFunctionNames } from '../../../../src/kafkaFile/formerNames.ts';
+import { legacyFunctionNames } from '../../../../src/kafkaFile/legacyFunctions.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { planConsumer, planProducer } from '../../../../src/kafkaFile/record.ts';
+import { planConsumer, planProducer } from '../../../../src/kafkaFile/plan.ts';
 import { renderExample } from '../../../../src/kafkaFile/service/examples.ts';
 import { getQuickFixes } from '../../../../src/kafkaFile/service/fixes.ts';
 import { scopeAt } from '../../../../src/kafkaFile/variables/scope.ts';

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { dataNeededForHover } from '../../../../src/kafkaFile/service/facts.ts';
 import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
+import { dataNeededForHover } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { getFoldingRanges, getOutline } from '../../../../src/kafkaFile/service/structure.ts';
 import { at, consumer, only, producer } from './support.ts';
 

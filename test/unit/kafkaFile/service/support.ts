@@ -1,8 +1,8 @@
 /** Texts with `|` for the cursor, and facts of a small shop. */
 import { faker } from '@faker-js/faker/locale/en';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { type CursorContext, contextAt } from '../../../../src/kafkaFile/service/context.ts';
-import type { ServiceData } from '../../../../src/kafkaFile/service/facts.ts';
+import { type CursorContext, contextAt } from '../../../../src/kafkaFile/service/cursorContext.ts';
+import type { ServiceData } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { templateFunctions } from '../../../../src/run/templateFunctions.ts';
 
 export const producer = 'PRODUCER p\ntopic: orders\n';

@@ -7,7 +7,7 @@ import {
   type ProducerPlan,
   planConsumer,
   planProducer,
-} from '../../../src/kafkaFile/record.ts';
+} from '../../../src/kafkaFile/plan.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { countingFunctions } from './functions.ts';
 

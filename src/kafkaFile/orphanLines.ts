@@ -11,7 +11,7 @@ import {
   type TextSpan,
   truncateText,
 } from './syntax.ts';
-import { findSimilarName, normalizeLookalikes, readNamedLine } from './typed.ts';
+import { findSimilarName, normalizeLookalikes, readNamedLine } from './typos.ts';
 import { consumerProperties, producerProperties } from './vocabulary.ts';
 
 const keywords = ['PRODUCER', 'CONSUMER'] as const;

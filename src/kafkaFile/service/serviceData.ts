@@ -4,7 +4,7 @@
  */
 import type { Schema } from '../../schema/schema.ts';
 import type { TemplateFunctions } from '../template.ts';
-import type { CursorContext } from './context.ts';
+import type { CursorContext } from './cursorContext.ts';
 
 export interface FullServiceData {
   /** Milliseconds since the epoch. */
