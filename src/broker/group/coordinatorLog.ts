@@ -75,7 +75,7 @@ export class CoordinatorLog {
     const sequence = this.#sequence++;
     this.#outstanding.add(sequence);
     const answered = (error: number): void => {
-      assert(this.#outstanding.delete(sequence), 'an append is answered once');
+      assert(this.#outstanding.delete(sequence), 'an append completes only once');
       if (isWritten(error)) this.#isInDoubt = error !== errorCodes.NONE;
       for (const waiting of this.#waiting) if (waiting.until > sequence) waiting.error ||= error;
       done(error);

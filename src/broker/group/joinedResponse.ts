@@ -40,7 +40,7 @@ export function joinedResponse(
 function allMembers(group: ClassicGroup): JoinGroupResponse['members'] {
   return [...group.members.values()].map((member) => {
     const metadata = member.metadata(group.protocolName ?? '');
-    assert(metadata !== undefined, `member ${member.id} speaks the protocol of its group`);
+    assert(metadata !== undefined, `member ${member.id} supports the protocol of its group`);
     return { memberId: member.id, groupInstanceId: member.identity.groupInstanceId, metadata };
   });
 }

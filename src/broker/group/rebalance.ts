@@ -87,7 +87,7 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
 
 /** Takes back what was assigned in the generation under way, and tells those who wait for it. */
 export function withdrawAssignments(shard: ShardState, group: ClassicGroup, error: number): void {
-  assert(group.state === 'CompletingRebalance', 'an assignment is withdrawn before it is given');
+  assert(group.state === 'CompletingRebalance', 'assignments are reset only in CompletingRebalance');
   for (const member of group.members.values()) {
     member.assignment = noAssignment;
     if (member.answerSync(syncGroupError(error))) expectHeartbeat(shard, group, member);

@@ -25,10 +25,10 @@ export class RecordedChange<Group extends RecordedGroup<Group, Fact>, Fact> {
   reason: RebalanceReason | undefined;
 
   /** @param before records that make room for the group: the end of an empty one of another kind */
-  constructor(group: Group, before: readonly CoordinatorRecord[] = []) {
+  constructor(group: Group, initialRecords: readonly CoordinatorRecord[] = []) {
     this.#group = group;
     this.before = group;
-    this.records = [...before];
+    this.records = [...initialRecords];
   }
 
   /** As it is with the records written so far. */

@@ -58,7 +58,10 @@ export function groupMetadataRecord(
     const { memberId, groupInstanceId, clientId, clientHost } = member.identity;
     const subscription = member.metadata(group.protocolName ?? '');
     const assignment = assignments.get(memberId);
-    assert(subscription !== undefined && assignment !== undefined, `member ${memberId} is fit to be written`);
+    assert(
+      subscription !== undefined && assignment !== undefined,
+      `member ${memberId} has a subscription and an assignment`,
+    );
     const { rebalanceTimeoutMs: rebalanceTimeout, sessionTimeoutMs: sessionTimeout } = member.terms;
     return {
       memberId,
