@@ -8,7 +8,7 @@ import { errorCodes } from '../protocol/errors.ts';
 import { isControl, isTransactional, readBatchSize, readProducerId } from '../protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../protocol/records.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';
-import type { Append, CoordinatorRecord, TransactionalWriter } from './group/coordinatorLog.ts';
+import type { AppendRecords, CoordinatorRecord, TransactionalWriter } from './group/coordinatorLog.ts';
 import { coordinatorPartition } from './group/coordinatorPartition.ts';
 import type { Purgatory } from './purgatory.ts';
 import type { Partition } from './replica/partition.ts';
@@ -39,7 +39,7 @@ export interface CoordinatorRuntimeOptions<Shard> {
   readonly topic: string;
   /** How long a write waits for replication before it fails. */
   readonly commitTimeoutMs: number;
-  open(partition: Partition, append: Append): Shard;
+  open(partition: Partition, append: AppendRecords): Shard;
 }
 
 export type ShardLookup<Shard> =

@@ -63,7 +63,7 @@ function readGroupConfigs(configs: BrokerConfigs, image: MetadataImage): GroupCo
     minSessionTimeoutMs: configs.number('group.min.session.timeout.ms'),
     maxSessionTimeoutMs: configs.number('group.max.session.timeout.ms'),
     maxSize: configs.number('group.max.size'),
-    ofGroup: (groupId, name) => configOfGroup({ configs, image }, groupId, name),
+    getGroupConfig: (groupId, name) => configOfGroup({ configs, image }, groupId, name),
     consumerMaxSize: configs.number('group.consumer.max.size'),
     streamsMaxSize: configs.number('group.streams.max.size'),
     shareMaxSize: configs.number('group.share.max.size'),

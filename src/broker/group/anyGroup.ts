@@ -7,12 +7,12 @@ import type { ShardState } from './shardState.ts';
 import type { ShareGroup } from './share/group.ts';
 import type { StreamsGroup } from './streams/group.ts';
 
-export type AnyGroup = ClassicGroup | RecordedGroup;
+export type AnyGroup = ClassicGroup | ModernGroup;
 /** A group of any kind but the classic one. */
-type RecordedGroup = ConsumerGroup | ShareGroup | StreamsGroup;
+type ModernGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
 export function findGroup(shard: ShardState, groupId: string): AnyGroup | undefined {
-  return shard.groups.get(groupId) ?? findRecordedGroup(shard, groupId);
+  return shard.groups.get(groupId) ?? findModernGroup(shard, groupId);
 }
 
 export function allGroups(shard: ShardState): readonly AnyGroup[] {
@@ -47,20 +47,20 @@ export function groupTombstones(group: AnyGroup): readonly CoordinatorRecord[] {
  * Lets a classic group take the place of an empty one of another kind. Its offsets stay.
  * @returns false when the group has members, or the log does not let it go
  */
-export function makeWay(shard: ShardState, groupId: string): boolean {
-  const group = findRecordedGroup(shard, groupId);
+export function removeEmptyModernGroup(shard: ShardState, groupId: string): boolean {
+  const group = findModernGroup(shard, groupId);
   if (group === undefined) return true;
   if (group.state !== 'Empty') return false;
   removeGroup(shard, group);
   shard.log.append(groupTombstones(group), (error) => {
     if (!isWritten(error)) restoreGroup(shard, group);
   });
-  return findRecordedGroup(shard, groupId) === undefined;
+  return findModernGroup(shard, groupId) === undefined;
 }
 
-function findRecordedGroup(
+function findModernGroup(
   { consumerGroups, shareGroups, streamsGroups }: ShardState,
   groupId: string,
-): RecordedGroup | undefined {
+): ModernGroup | undefined {
   return consumerGroups.get(groupId) ?? shareGroups.get(groupId) ?? streamsGroups.get(groupId);
 }

@@ -23,7 +23,7 @@ export interface TransactionalWriter {
  * NOT_LEADER_OR_FOLLOWER when the leadership is lost, REQUEST_TIMED_OUT). It may call `done` at once. Commits
  * are reported in the order of the log.
  */
-export type Append = (
+export type AppendRecords = (
   records: readonly CoordinatorRecord[],
   done: (error: number) => void,
   writer?: TransactionalWriter,
@@ -43,14 +43,14 @@ export function isWritten(error: number): boolean {
 }
 
 export class CoordinatorLog {
-  readonly #append: Append;
+  readonly #append: AppendRecords;
   #sequence = 0;
   /** In ascending order, since a Set keeps the order of insertion. */
   readonly #outstanding = new Set<number>();
-  #waiting: { readonly until: number; readonly run: (error: number) => void; error: number }[] = [];
-  #isInDoubt = false;
+  #waiters: { readonly until: number; readonly run: (error: number) => void; error: number }[] = [];
+  #hasUnconfirmedWrites = false;
 
-  constructor(append: Append) {
+  constructor(append: AppendRecords) {
     this.#append = append;
   }
 
@@ -58,11 +58,11 @@ export class CoordinatorLog {
    * Whether records are in the log whose commit nobody has seen. The next commit settles it: the log keeps
    * its order.
    */
-  get isInDoubt(): boolean {
-    return this.#isInDoubt;
+  get hasUnconfirmedWrites(): boolean {
+    return this.#hasUnconfirmedWrites;
   }
 
-  /** As `Append`; no records are committed already. */
+  /** As `AppendRecords`; no records are committed already. */
   append(
     records: readonly CoordinatorRecord[],
     done: (error: number) => void,
@@ -74,30 +74,30 @@ export class CoordinatorLog {
     }
     const sequence = this.#sequence++;
     this.#outstanding.add(sequence);
-    const answered = (error: number): void => {
+    const onComplete = (error: number): void => {
       assert(this.#outstanding.delete(sequence), 'an append completes only once');
-      if (isWritten(error)) this.#isInDoubt = error !== errorCodes.NONE;
-      for (const waiting of this.#waiting) if (waiting.until > sequence) waiting.error ||= error;
+      if (isWritten(error)) this.#hasUnconfirmedWrites = error !== errorCodes.NONE;
+      for (const waiter of this.#waiters) if (waiter.until > sequence) waiter.error ||= error;
       done(error);
-      this.#runWaiting();
+      this.#runWaiters();
     };
-    this.#append(records, answered, writer);
+    this.#append(records, onComplete, writer);
   }
 
   /**
    * As `append`, of records that count as soon as they are in the log: `keep` runs then, and before `done`,
    * so that the next request goes on from there.
    */
-  write(records: readonly CoordinatorRecord[], keep: () => void, done: (error: number) => void): void {
-    let outcome: number | undefined;
-    let isKept = false;
+  write(records: readonly CoordinatorRecord[], apply: () => void, done: (error: number) => void): void {
+    let syncResult: number | undefined;
+    let hasReturned = false;
     this.append(records, (error) => {
-      if (isKept) done(error);
-      else outcome = error;
+      if (hasReturned) done(error);
+      else syncResult = error;
     });
-    if (outcome === undefined || isWritten(outcome)) keep();
-    isKept = true;
-    if (outcome !== undefined) done(outcome);
+    if (syncResult === undefined || isWritten(syncResult)) apply();
+    hasReturned = true;
+    if (syncResult !== undefined) done(syncResult);
   }
 
   /**
@@ -106,14 +106,14 @@ export class CoordinatorLog {
    */
   whenSettled(run: (error: number) => void): void {
     if (this.#outstanding.size === 0) run(errorCodes.NONE);
-    else this.#waiting.push({ until: this.#sequence, run, error: errorCodes.NONE });
+    else this.#waiters.push({ until: this.#sequence, run, error: errorCodes.NONE });
   }
 
-  #runWaiting(): void {
-    if (this.#waiting.length === 0) return;
+  #runWaiters(): void {
+    if (this.#waiters.length === 0) return;
     const [oldest = this.#sequence] = this.#outstanding;
-    const ready = this.#waiting.filter(({ until }) => until <= oldest);
-    this.#waiting = this.#waiting.filter(({ until }) => until > oldest);
+    const ready = this.#waiters.filter(({ until }) => until <= oldest);
+    this.#waiters = this.#waiters.filter(({ until }) => until > oldest);
     for (const { run, error } of ready) run(error);
   }
 }

@@ -8,7 +8,7 @@ import type { CoordinatorRecord } from './coordinatorLog.ts';
 const version = 0;
 
 /** @param value null: what the key says holds no longer */
-export function coordinatorRecord<K extends AnyStruct, V extends AnyStruct>(
+export function encodeCoordinatorRecord<K extends AnyStruct, V extends AnyStruct>(
   keyMessage: Message<K>,
   key: Encodable<K>,
   valueMessage: Message<V>,
@@ -24,7 +24,7 @@ export function coordinatorRecord<K extends AnyStruct, V extends AnyStruct>(
  * The epoch with which the metadata of consumer and share groups begins. The hash that Kafka writes behind it
  * is a number of 64 bits, and of no use here.
  */
-export function epochInMetadata(value: Buffer): number {
+export function readGroupEpoch(value: Buffer): number {
   const reader = new Reader(value);
   reader.int16();
   return reader.int32();

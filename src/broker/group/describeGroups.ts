@@ -7,7 +7,7 @@ import { authorizedOperations, everyRight, operationsNotTold } from '../security
 import { allGroups, findGroup } from './anyGroup.ts';
 import { describedGroupError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
-import type { Member } from './member.ts';
+import type { ClassicMember } from './member.ts';
 import type { DescribedGroup, ListedGroup } from './messageTypes.ts';
 import type { ShardState } from './shardState.ts';
 
@@ -30,7 +30,9 @@ export function describeGroups(
   return groupIds.map((groupId) => {
     const group = shard.groups.get(groupId);
     return {
-      ...(group === undefined ? missing(shard, groupId, apiVersion) : describe(group)),
+      ...(group === undefined
+        ? describeMissingGroup(shard, groupId, apiVersion)
+        : describeClassicGroup(group)),
       authorizedOperations,
     };
   });
@@ -45,8 +47,8 @@ export interface ListGroupsFilter {
 
 /** A filter that matches nothing lists nothing: an unknown state is no error. */
 export function listGroups(shard: ShardState, { states, types }: ListGroupsFilter): ListedGroup[] {
-  const wantedStates = new Set(states.map((state) => state.trim().toLowerCase()));
-  const wantedTypes = new Set(types.map((type) => type.trim().toLowerCase()));
+  const requestedStates = new Set(states.map((state) => state.trim().toLowerCase()));
+  const requestedTypes = new Set(types.map((type) => type.trim().toLowerCase()));
   return allGroups(shard)
     .map((group) => ({
       groupId: group.groupId,
@@ -54,21 +56,21 @@ export function listGroups(shard: ShardState, { states, types }: ListGroupsFilte
       groupState: group.state,
       groupType: group.kind,
     }))
-    .filter(({ groupState }) => wantedStates.size === 0 || wantedStates.has(groupState.toLowerCase()))
-    .filter(({ groupType }) => wantedTypes.size === 0 || wantedTypes.has(groupType));
+    .filter(({ groupState }) => requestedStates.size === 0 || requestedStates.has(groupState.toLowerCase()))
+    .filter(({ groupType }) => requestedTypes.size === 0 || requestedTypes.has(groupType));
 }
 
-function missing(shard: ShardState, groupId: string, apiVersion: number): DescribedGroup {
-  const why = findGroup(shard, groupId) !== undefined ? 'is not a classic group' : 'not found';
+function describeMissingGroup(shard: ShardState, groupId: string, apiVersion: number): DescribedGroup {
+  const reason = findGroup(shard, groupId) !== undefined ? 'is not a classic group' : 'not found';
   const described =
     apiVersion >= 6
-      ? describedGroupError(errorCodes.GROUP_ID_NOT_FOUND, groupId, `Group ${groupId} ${why}.`)
+      ? describedGroupError(errorCodes.GROUP_ID_NOT_FOUND, groupId, `Group ${groupId} ${reason}.`)
       : describedGroupError(errorCodes.NONE, groupId);
   return { ...described, groupState: 'Dead' };
 }
 
 /** Protocol and subscriptions are told of a stable group only: during a rebalance they are not settled. */
-function describe(group: ClassicGroup): DescribedGroup {
+function describeClassicGroup(group: ClassicGroup): DescribedGroup {
   const protocolName = group.state === 'Stable' ? (group.protocolName ?? '') : '';
   return {
     errorCode: errorCodes.NONE,
@@ -82,7 +84,7 @@ function describe(group: ClassicGroup): DescribedGroup {
   };
 }
 
-function describeMember(member: Member, protocolName: string): DescribedGroup['members'][number] {
+function describeMember(member: ClassicMember, protocolName: string): DescribedGroup['members'][number] {
   const { memberId, groupInstanceId, clientId, clientHost } = member.identity;
   return {
     memberId,

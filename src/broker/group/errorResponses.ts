@@ -116,7 +116,7 @@ export function describedGroupError(
 }
 
 /** Of a group whose members the coordinator assigns: nothing but why it is not described. */
-export function assignedGroupError(
+export function describedModernGroupError(
   errorCode: number,
   groupId: string,
   errorMessage: string | null = null,
@@ -141,7 +141,7 @@ export function deletedGroup(groupId: string, errorCode: number): DeletedGroup {
  * What a client is told when the log refused the coordinator's records: Kafka never shows it a produce error,
  * it tells it to find the coordinator again.
  */
-export function coordinatorError(appendError: number): number {
+export function toCoordinatorError(appendError: number): number {
   switch (appendError) {
     case errorCodes.UNKNOWN_TOPIC_OR_PARTITION:
     case errorCodes.NOT_ENOUGH_REPLICAS:

@@ -6,7 +6,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
-import { Member, type MemberProtocol } from './member.ts';
+import { ClassicMember, type MemberProtocol } from './member.ts';
 import { subscribedTopics } from './subscribedTopics.ts';
 
 /** Kafka's names, as DescribeGroups and ListGroups print them. (Its `Dead` is a group that is not here.) */
@@ -23,7 +23,7 @@ const previousStates: Readonly<Record<GroupState, readonly GroupState[]>> = {
 const consumerProtocolType = 'consumer';
 
 /** What is known of a group before anything happens to it: a new one, or one read from the log. */
-interface GroupSeed {
+interface InitialGroupState {
   readonly state: 'Empty' | 'Stable';
   readonly generation: number;
   readonly protocolType: string | null;
@@ -41,7 +41,7 @@ export class ClassicGroup {
   protocolName: string | null;
   leaderId: string | null;
   /** In the order of joining: the next leader is the oldest. */
-  readonly members = new Map<string, Member>();
+  readonly members = new Map<string, ClassicMember>();
   /** Member ids handed out with MEMBER_ID_REQUIRED and not yet used. */
   readonly pendingJoin = new Set<string>();
   /** Members of the current generation that have not asked for their assignment yet. */
@@ -54,14 +54,14 @@ export class ClassicGroup {
   #subscribedTopics: ReadonlySet<string> | null = null;
   readonly #staticMembers = new Map<string, string>();
 
-  constructor(groupId: string, seed: GroupSeed) {
+  constructor(groupId: string, initial: InitialGroupState) {
     this.groupId = groupId;
-    this.#state = seed.state;
-    this.generation = seed.generation;
-    this.protocolType = seed.protocolType;
-    this.protocolName = seed.protocolName;
-    this.leaderId = seed.leaderId;
-    this.#stateTimestamp = seed.stateTimestamp;
+    this.#state = initial.state;
+    this.generation = initial.generation;
+    this.protocolType = initial.protocolType;
+    this.protocolName = initial.protocolName;
+    this.leaderId = initial.leaderId;
+    this.#stateTimestamp = initial.stateTimestamp;
   }
 
   get state(): GroupState {
@@ -102,7 +102,7 @@ export class ClassicGroup {
     this.transitionTo(this.members.size > 0 ? 'CompletingRebalance' : 'Empty', now);
   }
 
-  add(member: Member): void {
+  add(member: ClassicMember): void {
     const { groupInstanceId, memberId, protocolType } = member.identity;
     if (groupInstanceId !== null) {
       assert(
@@ -136,14 +136,21 @@ export class ClassicGroup {
    * Gives a static member a new member id and keeps everything else (KIP-345). Whoever still waits under the
    * old id is fenced: two processes run with one `group.instance.id`.
    */
-  replaceStaticMember(groupInstanceId: string, newMemberId: string): Member {
+  replaceStaticMember(groupInstanceId: string, newMemberId: string): ClassicMember {
     const oldMemberId = this.#staticMembers.get(groupInstanceId);
-    const old = oldMemberId === undefined ? undefined : this.members.get(oldMemberId);
-    assert(oldMemberId !== undefined && old !== undefined, `no static member ${groupInstanceId} to replace`);
+    const oldMember = oldMemberId === undefined ? undefined : this.members.get(oldMemberId);
+    assert(
+      oldMemberId !== undefined && oldMember !== undefined,
+      `no static member ${groupInstanceId} to replace`,
+    );
     this.members.delete(oldMemberId);
-    old.answerJoin(joinGroupError(errorCodes.FENCED_INSTANCE_ID, oldMemberId));
-    old.answerSync(syncGroupError(errorCodes.FENCED_INSTANCE_ID));
-    const member = new Member({ ...old.identity, memberId: newMemberId }, old.terms, old.assignment);
+    oldMember.completeJoin(joinGroupError(errorCodes.FENCED_INSTANCE_ID, oldMemberId));
+    oldMember.completeSync(syncGroupError(errorCodes.FENCED_INSTANCE_ID));
+    const member = new ClassicMember(
+      { ...oldMember.identity, memberId: newMemberId },
+      oldMember.terms,
+      oldMember.assignment,
+    );
     this.members.set(newMemberId, member);
     this.#staticMembers.set(groupInstanceId, newMemberId);
     if (this.leaderId === oldMemberId) this.leaderId = newMemberId;
@@ -194,7 +201,7 @@ export class ClassicGroup {
    */
   supportsProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (this.#state === 'Empty') return protocolType !== '' && protocols.length > 0;
-    return this.protocolType === protocolType && protocols.some(({ name }) => this.#isCommon(name));
+    return this.protocolType === protocolType && protocols.some(({ name }) => this.#isSupportedByAll(name));
   }
 
   /**
@@ -205,7 +212,7 @@ export class ClassicGroup {
     const votes = new Map<string, number>();
     const members = [...this.members.values()];
     const candidates = new Set(
-      members[0]?.terms.protocols.map(({ name }) => name).filter((name) => this.#isCommon(name)),
+      members[0]?.terms.protocols.map(({ name }) => name).filter((name) => this.#isSupportedByAll(name)),
     );
     for (const member of members) {
       const vote = member.vote(candidates);
@@ -235,14 +242,14 @@ export class ClassicGroup {
       : null;
   }
 
-  #isCommon(protocolName: string): boolean {
+  #isSupportedByAll(protocolName: string): boolean {
     for (const member of this.members.values()) if (member.metadata(protocolName) === undefined) return false;
     return true;
   }
 }
 
 /** A group that nobody has used yet. */
-export function newGroup(groupId: string, now: number): ClassicGroup {
+export function newClassicGroup(groupId: string, now: number): ClassicGroup {
   return new ClassicGroup(groupId, {
     state: 'Empty',
     generation: 0,

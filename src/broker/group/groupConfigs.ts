@@ -12,7 +12,7 @@ export interface GroupConfigs {
   /** `group.max.size`: members of one group, else GROUP_MAX_SIZE_REACHED. */
   readonly maxSize: number;
   /** What holds for one group, by the names of Kafka's group configs: its own value, else the broker's. */
-  readonly ofGroup?: (groupId: string, name: string) => string | undefined;
+  readonly getGroupConfig?: (groupId: string, name: string) => string | undefined;
   /** `group.consumer.max.size` and `group.streams.max.size`. */
   readonly consumerMaxSize: number;
   readonly streamsMaxSize: number;
@@ -41,13 +41,13 @@ export const defaultGroupConfigs: GroupConfigs = {
 };
 
 /** A config of a group by its name. */
-export function groupConfig(configs: GroupConfigs, groupId: string, name: string): string {
-  return configs.ofGroup?.(groupId, name) ?? groupConfigs.get(name)?.default ?? '';
+export function getGroupConfig(configs: GroupConfigs, groupId: string, name: string): string {
+  return configs.getGroupConfig?.(groupId, name) ?? groupConfigs.get(name)?.default ?? '';
 }
 
 /** One that is a number. */
-export function groupNumber(configs: GroupConfigs, groupId: string, name: string): number {
-  return Number(groupConfig(configs, groupId, name));
+export function getNumericGroupConfig(configs: GroupConfigs, groupId: string, name: string): number {
+  return Number(getGroupConfig(configs, groupId, name));
 }
 
 /**

@@ -13,7 +13,7 @@ import {
   restoreGroup,
 } from './anyGroup.ts';
 import { isWritten } from './coordinatorLog.ts';
-import { coordinatorError, deletedGroup } from './errorResponses.ts';
+import { deletedGroup, toCoordinatorError } from './errorResponses.ts';
 import { applyOffset } from './loading.ts';
 import type { DeletedGroup, Respond } from './messageTypes.ts';
 import type { CommittedOffset } from './offsetStore.ts';
@@ -44,29 +44,33 @@ export function deleteGroups(
     group: findGroup(shard, groupId),
     offsets: [...shard.offsets.partitions(groupId)],
   }));
-  carryOut(shard, removals, (error) => {
-    const code = coordinatorError(error);
+  commitRemovals(shard, removals, (error) => {
+    const code = toCoordinatorError(error);
     respond(results.map((result) => (result.errorCode === 0 ? deletedGroup(result.groupId, code) : result)));
   });
 }
 
 /** Forgets offsets past their retention, and groups that have neither members nor offsets left. */
-export function removeExpired(shard: ShardState): void {
+export function removeExpiredOffsetsAndGroups(shard: ShardState): void {
   const removals: Removal[] = [];
   for (const group of allGroups(shard)) {
     const { groupId } = group;
     // Nobody can say that a share group is not to go on where it was (KIP-932).
     if (group.kind === 'share') continue;
-    const all = [...shard.offsets.partitions(groupId)];
-    const offsets = all.filter(({ topic, partition }) => isExpired(shard, group, topic, partition));
-    const isSpent = group.state === 'Empty' && offsets.length === all.length;
-    if (isSpent || offsets.length > 0)
-      removals.push({ groupId, offsets, group: isSpent ? group : undefined });
+    const allOffsets = [...shard.offsets.partitions(groupId)];
+    const offsets = allOffsets.filter(({ topic, partition }) => isExpired(shard, group, topic, partition));
+    const isGroupExpired = group.state === 'Empty' && offsets.length === allOffsets.length;
+    if (isGroupExpired || offsets.length > 0)
+      removals.push({ groupId, offsets, group: isGroupExpired ? group : undefined });
   }
-  carryOut(shard, removals, () => {});
+  commitRemovals(shard, removals, () => {});
 }
 
-function carryOut(shard: ShardState, removals: readonly Removal[], done: (error: number) => void): void {
+function commitRemovals(
+  shard: ShardState,
+  removals: readonly Removal[],
+  done: (error: number) => void,
+): void {
   const records = removals.flatMap(({ groupId, group, offsets }) => [
     ...offsets.map(({ topic, partition }) => offsetTombstone(groupId, topic, partition)),
     ...(group === undefined ? [] : groupTombstones(group)),
@@ -96,13 +100,13 @@ function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition:
   const committed = shard.offsets.get(group.groupId, topic, partition);
   if (committed === undefined || shard.offsets.isPending(group.groupId, topic, partition)) return false;
   if (group.isSubscribedTo(topic)) return false;
-  const since = agesSince(group, committed);
-  if (since === undefined) return false;
+  const startMs = retentionStartMs(group, committed);
+  if (startMs === undefined) return false;
   if (committed.expireTimestamp !== -1) return shard.timers.now >= committed.expireTimestamp;
-  return shard.timers.now - since >= shard.configs.offsetsRetentionMs;
+  return shard.timers.now - startMs >= shard.configs.offsetsRetentionMs;
 }
 
-function agesSince(group: AnyGroup, { commitTimestamp }: CommittedOffset): number | undefined {
+function retentionStartMs(group: AnyGroup, { commitTimestamp }: CommittedOffset): number | undefined {
   if (group.kind !== 'classic' || group.protocolType === null) return commitTimestamp;
   if (group.state === 'Empty') return group.stateTimestamp === -1 ? commitTimestamp : group.stateTimestamp;
   return group.state === 'Stable' && group.knowsSubscribedTopics ? commitTimestamp : undefined;

@@ -21,7 +21,7 @@ export class GroupTimers {
   schedule(groupId: string, name: string, delayMs: number, run: () => void): void {
     this.cancel(groupId, name);
     const timer = this.#timers.scheduleExpiry(this.#timers.now + delayMs, () => {
-      this.#forget(groupId, name);
+      this.#remove(groupId, name);
       run();
     });
     const timers = this.#byGroup.get(groupId);
@@ -35,7 +35,7 @@ export class GroupTimers {
 
   cancel(groupId: string, name: string): void {
     this.#byGroup.get(groupId)?.get(name)?.cancel();
-    this.#forget(groupId, name);
+    this.#remove(groupId, name);
   }
 
   cancelGroup(groupId: string): void {
@@ -47,7 +47,7 @@ export class GroupTimers {
     for (const groupId of [...this.#byGroup.keys()]) this.cancelGroup(groupId);
   }
 
-  #forget(groupId: string, name: string): void {
+  #remove(groupId: string, name: string): void {
     const timers = this.#byGroup.get(groupId);
     timers?.delete(name);
     if (timers?.size === 0) this.#byGroup.delete(groupId);

@@ -2,9 +2,9 @@
  * Heartbeat, versions 0 to 4: keeps a member's session, and tells it of a rebalance under way.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { heartbeatAsClassic } from './consumer/classicMembers.ts';
+import { classicHeartbeatToConsumerGroup } from './consumer/classicMembers.ts';
 import type { HeartbeatRequest } from './messageTypes.ts';
-import { expectHeartbeat } from './session.ts';
+import { rescheduleHeartbeat } from './session.ts';
 import type { ShardState } from './shardState.ts';
 
 /**
@@ -15,12 +15,12 @@ export function heartbeat(shard: ShardState, request: HeartbeatRequest): number 
   const { groupId, memberId, groupInstanceId, generationId } = request;
   if (groupId === '') return errorCodes.INVALID_GROUP_ID;
   const consumerGroup = shard.consumerGroups.get(groupId);
-  if (consumerGroup !== undefined) return heartbeatAsClassic(shard, consumerGroup, request);
+  if (consumerGroup !== undefined) return classicHeartbeatToConsumerGroup(shard, consumerGroup, request);
   const group = shard.groups.get(groupId);
   const error = group?.memberError(memberId, groupInstanceId) ?? errorCodes.UNKNOWN_MEMBER_ID;
   const member = group?.members.get(memberId);
   if (error !== errorCodes.NONE || group === undefined || member === undefined) return error;
   if (generationId !== group.generation) return errorCodes.ILLEGAL_GENERATION;
-  expectHeartbeat(shard, group, member);
+  rescheduleHeartbeat(shard, group, member);
   return group.state === 'PreparingRebalance' ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }

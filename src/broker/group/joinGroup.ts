@@ -6,19 +6,19 @@
  * joins with it (MEMBER_ID_REQUIRED, KIP-394); v5 static members (KIP-345); v9 skips an assignment (KIP-814).
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { makeWay } from './anyGroup.ts';
-import { joinAsClassic } from './consumer/classicMembers.ts';
+import { removeEmptyModernGroup } from './anyGroup.ts';
+import { joinConsumerGroup } from './consumer/classicMembers.ts';
 import { isWritten } from './coordinatorLog.ts';
-import { coordinatorError, joinGroupError, noMemberId } from './errorResponses.ts';
-import { type ClassicGroup, newGroup } from './group.ts';
+import { joinGroupError, noMemberId, toCoordinatorError } from './errorResponses.ts';
+import { type ClassicGroup, newClassicGroup } from './group.ts';
 import { newMemberJoinTimeoutMs } from './groupConfigs.ts';
-import { Member, type MemberTerms } from './member.ts';
+import { ClassicMember, type JoinParameters } from './member.ts';
 import type { JoinGroupRequest, JoinGroupResponse, Respond } from './messageTypes.ts';
 import { rebalanceOrCompleteJoin } from './rebalance.ts';
 import { emptyGroupRecord } from './records.ts';
 import { rejoinGroup } from './rejoinGroup.ts';
-import { expectHeartbeat, expectPendingMember } from './session.ts';
-import { isCurrent, type RequestContext, type ShardState } from './shardState.ts';
+import { addPendingMember, rescheduleHeartbeat } from './session.ts';
+import { isCurrentGroup, type RequestContext, type ShardState } from './shardState.ts';
 import { replaceStaticMember } from './staticMember.ts';
 
 /**
@@ -28,10 +28,10 @@ import { replaceStaticMember } from './staticMember.ts';
 const maxPendingMembers = 10_000;
 
 /** A JoinGroup on its way through the coordinator. */
-export interface Joining {
+export interface JoinContext {
   readonly request: JoinGroupRequest;
   readonly context: RequestContext;
-  readonly terms: MemberTerms;
+  readonly terms: JoinParameters;
   readonly respond: Respond<JoinGroupResponse>;
 }
 
@@ -47,9 +47,9 @@ export function joinGroup(
   respond: Respond<JoinGroupResponse>,
 ): void {
   const { groupId, memberId } = request;
-  const refusal = requestError(shard, request);
-  if (refusal !== errorCodes.NONE) {
-    respond(joinGroupError(refusal, memberId));
+  const validationError = validateRequest(shard, request);
+  if (validationError !== errorCodes.NONE) {
+    respond(joinGroupError(validationError, memberId));
     return;
   }
   if (shard.shareGroups.has(groupId)) {
@@ -58,49 +58,54 @@ export function joinGroup(
   }
   const consumerGroup = shard.consumerGroups.get(groupId);
   if (consumerGroup !== undefined && consumerGroup.members.size > 0) {
-    joinAsClassic(shard, consumerGroup, { request, context, terms: termsOf(request, context) }, respond);
+    joinConsumerGroup(
+      shard,
+      consumerGroup,
+      { request, context, terms: toJoinParameters(request, context) },
+      respond,
+    );
     return;
   }
   if ((shard.streamsGroups.get(groupId)?.members.size ?? 0) > 0) {
     respond(joinGroupError(errorCodes.INCONSISTENT_GROUP_PROTOCOL, noMemberId));
     return;
   }
-  const known = shard.groups.get(groupId);
-  if (known === undefined && memberId !== noMemberId) {
+  const existing = shard.groups.get(groupId);
+  if (existing === undefined && memberId !== noMemberId) {
     respond(joinGroupError(errorCodes.UNKNOWN_MEMBER_ID, memberId));
     return;
   }
-  if (!makeWay(shard, groupId)) {
+  if (!removeEmptyModernGroup(shard, groupId)) {
     respond(joinGroupError(errorCodes.COORDINATOR_NOT_AVAILABLE, memberId));
     return;
   }
-  const group = known ?? newGroup(groupId, shard.timers.now);
+  const group = existing ?? newClassicGroup(groupId, shard.timers.now);
   shard.groups.set(groupId, group);
-  admit(shard, group, { request, context, terms: termsOf(request, context), respond });
-  if (known === undefined) storeNewGroup(shard, group);
+  admitMember(shard, group, { request, context, terms: toJoinParameters(request, context), respond });
+  if (existing === undefined) storeNewGroup(shard, group);
 }
 
-function admit(shard: ShardState, group: ClassicGroup, joining: Joining): void {
-  const { request, respond } = joining;
+function admitMember(shard: ShardState, group: ClassicGroup, join: JoinContext): void {
+  const { request, respond } = join;
   const { memberId, groupInstanceId } = request;
   if (!hasRoomFor(shard, group, memberId)) {
     group.remove(memberId);
     respond(joinGroupError(errorCodes.GROUP_MAX_SIZE_REACHED, noMemberId));
-  } else if (!group.supportsProtocols(request.protocolType, joining.terms.protocols)) {
+  } else if (!group.supportsProtocols(request.protocolType, join.terms.protocols)) {
     respond(joinGroupError(errorCodes.INCONSISTENT_GROUP_PROTOCOL, memberId));
   } else if (memberId === noMemberId) {
-    joinWithoutId(shard, group, joining);
+    joinWithoutId(shard, group, join);
   } else if (group.pendingJoin.has(memberId)) {
     // Only dynamic members are given an id in advance; a client that mixes the two is broken, as Kafka sees
     // it too.
-    if (groupInstanceId === null) addMember(shard, group, memberId, joining);
+    if (groupInstanceId === null) addMember(shard, group, memberId, join);
     else respond(joinGroupError(errorCodes.UNKNOWN_SERVER_ERROR, memberId));
   } else {
-    rejoinGroup(shard, group, joining);
+    rejoinGroup(shard, group, join);
   }
 }
 
-function requestError(shard: ShardState, { groupId, sessionTimeoutMs }: JoinGroupRequest): number {
+function validateRequest(shard: ShardState, { groupId, sessionTimeoutMs }: JoinGroupRequest): number {
   const { minSessionTimeoutMs, maxSessionTimeoutMs } = shard.configs;
   if (groupId === '') return errorCodes.INVALID_GROUP_ID;
   if (sessionTimeoutMs < minSessionTimeoutMs || sessionTimeoutMs > maxSessionTimeoutMs) {
@@ -110,7 +115,7 @@ function requestError(shard: ShardState, { groupId, sessionTimeoutMs }: JoinGrou
 }
 
 /** Copies the subscriptions: decoded bytes are views of a network buffer, and these outlive it. */
-function termsOf(request: JoinGroupRequest, { apiVersion }: RequestContext): MemberTerms {
+function toJoinParameters(request: JoinGroupRequest, { apiVersion }: RequestContext): JoinParameters {
   const { sessionTimeoutMs, rebalanceTimeoutMs } = request;
   return {
     sessionTimeoutMs,
@@ -122,9 +127,9 @@ function termsOf(request: JoinGroupRequest, { apiVersion }: RequestContext): Mem
 /** A new group is written while it is still empty: that is what the next coordinator would find it as. */
 function storeNewGroup(shard: ShardState, group: ClassicGroup): void {
   shard.log.append([emptyGroupRecord(group)], (error) => {
-    if (isWritten(error) || !isCurrent(shard, group) || group.generation > 0) return;
+    if (isWritten(error) || !isCurrentGroup(shard, group) || group.generation > 0) return;
     for (const member of group.members.values()) {
-      member.answerJoin(joinGroupError(coordinatorError(error), member.id));
+      member.completeJoin(joinGroupError(toCoordinatorError(error), member.id));
     }
     shard.timers.cancelGroup(group.groupId);
     shard.groups.delete(group.groupId);
@@ -148,35 +153,34 @@ function hasRoomFor(shard: ShardState, group: ClassicGroup, memberId: string): b
   }
 }
 
-function joinWithoutId(shard: ShardState, group: ClassicGroup, joining: Joining): void {
-  const { request, context, respond } = joining;
+function joinWithoutId(shard: ShardState, group: ClassicGroup, join: JoinContext): void {
+  const { request, context, respond } = join;
   const memberId = shard.newMemberId(request.groupInstanceId ?? context.clientId);
   if (request.groupInstanceId !== null) {
-    if (group.staticMemberId(request.groupInstanceId) === undefined)
-      addMember(shard, group, memberId, joining);
-    else replaceStaticMember(shard, group, request.groupInstanceId, memberId, joining);
+    if (group.staticMemberId(request.groupInstanceId) === undefined) addMember(shard, group, memberId, join);
+    else replaceStaticMember(shard, group, request.groupInstanceId, memberId, join);
   } else if (context.apiVersion >= 4) {
     if (group.pendingJoin.size >= maxPendingMembers) {
       respond(joinGroupError(errorCodes.GROUP_MAX_SIZE_REACHED, noMemberId));
       return;
     }
-    expectPendingMember(shard, group, memberId, request.sessionTimeoutMs);
+    addPendingMember(shard, group, memberId, request.sessionTimeoutMs);
     respond(joinGroupError(errorCodes.MEMBER_ID_REQUIRED, memberId));
   } else {
-    addMember(shard, group, memberId, joining);
+    addMember(shard, group, memberId, join);
   }
 }
 
-function addMember(shard: ShardState, group: ClassicGroup, memberId: string, joining: Joining): void {
-  const { request, context, terms, respond } = joining;
+function addMember(shard: ShardState, group: ClassicGroup, memberId: string, join: JoinContext): void {
+  const { request, context, terms, respond } = join;
   const { groupInstanceId, protocolType, reason } = request;
   const { clientId, clientHost } = context;
-  const member = new Member({ memberId, groupInstanceId, clientId, clientHost, protocolType }, terms);
+  const member = new ClassicMember({ memberId, groupInstanceId, clientId, clientHost, protocolType }, terms);
   member.isNew = true;
   if (group.isInitialRebalance) group.newMemberAdded = true;
   group.add(member);
   member.awaitJoin(respond);
-  expectHeartbeat(shard, group, member, newMemberJoinTimeoutMs);
+  rescheduleHeartbeat(shard, group, member, newMemberJoinTimeoutMs);
   rebalanceOrCompleteJoin(shard, group, {
     type: 'memberJoined',
     memberId,

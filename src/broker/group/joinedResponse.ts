@@ -5,35 +5,35 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
 import type { ClassicGroup } from './group.ts';
-import type { Member } from './member.ts';
+import type { ClassicMember } from './member.ts';
 import type { JoinGroupResponse } from './messageTypes.ts';
 
 /** Where the answer to a static member that is back without a rebalance differs from the usual. */
-export interface JoinedExceptions {
+export interface JoinResponseOverrides {
   /** Tells the leader not to assign anew (KIP-814). */
   readonly skipAssignment?: boolean;
   /** Whom the answer calls the leader. */
   readonly leaderId?: string | null;
-  readonly withMembers?: boolean;
+  readonly includeMembers?: boolean;
 }
 
 /** The current generation, as a member that has joined it is told. */
-export function joinedResponse(
+export function buildJoinResponse(
   group: ClassicGroup,
-  member: Member,
-  exceptions: JoinedExceptions = {},
+  member: ClassicMember,
+  overrides: JoinResponseOverrides = {},
 ): JoinGroupResponse {
-  const withMembers = exceptions.withMembers ?? group.leaderId === member.id;
+  const includeMembers = overrides.includeMembers ?? group.leaderId === member.id;
   return {
     throttleTimeMs: 0,
     errorCode: errorCodes.NONE,
     generationId: group.generation,
     protocolType: group.protocolType,
     protocolName: group.protocolName ?? '',
-    leader: (exceptions.leaderId === undefined ? group.leaderId : exceptions.leaderId) ?? '',
-    skipAssignment: exceptions.skipAssignment ?? false,
+    leader: (overrides.leaderId === undefined ? group.leaderId : overrides.leaderId) ?? '',
+    skipAssignment: overrides.skipAssignment ?? false,
     memberId: member.id,
-    members: withMembers ? allMembers(group) : [],
+    members: includeMembers ? allMembers(group) : [],
   };
 }
 

@@ -7,10 +7,10 @@ import { leaveGroupError, noMemberId } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
 import type { LeaveGroupRequest, LeaveGroupResponse } from './messageTypes.ts';
 import { completeJoinPhaseWhenReady, rebalanceOrCompleteJoin } from './rebalance.ts';
-import { forgetHeartbeat, removeMember } from './session.ts';
+import { cancelHeartbeat, removeMember } from './session.ts';
 import type { RequestContext, ShardState } from './shardState.ts';
 
-type Leaving = Pick<LeaveGroupRequest['members'][number], 'memberId' | 'groupInstanceId' | 'reason'>;
+type LeavingMember = Pick<LeaveGroupRequest['members'][number], 'memberId' | 'groupInstanceId' | 'reason'>;
 
 /**
  * The answer says for each member NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID; those with NONE are gone.
@@ -21,23 +21,27 @@ export function leaveGroup(
   { apiVersion }: RequestContext,
 ): LeaveGroupResponse {
   if (request.groupId === '') return leaveGroupError(errorCodes.INVALID_GROUP_ID);
-  const leaving: readonly Leaving[] =
+  const leaving: readonly LeavingMember[] =
     apiVersion >= 3 ? request.members : [{ memberId: request.memberId, groupInstanceId: null, reason: null }];
   const group = shard.groups.get(request.groupId);
   const members = leaving.map((member) => ({
     memberId: member.memberId,
     groupInstanceId: member.groupInstanceId,
-    errorCode: group === undefined ? errorCodes.UNKNOWN_MEMBER_ID : remove(shard, group, member),
+    errorCode: group === undefined ? errorCodes.UNKNOWN_MEMBER_ID : removeLeavingMember(shard, group, member),
   }));
-  const gone = leaving.filter((_, index) => members[index]?.errorCode === errorCodes.NONE);
-  if (group !== undefined && gone.length > 0) goOnWithout(shard, group, gone);
+  const removed = leaving.filter((_, index) => members[index]?.errorCode === errorCodes.NONE);
+  if (group !== undefined && removed.length > 0) rebalanceAfterLeave(shard, group, removed);
   if (apiVersion < 3) return leaveGroupError(members[0]?.errorCode ?? errorCodes.NONE);
   return { throttleTimeMs: 0, errorCode: errorCodes.NONE, members };
 }
 
-function remove(shard: ShardState, group: ClassicGroup, { memberId, groupInstanceId }: Leaving): number {
+function removeLeavingMember(
+  shard: ShardState,
+  group: ClassicGroup,
+  { memberId, groupInstanceId }: LeavingMember,
+): number {
   if (memberId !== noMemberId && group.pendingJoin.delete(memberId)) {
-    forgetHeartbeat(shard, group, memberId);
+    cancelHeartbeat(shard, group, memberId);
     return errorCodes.NONE;
   }
   // An administrator removes a static member without knowing its member id.
@@ -49,16 +53,20 @@ function remove(shard: ShardState, group: ClassicGroup, { memberId, groupInstanc
   return error;
 }
 
-function goOnWithout(shard: ShardState, group: ClassicGroup, gone: readonly Leaving[]): void {
+function rebalanceAfterLeave(
+  shard: ShardState,
+  group: ClassicGroup,
+  removed: readonly LeavingMember[],
+): void {
   switch (group.state) {
     case 'Stable':
     case 'CompletingRebalance':
       rebalanceOrCompleteJoin(shard, group, {
         type: 'memberLeft',
-        memberIds: gone.map(
+        memberIds: removed.map(
           ({ memberId, groupInstanceId }) => (memberId === noMemberId ? groupInstanceId : memberId) ?? '',
         ),
-        clientReason: gone.find(({ reason }) => reason !== null)?.reason ?? null,
+        clientReason: removed.find(({ reason }) => reason !== null)?.reason ?? null,
       });
       break;
     case 'PreparingRebalance':

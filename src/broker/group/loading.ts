@@ -8,13 +8,13 @@ import { ConsumerGroup } from './consumer/group.ts';
 import { decodeConsumerGroupRecord } from './consumer/records.ts';
 import { startConsumerGroups } from './consumer/timeouts.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
-import { ClassicGroup, newGroup } from './group.ts';
-import { Member } from './member.ts';
+import { ClassicGroup, newClassicGroup } from './group.ts';
+import { ClassicMember } from './member.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 import { prepareRebalance } from './rebalance.ts';
-import { replayRecorded } from './recordedGroup.ts';
-import { decodeRecord, type GroupMetadata } from './records.ts';
-import { expectHeartbeat } from './session.ts';
+import { replayGroupRecord } from './recordedGroup.ts';
+import { decodeClassicGroupRecord, type GroupMetadata } from './records.ts';
+import { rescheduleHeartbeat } from './session.ts';
 import type { ShardState } from './shardState.ts';
 import { ShareGroup } from './share/group.ts';
 import { decodeShareGroupRecord } from './share/records.ts';
@@ -25,7 +25,7 @@ import { startStreamsGroups } from './streams/timeouts.ts';
 
 /** Applies one record of the log. */
 export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | null, producerId: number): void {
-  const record = decodeRecord(key, value);
+  const record = decodeClassicGroupRecord(key, value);
   switch (record.type) {
     case 'offset':
       if (producerId >= 0) shard.transactionalOffsets.add(producerId, record);
@@ -33,24 +33,24 @@ export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | nul
       break;
     case 'group':
       if (record.group === null) shard.groups.delete(record.groupId);
-      else shard.groups.set(record.groupId, groupOf(record.groupId, record.group));
+      else shard.groups.set(record.groupId, toClassicGroup(record.groupId, record.group));
       break;
     case 'other':
-      replayAssigned(shard, key, value);
+      replayModernGroupRecord(shard, key, value);
       break;
   }
 }
 
 /** Of the groups whose members the coordinator assigns: each kind has keys of its own. */
-function replayAssigned(shard: ShardState, key: Buffer, value: Buffer | null): void {
+function replayModernGroupRecord(shard: ShardState, key: Buffer, value: Buffer | null): void {
   const { consumerGroups, shareGroups, streamsGroups } = shard;
   const isTombstone = value === null;
   const consumer = decodeConsumerGroupRecord(key, value);
-  replayRecorded(shard, consumerGroups, consumer, isTombstone, (groupId) => new ConsumerGroup(groupId));
+  replayGroupRecord(shard, consumerGroups, consumer, isTombstone, (groupId) => new ConsumerGroup(groupId));
   const share = decodeShareGroupRecord(key, value);
-  replayRecorded(shard, shareGroups, share, isTombstone, (groupId) => new ShareGroup(groupId));
+  replayGroupRecord(shard, shareGroups, share, isTombstone, (groupId) => new ShareGroup(groupId));
   const streams = decodeStreamsGroupRecord(key, value);
-  replayRecorded(shard, streamsGroups, streams, isTombstone, (groupId) => new StreamsGroup(groupId));
+  replayGroupRecord(shard, streamsGroups, streams, isTombstone, (groupId) => new StreamsGroup(groupId));
 }
 
 /**
@@ -68,12 +68,13 @@ export function applyOffset(
     shard.offsets.delete(groupId, topic, partition);
     return;
   }
-  if (findGroup(shard, groupId) === undefined) shard.groups.set(groupId, newGroup(groupId, shard.timers.now));
+  if (findGroup(shard, groupId) === undefined)
+    shard.groups.set(groupId, newClassicGroup(groupId, shard.timers.now));
   shard.offsets.set(groupId, topic, partition, offset);
 }
 
 /** The offsets that a producer has written in its transaction count from now on, or never. */
-export function endTransaction(shard: ShardState, producerId: number, isCommit: boolean): void {
+export function completeTransaction(shard: ShardState, producerId: number, isCommit: boolean): void {
   const written = shard.transactionalOffsets.take(producerId);
   if (!isCommit) return;
   for (const { groupId, topic, partition, offset } of written) {
@@ -84,7 +85,7 @@ export function endTransaction(shard: ShardState, producerId: number, isCommit: 
 /** The log is read: members are expected to be heard of from now on. */
 export function startLoadedGroups(shard: ShardState): void {
   for (const group of [...shard.groups.values()]) {
-    for (const member of group.members.values()) expectHeartbeat(shard, group, member);
+    for (const member of group.members.values()) rescheduleHeartbeat(shard, group, member);
     const { size } = group.members;
     if (size > shard.configs.maxSize) prepareRebalance(shard, group, { type: 'overCapacity', size });
   }
@@ -94,7 +95,7 @@ export function startLoadedGroups(shard: ShardState): void {
 }
 
 /** The leadership is lost: whoever waits looks for the new coordinator. */
-export function releaseGroups(shard: ShardState): void {
+export function unloadGroups(shard: ShardState): void {
   const groups = [...shard.groups.values()];
   shard.timers.cancelAll();
   shard.groups.clear();
@@ -103,8 +104,8 @@ export function releaseGroups(shard: ShardState): void {
   shard.shareGroups.clear();
   for (const { members } of groups) {
     for (const member of members.values()) {
-      member.answerJoin(joinGroupError(errorCodes.NOT_COORDINATOR, member.id));
-      member.answerSync(syncGroupError(errorCodes.NOT_COORDINATOR));
+      member.completeJoin(joinGroupError(errorCodes.NOT_COORDINATOR, member.id));
+      member.completeSync(syncGroupError(errorCodes.NOT_COORDINATOR));
     }
   }
 }
@@ -113,7 +114,7 @@ export function releaseGroups(shard: ShardState): void {
  * Only the chosen protocol was written, so that a member which offers others when it rejoins causes a
  * rebalance.
  */
-function groupOf(groupId: string, metadata: GroupMetadata): ClassicGroup {
+function toClassicGroup(groupId: string, metadata: GroupMetadata): ClassicGroup {
   const { protocol, protocolType, members } = metadata;
   const group = new ClassicGroup(groupId, {
     state: members.length === 0 ? 'Empty' : 'Stable',
@@ -126,7 +127,7 @@ function groupOf(groupId: string, metadata: GroupMetadata): ClassicGroup {
   for (const member of members) {
     const { memberId, groupInstanceId, clientId, clientHost, sessionTimeout, rebalanceTimeout } = member;
     group.add(
-      new Member(
+      new ClassicMember(
         { memberId, groupInstanceId, clientId, clientHost, protocolType },
         {
           sessionTimeoutMs: sessionTimeout,

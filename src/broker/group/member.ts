@@ -13,7 +13,7 @@ export interface MemberProtocol {
 }
 
 /** What a member sends anew with every JoinGroup. */
-export interface MemberTerms {
+export interface JoinParameters {
   readonly rebalanceTimeoutMs: number;
   readonly sessionTimeoutMs: number;
   /** In the member's order of preference. */
@@ -32,9 +32,9 @@ interface MemberIdentity {
 /** The assignment of a member that has none. */
 export const noAssignment: Buffer = Buffer.alloc(0);
 
-export class Member {
+export class ClassicMember {
   readonly identity: MemberIdentity;
-  terms: MemberTerms;
+  terms: JoinParameters;
   /** In the protocol's own encoding: the coordinator hands it on unread. */
   assignment: Buffer;
   /** Joined, and not yet answered for the first time: the only waiting members that a timeout may remove. */
@@ -42,7 +42,7 @@ export class Member {
   #awaitingJoin: Respond<JoinGroupResponse> | undefined;
   #awaitingSync: Respond<SyncGroupResponse> | undefined;
 
-  constructor(identity: MemberIdentity, terms: MemberTerms, assignment: Buffer = noAssignment) {
+  constructor(identity: MemberIdentity, terms: JoinParameters, assignment: Buffer = noAssignment) {
     this.identity = identity;
     this.terms = terms;
     this.assignment = assignment;
@@ -73,7 +73,7 @@ export class Member {
    * ever.
    */
   awaitJoin(respond: Respond<JoinGroupResponse>): void {
-    this.answerJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, this.id));
+    this.completeJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, this.id));
     this.#awaitingJoin = respond;
   }
 
@@ -81,19 +81,19 @@ export class Member {
    * Keeps the answer to a SyncGroup until the leader's assignment is stored; an older one as in `awaitJoin`.
    */
   awaitSync(respond: Respond<SyncGroupResponse>): void {
-    this.answerSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));
+    this.completeSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));
     this.#awaitingSync = respond;
   }
 
   /** Answers the JoinGroup that waits, if one does. */
-  answerJoin(response: JoinGroupResponse): void {
+  completeJoin(response: JoinGroupResponse): void {
     const respond = this.#awaitingJoin;
     this.#awaitingJoin = undefined;
     respond?.(response);
   }
 
   /** Answers the SyncGroup that waits; false when none does. */
-  answerSync(response: SyncGroupResponse): boolean {
+  completeSync(response: SyncGroupResponse): boolean {
     const respond = this.#awaitingSync;
     this.#awaitingSync = undefined;
     respond?.(response);

@@ -6,44 +6,47 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
 
 /** The epoch of a static member that has left and will be back. */
-export const awayEpoch = -2;
+export const staticLeaveEpoch = -2;
 
 /** Who comes. */
-export interface Coming {
+export interface MemberRequester {
   readonly memberId: string;
   readonly instanceId: string | null;
   /** 0 = it joins. */
   readonly memberEpoch: number;
 }
 
-interface Known {
+interface ExistingMember {
   readonly memberId: string;
   readonly epoch: number;
   /** A member whose answer was lost still comes with this one. */
   readonly previousEpoch: number;
 }
 
-export function unknownMember(groupId: string, { memberId, instanceId }: Coming): Refusal {
-  const why =
+export function unknownMemberError(groupId: string, { memberId, instanceId }: MemberRequester): Refusal {
+  const message =
     instanceId === null
       ? `Member ${memberId} is not a member of group ${groupId}.`
       : `Instance id ${instanceId} is unknown.`;
-  return new Refusal(errorCodes.UNKNOWN_MEMBER_ID, why);
+  return new Refusal(errorCodes.UNKNOWN_MEMBER_ID, message);
 }
 
 /** A process that comes under an instance id whose process has not said that it goes. */
-export function unreleasedInstance(known: Known, { memberId, instanceId }: Coming): Refusal {
-  const why =
+export function unreleasedInstanceError(
+  existing: ExistingMember,
+  { memberId, instanceId }: MemberRequester,
+): Refusal {
+  const message =
     `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is ` +
-    `owned by ${known.memberId} member.`;
-  return new Refusal(errorCodes.UNRELEASED_INSTANCE_ID, why);
+    `owned by ${existing.memberId} member.`;
+  return new Refusal(errorCodes.UNRELEASED_INSTANCE_ID, message);
 }
 
 /** @throws Refusal with FENCED_INSTANCE_ID when another process has taken over the instance id */
-export function checkInstance(known: Known, { memberId, instanceId }: Coming): void {
-  if (instanceId === null || known.memberId === memberId) return;
-  const why = `Static member ${memberId} with instance id ${instanceId} was fenced by member ${known.memberId}.`;
-  throw new Refusal(errorCodes.FENCED_INSTANCE_ID, why);
+export function checkInstanceId(existing: ExistingMember, { memberId, instanceId }: MemberRequester): void {
+  if (instanceId === null || existing.memberId === memberId) return;
+  const message = `Static member ${memberId} with instance id ${instanceId} was fenced by member ${existing.memberId}.`;
+  throw new Refusal(errorCodes.FENCED_INSTANCE_ID, message);
 }
 
 /**
@@ -51,18 +54,18 @@ export function checkInstance(known: Known, { memberId, instanceId }: Coming): v
  * own.
  * @throws Refusal with FENCED_MEMBER_EPOCH
  */
-export function checkEpoch(
+export function checkMemberEpoch(
   kind: 'consumer' | 'share' | 'streams',
-  { epoch, previousEpoch }: Known,
-  { memberEpoch }: Coming,
-  hasOnlyItsOwn: () => boolean,
+  { epoch, previousEpoch }: ExistingMember,
+  { memberEpoch }: MemberRequester,
+  ownsOnlyAssigned: () => boolean,
 ): void {
   if (memberEpoch === 0 || memberEpoch === epoch) return;
-  if (memberEpoch < epoch && memberEpoch === previousEpoch && hasOnlyItsOwn()) return;
-  const compared = memberEpoch > epoch ? 'greater' : 'smaller';
+  if (memberEpoch < epoch && memberEpoch === previousEpoch && ownsOnlyAssigned()) return;
+  const comparison = memberEpoch > epoch ? 'greater' : 'smaller';
   throw new Refusal(
     errorCodes.FENCED_MEMBER_EPOCH,
-    `The ${kind} group member has a ${compared} member epoch (${memberEpoch}) than the one known by the group ` +
+    `The ${kind} group member has a ${comparison} member epoch (${memberEpoch}) than the one known by the group ` +
       `coordinator (${epoch}). The member must abandon all its partitions and rejoin.`,
   );
 }

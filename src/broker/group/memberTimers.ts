@@ -7,55 +7,56 @@ import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
 import { nameOf } from './stepEvents.ts';
 
-interface ExpectedMember {
+interface TimedMember {
   readonly memberId: string;
   readonly epoch: number;
   readonly metadata: { readonly clientId: string };
 }
 
-interface ExpectedGroup {
-  readonly members: ReadonlyMap<string, ExpectedMember>;
+interface TimedGroup {
+  readonly members: ReadonlyMap<string, TimedMember>;
 }
 
-interface ExplainedChange {
+interface ChangeWithReason {
   reason: RebalanceReason | undefined;
 }
 
 /** How a kind of group is found, and lets a member go. */
-interface GroupKind<Group extends ExpectedGroup, Change extends ExplainedChange> {
-  groupsOf(shard: ShardState): ReadonlyMap<string, Group>;
+interface GroupOperations<Group extends TimedGroup, Change extends ChangeWithReason> {
+  getGroups(shard: ShardState): ReadonlyMap<string, Group>;
   /** The group in a new epoch: the others share what the member had with their next heartbeats. */
-  withoutMember(group: Group, memberId: string): Change;
-  carryOut(shard: ShardState, change: Change, done: (error: number) => void): void;
+  removeMember(group: Group, memberId: string): Change;
+  commit(shard: ShardState, change: Change, done: (error: number) => void): void;
 }
 
 /** Until the log is asked again when it did not take the end of a member. */
-const retryMs = 500;
+const retryDelayMs = 500;
 
-export class MemberTimers<Group extends ExpectedGroup, Change extends ExplainedChange> {
-  readonly #kind: GroupKind<Group, Change>;
+export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithReason> {
+  readonly #operations: GroupOperations<Group, Change>;
 
-  constructor(kind: GroupKind<Group, Change>) {
-    this.#kind = kind;
+  constructor(operations: GroupOperations<Group, Change>) {
+    this.#operations = operations;
   }
 
   /** Expects the next heartbeat. */
-  expectWithin(shard: ShardState, groupId: string, memberId: string, timeoutMs: number): void {
+  scheduleSessionTimeout(shard: ShardState, groupId: string, memberId: string, timeoutMs: number): void {
     shard.timers.schedule(groupId, sessionTimer(memberId), timeoutMs, () =>
       this.fence(shard, groupId, memberId, 'sessionTimeout'),
     );
   }
 
   /** Expects a member that was told to give something up to have moved on from its epoch by then. */
-  expectRevocation(
+  scheduleRevocationTimeout(
     shard: ShardState,
     groupId: string,
-    { memberId, epoch }: ExpectedMember,
+    { memberId, epoch }: TimedMember,
     timeoutMs: number,
   ): void {
     shard.timers.schedule(groupId, revocationTimer(memberId), timeoutMs, () => {
-      const isWhereItWas = this.#kind.groupsOf(shard).get(groupId)?.members.get(memberId)?.epoch === epoch;
-      if (isWhereItWas) this.fence(shard, groupId, memberId, 'revocationTimeout');
+      const isEpochUnchanged =
+        this.#operations.getGroups(shard).get(groupId)?.members.get(memberId)?.epoch === epoch;
+      if (isEpochUnchanged) this.fence(shard, groupId, memberId, 'revocationTimeout');
     });
   }
 
@@ -63,18 +64,18 @@ export class MemberTimers<Group extends ExpectedGroup, Change extends ExplainedC
     shard: ShardState,
     groupId: string,
     memberId: string,
-    why: 'sessionTimeout' | 'revocationTimeout',
+    cause: 'sessionTimeout' | 'revocationTimeout',
   ): void {
-    const { groupsOf, withoutMember, carryOut } = this.#kind;
-    const group = groupsOf(shard).get(groupId);
+    const { getGroups, removeMember, commit } = this.#operations;
+    const group = getGroups(shard).get(groupId);
     const member = group?.members.get(memberId);
     if (group === undefined || member === undefined) return;
-    forgetTimers(shard, groupId, memberId);
-    const change = withoutMember(group, memberId);
-    change.reason = { type: why, memberId: nameOf(member) };
-    carryOut(shard, change, (error) => {
-      if (!isWritten(error) && groupsOf(shard).has(groupId))
-        this.expectWithin(shard, groupId, memberId, retryMs);
+    cancelMemberTimers(shard, groupId, memberId);
+    const change = removeMember(group, memberId);
+    change.reason = { type: cause, memberId: nameOf(member) };
+    commit(shard, change, (error) => {
+      if (!isWritten(error) && getGroups(shard).has(groupId))
+        this.scheduleSessionTimeout(shard, groupId, memberId, retryDelayMs);
     });
   }
 
@@ -82,9 +83,9 @@ export class MemberTimers<Group extends ExpectedGroup, Change extends ExplainedC
    * To be called when a member has said that it goes: it is expected no more, unless the log did not take its
    * end.
    */
-  left(shard: ShardState, groupId: string, memberId: string): void {
-    const isStillThere = this.#kind.groupsOf(shard).get(groupId)?.members.has(memberId);
-    if (isStillThere !== true) forgetTimers(shard, groupId, memberId);
+  onMemberLeft(shard: ShardState, groupId: string, memberId: string): void {
+    const isMember = this.#operations.getGroups(shard).get(groupId)?.members.has(memberId);
+    if (isMember !== true) cancelMemberTimers(shard, groupId, memberId);
   }
 }
 
@@ -96,7 +97,7 @@ export function revocationTimer(memberId: string): string {
   return `revocation ${memberId}`;
 }
 
-export function forgetTimers({ timers }: ShardState, groupId: string, memberId: string): void {
+export function cancelMemberTimers({ timers }: ShardState, groupId: string, memberId: string): void {
   timers.cancel(groupId, sessionTimer(memberId));
   timers.cancel(groupId, revocationTimer(memberId));
 }

@@ -3,7 +3,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { OffsetCommitRequest, OffsetFetchGroup } from './messageTypes.ts';
 
 /** The first OffsetCommit whose clients know of member epochs. */
-const firstWithEpochs = 9;
+const memberEpochVersion = 9;
 
 interface Topic {
   readonly name: string;
@@ -14,48 +14,50 @@ interface Topic {
 interface CommittingGroup<Member> {
   readonly members: ReadonlyMap<string, Member>;
   /** The epoch in which a member was given a partition that it has; undefined when it has not. */
-  givenIn(member: Member, topic: Topic, partition: number): number | undefined;
+  assignmentEpochFor(member: Member, topic: Topic, partition: number): number | undefined;
   /** Whether it speaks the classic protocol, which knows no epochs of members. */
-  speaksClassic(member: Member): boolean;
+  usesClassicProtocol(member: Member): boolean;
 }
 
 /**
  * Tells for each partition whether it may be committed: NONE, UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH and the
  * like.
  */
-export type CommitCheck = (topic: Topic, partition: number) => number;
+export type CommitValidator = (topic: Topic, partition: number) => number;
 
 /**
  * A member of an older epoch may still commit what it has had since then (KIP-1251). Who names no epoch is an
  * administrator, or assigns itself its partitions: allowed while the group has no members. A producer need
  * not say for which member it commits.
  */
-export function commitCheck<Member extends { readonly epoch: number }>(
+export function createCommitValidator<Member extends { readonly epoch: number }>(
   group: CommittingGroup<Member>,
   request: OffsetCommitRequest,
   apiVersion: number,
   isTransactional: boolean,
-): CommitCheck {
+): CommitValidator {
   const { generationIdOrMemberEpoch: epoch, memberId, groupInstanceId } = request;
-  const isOfNobody = epoch === -1 && memberId === '' && groupInstanceId === null;
-  if ((epoch < 0 && group.members.size === 0) || (isTransactional && isOfNobody))
+  const isAnonymous = epoch === -1 && memberId === '' && groupInstanceId === null;
+  if ((epoch < 0 && group.members.size === 0) || (isTransactional && isAnonymous))
     return () => errorCodes.NONE;
   const member = group.members.get(memberId);
   if (member === undefined) return () => errorCodes.UNKNOWN_MEMBER_ID;
-  const speaksClassic = group.speaksClassic(member);
-  if (!isTransactional && !speaksClassic && apiVersion < firstWithEpochs)
+  const isClassic = group.usesClassicProtocol(member);
+  if (!isTransactional && !isClassic && apiVersion < memberEpochVersion)
     return () => errorCodes.UNSUPPORTED_VERSION;
-  const stale =
-    isTransactional || speaksClassic ? errorCodes.ILLEGAL_GENERATION : errorCodes.STALE_MEMBER_EPOCH;
+  const staleEpochError =
+    isTransactional || isClassic ? errorCodes.ILLEGAL_GENERATION : errorCodes.STALE_MEMBER_EPOCH;
   return (topic, partition) => {
     if (epoch === member.epoch) return errorCodes.NONE;
-    const since = group.givenIn(member, topic, partition);
-    return epoch < member.epoch && since !== undefined && since <= epoch ? errorCodes.NONE : stale;
+    const assignmentEpoch = group.assignmentEpochFor(member, topic, partition);
+    return epoch < member.epoch && assignmentEpoch !== undefined && assignmentEpoch <= epoch
+      ? errorCodes.NONE
+      : staleEpochError;
   };
 }
 
 /** Who names no member may always read. */
-export function fetchError(
+export function validateOffsetFetch(
   { members }: { readonly members: ReadonlyMap<string, { readonly epoch: number }> },
   { memberId, memberEpoch }: OffsetFetchGroup,
 ): number {

@@ -5,14 +5,14 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { isWritten, type TransactionalWriter } from './coordinatorLog.ts';
-import { coordinatorError } from './errorResponses.ts';
+import { toCoordinatorError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
 import { applyOffset } from './loading.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse, Respond } from './messageTypes.ts';
-import { type CommitCheck, commitCheck } from './offsetChecks.ts';
+import { type CommitValidator, createCommitValidator } from './offsetChecks.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 import { offsetCommitRecord } from './records.ts';
-import { expectHeartbeat } from './session.ts';
+import { rescheduleHeartbeat } from './session.ts';
 import type { RequestContext, ShardState } from './shardState.ts';
 
 type RequestedTopic = OffsetCommitRequest['topics'][number];
@@ -43,74 +43,77 @@ export function commitOffsets(
   writer?: TransactionalWriter,
 ): void {
   const isTransactional = writer !== undefined;
-  const check = checkOf(shard, request, context.apiVersion, isTransactional);
-  const topics = request.topics.map((topic) => checkTopic(shard, topic, context, check));
-  const commits = commitsOf(shard, request, topics);
-  const nothingToDo = topics.every(({ partitions }) => partitions.every(({ errorCode }) => errorCode !== 0));
+  const validator = findValidator(shard, request, context.apiVersion, isTransactional);
+  const topics = request.topics.map((topic) => checkTopic(shard, topic, context, validator));
+  const commits = collectCommits(shard, request, topics);
+  const allFailed = topics.every(({ partitions }) => partitions.every(({ errorCode }) => errorCode !== 0));
   const group = shard.groups.get(request.groupId);
-  const isAllowed = nothingToDo || check !== undefined;
-  const error = isAllowed ? errorCodes.NONE : memberError(group, request, context, isTransactional);
+  const skipsClassicCheck = allFailed || validator !== undefined;
+  const error = skipsClassicCheck
+    ? errorCodes.NONE
+    : validateClassicCommit(group, request, context, isTransactional);
   // A consumer's commit is a sign of life; a producer's is none of its consumer.
-  if (error === errorCodes.NONE && !isTransactional) keepSession(shard, group, request.memberId);
+  if (error === errorCodes.NONE && !isTransactional) renewSession(shard, group, request.memberId);
   if (error !== errorCodes.NONE || commits.length === 0) {
-    respond(answer(topics, error));
+    respond(buildResponse(topics, error));
     return;
   }
   const { groupId } = request;
-  for (const { topic, partition } of commits) shard.offsets.began(groupId, topic, partition);
+  for (const { topic, partition } of commits) shard.offsets.addPending(groupId, topic, partition);
   const records = commits.map(({ topic, partition, offset }) =>
     offsetCommitRecord(groupId, topic, partition, offset),
   );
   const done = (appendError: number): void => {
     for (const { topic, partition, offset } of commits) {
-      shard.offsets.ended(groupId, topic, partition);
+      shard.offsets.removePending(groupId, topic, partition);
       if (!isWritten(appendError)) continue;
       if (writer === undefined) applyOffset(shard, groupId, topic, partition, offset);
       else shard.transactionalOffsets.add(writer.producerId, { groupId, topic, partition, offset });
     }
-    respond(answer(topics, coordinatorError(appendError)));
+    respond(buildResponse(topics, toCoordinatorError(appendError)));
   };
   shard.log.append(records, done, writer);
 }
 
 /** Undefined when the group is a classic one, or none. */
-function checkOf(
+function findValidator(
   { consumerGroups, shareGroups, streamsGroups }: ShardState,
   request: OffsetCommitRequest,
   apiVersion: number,
   isTransactional: boolean,
-): CommitCheck | undefined {
+): CommitValidator | undefined {
   // A share group keeps how far it is elsewhere.
   if (shareGroups.has(request.groupId)) return () => errorCodes.GROUP_ID_NOT_FOUND;
-  const consumers = consumerGroups.get(request.groupId);
-  if (consumers !== undefined) return commitCheck(consumers, request, apiVersion, isTransactional);
-  const streams = streamsGroups.get(request.groupId);
-  return streams && commitCheck(streams, request, apiVersion, isTransactional);
+  const consumerGroup = consumerGroups.get(request.groupId);
+  if (consumerGroup !== undefined)
+    return createCommitValidator(consumerGroup, request, apiVersion, isTransactional);
+  const streamsGroup = streamsGroups.get(request.groupId);
+  return streamsGroup && createCommitValidator(streamsGroup, request, apiVersion, isTransactional);
 }
 
 function checkTopic(
   shard: ShardState,
   topic: RequestedTopic,
   { apiVersion }: RequestContext,
-  mayCommit: CommitCheck = () => errorCodes.NONE,
+  validate: CommitValidator = () => errorCodes.NONE,
 ): CheckedTopic {
   const name = apiVersion >= 10 ? shard.topics.topicName(topic.topicId) : topic.name;
   const topicId = apiVersion >= 10 ? topic.topicId : shard.topics.topicId(topic.name);
   const { offsetMetadataMaxSize } = shard.configs;
-  const errorOf = ({ partitionIndex, committedMetadata }: RequestedPartition): number => {
+  const partitionError = ({ partitionIndex, committedMetadata }: RequestedPartition): number => {
     if (name === undefined) return errorCodes.UNKNOWN_TOPIC_ID;
     if (!shard.topics.hasPartition(name, partitionIndex)) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     const isTooLong = (committedMetadata?.length ?? 0) > offsetMetadataMaxSize;
-    return isTooLong ? errorCodes.OFFSET_METADATA_TOO_LARGE : mayCommit({ name, topicId }, partitionIndex);
+    return isTooLong ? errorCodes.OFFSET_METADATA_TOO_LARGE : validate({ name, topicId }, partitionIndex);
   };
   return {
     name: name ?? topic.name,
     topicId: topicId ?? topic.topicId,
-    partitions: topic.partitions.map((requested) => ({ requested, errorCode: errorOf(requested) })),
+    partitions: topic.partitions.map((requested) => ({ requested, errorCode: partitionError(requested) })),
   };
 }
 
-function commitsOf(
+function collectCommits(
   shard: ShardState,
   { retentionTimeMs }: OffsetCommitRequest,
   topics: readonly CheckedTopic[],
@@ -139,7 +142,7 @@ function commitsOf(
  * partitions: allowed while the group has no members. With one, the member must be of this very generation. A
  * producer commits in its transaction for consumers that it knows, and need not say for which member.
  */
-function memberError(
+function validateClassicCommit(
   group: ClassicGroup | undefined,
   request: OffsetCommitRequest,
   { apiVersion }: RequestContext,
@@ -153,26 +156,26 @@ function memberError(
       : errorCodes.ILLEGAL_GENERATION;
   }
   if (generation < 0) {
-    const isOfNobody = memberId === '' && groupInstanceId === null;
-    if (group.state === 'Empty' || (isTransactional && isOfNobody)) return errorCodes.NONE;
-    if (isOfNobody) return errorCodes.UNKNOWN_MEMBER_ID;
+    const isAnonymous = memberId === '' && groupInstanceId === null;
+    if (group.state === 'Empty' || (isTransactional && isAnonymous)) return errorCodes.NONE;
+    if (isAnonymous) return errorCodes.UNKNOWN_MEMBER_ID;
   }
   const error = group.memberError(memberId, groupInstanceId);
   if (error !== errorCodes.NONE) return error;
   if (generation !== group.generation) return errorCodes.ILLEGAL_GENERATION;
   // The member has seen the new generation and not its assignment. A producer is not told: its client would
   // take it for fatal.
-  const isBetween = group.state === 'CompletingRebalance' && !isTransactional;
-  return isBetween ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
+  const isAwaitingAssignment = group.state === 'CompletingRebalance' && !isTransactional;
+  return isAwaitingAssignment ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }
 
-function keepSession(shard: ShardState, group: ClassicGroup | undefined, memberId: string): void {
+function renewSession(shard: ShardState, group: ClassicGroup | undefined, memberId: string): void {
   const member = group?.members.get(memberId);
-  if (group !== undefined && member !== undefined) expectHeartbeat(shard, group, member);
+  if (group !== undefined && member !== undefined) rescheduleHeartbeat(shard, group, member);
 }
 
 /** @param error holds for every partition that was fine until then */
-function answer(topics: readonly CheckedTopic[], error: number): OffsetCommitResponse {
+function buildResponse(topics: readonly CheckedTopic[], error: number): OffsetCommitResponse {
   return {
     throttleTimeMs: 0,
     topics: topics.map(({ name, topicId, partitions }) => ({

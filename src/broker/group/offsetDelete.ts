@@ -5,13 +5,13 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { type AnyGroup, findGroup } from './anyGroup.ts';
 import { isWritten } from './coordinatorLog.ts';
-import { coordinatorError, offsetDeleteError } from './errorResponses.ts';
+import { offsetDeleteError, toCoordinatorError } from './errorResponses.ts';
 import { applyOffset } from './loading.ts';
 import type { OffsetDeleteRequest, OffsetDeleteResponse, Respond } from './messageTypes.ts';
 import { offsetTombstone } from './records.ts';
 import type { ShardState } from './shardState.ts';
 
-interface Place {
+interface OffsetKey {
   readonly groupId: string;
   readonly topic: string;
   readonly partition: number;
@@ -28,12 +28,12 @@ export function deleteOffsets(
 ): void {
   const { groupId } = request;
   const group = findGroup(shard, groupId);
-  const error = groupError(group, groupId);
+  const error = validateGroup(group, groupId);
   if (error !== errorCodes.NONE || group === undefined) {
     respond(offsetDeleteError(error));
     return;
   }
-  const errorOf = (topic: string, partition: number): number => {
+  const partitionError = (topic: string, partition: number): number => {
     if (!shard.topics.hasPartition(topic, partition)) return errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     return group.isSubscribedTo(topic) ? errorCodes.GROUP_SUBSCRIBED_TO_TOPIC : errorCodes.NONE;
   };
@@ -41,20 +41,20 @@ export function deleteOffsets(
     name,
     partitions: partitions.map(({ partitionIndex }) => ({
       partitionIndex,
-      errorCode: errorOf(name, partitionIndex),
+      errorCode: partitionError(name, partitionIndex),
     })),
   }));
-  const places = topics.flatMap(({ name, partitions }) =>
+  const keys = topics.flatMap(({ name, partitions }) =>
     partitions
       .filter(({ errorCode }) => errorCode === errorCodes.NONE)
       .map(({ partitionIndex }) => ({ groupId, topic: name, partition: partitionIndex }))
-      .filter(({ topic, partition }) => isKnown(shard, groupId, topic, partition)),
+      .filter(({ topic, partition }) => hasOffset(shard, groupId, topic, partition)),
   );
-  removeOffsets(shard, places, (appendError) =>
+  removeOffsets(shard, keys, (appendError) =>
     respond(
       appendError === 0
         ? { errorCode: errorCodes.NONE, throttleTimeMs: 0, topics }
-        : offsetDeleteError(coordinatorError(appendError)),
+        : offsetDeleteError(toCoordinatorError(appendError)),
     ),
   );
 }
@@ -64,35 +64,35 @@ export function deleteOffsets(
  * name.
  */
 export function deleteOffsetsOfTopic(shard: ShardState, name: string, topicId: string): void {
-  const places: Place[] = [];
+  const keys: OffsetKey[] = [];
   for (const groupId of shard.offsets.groupIds()) {
-    for (const [partition, committed] of shard.offsets.ofGroup(groupId).get(name) ?? []) {
+    for (const [partition, committed] of shard.offsets.getGroupOffsets(groupId).get(name) ?? []) {
       if (committed.topicId !== zeroUuid && committed.topicId !== topicId) continue;
-      places.push({ groupId, topic: name, partition });
+      keys.push({ groupId, topic: name, partition });
     }
   }
-  removeOffsets(shard, places, () => {});
+  removeOffsets(shard, keys, () => {});
 }
 
-function groupError(group: AnyGroup | undefined, groupId: string): number {
+function validateGroup(group: AnyGroup | undefined, groupId: string): number {
   if (groupId === '') return errorCodes.INVALID_GROUP_ID;
   if (group === undefined) return errorCodes.GROUP_ID_NOT_FOUND;
   const areConsumers = group.kind !== 'classic' || group.usesConsumerProtocol;
   return group.state === 'Empty' || areConsumers ? errorCodes.NONE : errorCodes.NON_EMPTY_GROUP;
 }
 
-function isKnown(shard: ShardState, groupId: string, topic: string, partition: number): boolean {
+function hasOffset(shard: ShardState, groupId: string, topic: string, partition: number): boolean {
   return (
     shard.offsets.get(groupId, topic, partition) !== undefined ||
     shard.offsets.isPending(groupId, topic, partition)
   );
 }
 
-function removeOffsets(shard: ShardState, places: readonly Place[], done: (error: number) => void): void {
-  const records = places.map(({ groupId, topic, partition }) => offsetTombstone(groupId, topic, partition));
+function removeOffsets(shard: ShardState, keys: readonly OffsetKey[], done: (error: number) => void): void {
+  const records = keys.map(({ groupId, topic, partition }) => offsetTombstone(groupId, topic, partition));
   shard.log.append(records, (error) => {
     if (isWritten(error)) {
-      for (const { groupId, topic, partition } of places) applyOffset(shard, groupId, topic, partition, null);
+      for (const { groupId, topic, partition } of keys) applyOffset(shard, groupId, topic, partition, null);
     }
     done(error);
   });

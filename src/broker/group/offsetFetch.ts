@@ -14,7 +14,7 @@ import type {
   OffsetFetchResponse,
   Respond,
 } from './messageTypes.ts';
-import { fetchError } from './offsetChecks.ts';
+import { validateOffsetFetch } from './offsetChecks.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 import type { ShardState } from './shardState.ts';
 
@@ -59,8 +59,8 @@ export function fetchOffsets(
   respond: Respond<OffsetFetchedGroup>,
 ): void {
   const { groupId, topics } = group;
-  const known = shard.consumerGroups.get(groupId) ?? shard.streamsGroups.get(groupId);
-  const error = known === undefined ? errorCodes.NONE : fetchError(known, group);
+  const modernGroup = shard.consumerGroups.get(groupId) ?? shard.streamsGroups.get(groupId);
+  const error = modernGroup === undefined ? errorCodes.NONE : validateOffsetFetch(modernGroup, group);
   if (error !== errorCodes.NONE) {
     respond(offsetFetchError(error, group, apiVersion));
     return;
@@ -71,8 +71,8 @@ export function fetchOffsets(
       errorCode: errorCodes.NONE,
       topics:
         topics === null
-          ? allTopics(shard, groupId, { apiVersion, requireStable })
-          : topics.map((topic) => requestedTopic(shard, groupId, topic, { apiVersion, requireStable })),
+          ? fetchAllOffsets(shard, groupId, { apiVersion, requireStable })
+          : topics.map((topic) => fetchTopicOffsets(shard, groupId, topic, { apiVersion, requireStable })),
     });
   if (requireStable) shard.log.whenSettled(read);
   else read();
@@ -80,7 +80,7 @@ export function fetchOffsets(
 
 type RequestedTopic = NonNullable<OffsetFetchGroup['topics']>[number];
 
-function requestedTopic(
+function fetchTopicOffsets(
   shard: ShardState,
   groupId: string,
   { name, topicId, partitionIndexes }: RequestedTopic,
@@ -93,7 +93,7 @@ function requestedTopic(
       return noCommittedOffset(partition, errorCodes.UNSTABLE_OFFSET_COMMIT);
     }
     const committed = shard.offsets.get(groupId, topicName, partition);
-    return committed === undefined || isOfAnotherTopic(committed, topicId)
+    return committed === undefined || hasDifferentTopicId(committed, topicId)
       ? noCommittedOffset(partition)
       : committedPartition(partition, committed);
   });
@@ -101,18 +101,18 @@ function requestedTopic(
 }
 
 /** A topic that was deleted and created again under its name has no offsets of its predecessor. */
-function isOfAnotherTopic(committed: CommittedOffset, topicId: string): boolean {
+function hasDifferentTopicId(committed: CommittedOffset, topicId: string): boolean {
   return topicId !== zeroUuid && committed.topicId !== zeroUuid && committed.topicId !== topicId;
 }
 
 /** From v10 topics that no longer exist have no id to be named by, and are left out. */
-function allTopics(
+function fetchAllOffsets(
   shard: ShardState,
   groupId: string,
   { apiVersion, requireStable }: OffsetFetchOptions,
 ): OffsetFetchedTopic[] {
   const topics: OffsetFetchedTopic[] = [];
-  for (const [name, offsets] of shard.offsets.ofGroup(groupId)) {
+  for (const [name, offsets] of shard.offsets.getGroupOffsets(groupId)) {
     const topicId = apiVersion >= 10 ? shard.topics.topicId(name) : zeroUuid;
     if (topicId === undefined) continue;
     const partitions = [...offsets].map(([partition, committed]) =>

@@ -28,7 +28,7 @@ export class OffsetStore {
   }
 
   /** All committed offsets of a group, topic by topic; empty when it has none. */
-  ofGroup(groupId: string): ReadonlyMap<string, ReadonlyMap<number, CommittedOffset>> {
+  getGroupOffsets(groupId: string): ReadonlyMap<string, ReadonlyMap<number, CommittedOffset>> {
     return this.#committed.get(groupId) ?? new Map();
   }
 
@@ -41,12 +41,12 @@ export class OffsetStore {
   }
 
   /** A commit is handed to the log. */
-  began(groupId: string, topic: string, partition: number): void {
+  addPending(groupId: string, topic: string, partition: number): void {
     setIn(this.#pending, groupId, topic, partition, this.#pendingCount(groupId, topic, partition) + 1);
   }
 
   /** A commit that began is committed or has failed. */
-  ended(groupId: string, topic: string, partition: number): void {
+  removePending(groupId: string, topic: string, partition: number): void {
     const count = this.#pendingCount(groupId, topic, partition) - 1;
     if (count > 0) setIn(this.#pending, groupId, topic, partition, count);
     else deleteIn(this.#pending, groupId, topic, partition);

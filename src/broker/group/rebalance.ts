@@ -8,11 +8,11 @@ import { assert } from '../assert.ts';
 import { syncGroupError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
 import type { RebalanceReason } from './groupEvents.ts';
-import { joinedResponse } from './joinedResponse.ts';
-import { type Member, noAssignment } from './member.ts';
+import { buildJoinResponse } from './joinedResponse.ts';
+import { type ClassicMember, noAssignment } from './member.ts';
 import { groupMetadataRecord } from './records.ts';
-import { expectHeartbeat, removeMember } from './session.ts';
-import { isCurrent, type ShardState } from './shardState.ts';
+import { removeMember, rescheduleHeartbeat } from './session.ts';
+import { isCurrentGroup, type ShardState } from './shardState.ts';
 
 const joinTimer = 'join';
 const syncTimer = 'sync';
@@ -29,8 +29,7 @@ export function rebalanceOrCompleteJoin(
 
 /** Begins the join phase: from now on members learn from their heartbeats that they must join again. */
 export function prepareRebalance(shard: ShardState, group: ClassicGroup, reason: RebalanceReason): void {
-  if (group.state === 'CompletingRebalance')
-    withdrawAssignments(shard, group, errorCodes.REBALANCE_IN_PROGRESS);
+  if (group.state === 'CompletingRebalance') resetAssignments(shard, group, errorCodes.REBALANCE_IN_PROGRESS);
   shard.timers.cancel(group.groupId, syncTimer);
   const { now } = shard.timers;
   shard.onEvent({ type: 'rebalance', at: now, groupId: group.groupId, generation: group.generation, reason });
@@ -39,11 +38,11 @@ export function prepareRebalance(shard: ShardState, group: ClassicGroup, reason:
   if (wasEmpty) {
     const { initialRebalanceDelayMs } = shard.configs;
     const remainingMs = Math.max(group.rebalanceTimeoutMs - initialRebalanceDelayMs, 0);
-    waitForFirstMembers(shard, group, initialRebalanceDelayMs, remainingMs);
+    scheduleInitialDelay(shard, group, initialRebalanceDelayMs, remainingMs);
   } else if (group.hasAllMembersJoined) {
     completeJoinPhase(shard, group);
   } else {
-    waitForMembers(shard, group);
+    scheduleJoinTimeout(shard, group);
   }
 }
 
@@ -61,7 +60,7 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
   shard.timers.cancel(group.groupId, joinTimer);
   const removedMemberIds = removeAbsentMembers(shard, group);
   if (!group.electJoinedLeader() && group.members.size > 0) {
-    waitForMembers(shard, group);
+    scheduleJoinTimeout(shard, group);
     return;
   }
   group.startNextGeneration(shard.timers.now);
@@ -81,48 +80,48 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
     shard.log.append([groupMetadataRecord(group, new Map())], () => {});
     return;
   }
-  answerJoins(shard, group);
+  completeJoins(shard, group);
   shard.timers.schedule(group.groupId, syncTimer, group.rebalanceTimeoutMs, () => expireSync(shard, group));
 }
 
 /** Takes back what was assigned in the generation under way, and tells those who wait for it. */
-export function withdrawAssignments(shard: ShardState, group: ClassicGroup, error: number): void {
+export function resetAssignments(shard: ShardState, group: ClassicGroup, error: number): void {
   assert(group.state === 'CompletingRebalance', 'assignments are reset only in CompletingRebalance');
   for (const member of group.members.values()) {
     member.assignment = noAssignment;
-    if (member.answerSync(syncGroupError(error))) expectHeartbeat(shard, group, member);
+    if (member.completeSync(syncGroupError(error))) rescheduleHeartbeat(shard, group, member);
   }
 }
 
 /** A member has asked for its assignment; the clock stops when it was the last. */
-export function noteSync(shard: ShardState, group: ClassicGroup, member: Member): void {
+export function markSynced(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
   group.pendingSync.delete(member.id);
   if (group.pendingSync.size === 0) shard.timers.cancel(group.groupId, syncTimer);
 }
 
 /** The initial delay, prolonged while members keep coming, up to the rebalance timeout in all. */
-function waitForFirstMembers(
+function scheduleInitialDelay(
   shard: ShardState,
   group: ClassicGroup,
   delayMs: number,
   remainingMs: number,
 ): void {
   shard.timers.schedule(group.groupId, joinTimer, delayMs, () => {
-    if (!isCurrent(shard, group)) return;
+    if (!isCurrentGroup(shard, group)) return;
     if (!group.newMemberAdded || remainingMs === 0) {
       completeJoinPhase(shard, group);
       return;
     }
     group.newMemberAdded = false;
     const nextDelayMs = Math.min(shard.configs.initialRebalanceDelayMs, remainingMs);
-    waitForFirstMembers(shard, group, nextDelayMs, Math.max(remainingMs - delayMs, 0));
+    scheduleInitialDelay(shard, group, nextDelayMs, Math.max(remainingMs - delayMs, 0));
   });
 }
 
-function waitForMembers(shard: ShardState, group: ClassicGroup): void {
+function scheduleJoinTimeout(shard: ShardState, group: ClassicGroup): void {
   // A client may ask for no time at all; a timer that is always due would never let the others run.
   shard.timers.schedule(group.groupId, joinTimer, Math.max(group.rebalanceTimeoutMs, 1), () => {
-    if (isCurrent(shard, group)) completeJoinPhase(shard, group);
+    if (isCurrentGroup(shard, group)) completeJoinPhase(shard, group);
   });
 }
 
@@ -134,18 +133,18 @@ function removeAbsentMembers(shard: ShardState, group: ClassicGroup): string[] {
   return absent.map(({ id }) => id);
 }
 
-function answerJoins(shard: ShardState, group: ClassicGroup): void {
+function completeJoins(shard: ShardState, group: ClassicGroup): void {
   for (const member of [...group.members.values()]) {
     member.isNew = false;
     group.pendingSync.add(member.id);
-    expectHeartbeat(shard, group, member);
-    member.answerJoin(joinedResponse(group, member));
+    rescheduleHeartbeat(shard, group, member);
+    member.completeJoin(buildJoinResponse(group, member));
   }
 }
 
 /** Members that joined and then were not heard of make way for a generation without them. */
 function expireSync(shard: ShardState, group: ClassicGroup): void {
-  if (!isCurrent(shard, group) || group.pendingSync.size === 0) return;
+  if (!isCurrentGroup(shard, group) || group.pendingSync.size === 0) return;
   if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return;
   const memberIds = [...group.pendingSync];
   for (const memberId of memberIds) {

@@ -7,16 +7,16 @@ import type { CoordinatorLog, CoordinatorRecord } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
 
-export interface RecordedGroup<Group, Fact> {
+export interface ModernGroupState<Group, GroupRecord> {
   readonly groupId: string;
   copy(): Group;
-  apply(fact: Fact): void;
-  encode(fact: Fact): CoordinatorRecord;
+  apply(record: GroupRecord): void;
+  encode(record: GroupRecord): CoordinatorRecord;
   /** A fact that holds already: written, it changes nothing. */
-  readonly known: Fact;
+  readonly epochRecord: GroupRecord;
 }
 
-export class RecordedChange<Group extends RecordedGroup<Group, Fact>, Fact> {
+export class ModernGroupChange<Group extends ModernGroupState<Group, GroupRecord>, GroupRecord> {
   readonly records: CoordinatorRecord[];
   readonly before: Group;
   #group: Group;
@@ -36,33 +36,33 @@ export class RecordedChange<Group extends RecordedGroup<Group, Fact>, Fact> {
     return this.#group;
   }
 
-  write(fact: Fact): void {
+  write(record: GroupRecord): void {
     if (!this.#isCopy) this.#group = this.#group.copy();
     this.#isCopy = true;
-    this.#group.apply(fact);
-    this.records.push(this.#group.encode(fact));
+    this.#group.apply(record);
+    this.records.push(this.#group.encode(record));
   }
 }
 
 /**
  * Writes the records of a change.
- * @param keep puts the next state in place: called as soon as the records are in the log, so that the next
+ * @param apply puts the next state in place: called as soon as the records are in the log, so that the next
  * request goes on from there
  * @param done called when they are committed, or with the log's error
  */
-export function writeChange<Group extends RecordedGroup<Group, Fact>, Fact>(
+export function writeChange<Group extends ModernGroupState<Group, GroupRecord>, GroupRecord>(
   log: CoordinatorLog,
-  { group, records }: RecordedChange<Group, Fact>,
-  keep: () => void,
+  { group, records }: ModernGroupChange<Group, GroupRecord>,
+  apply: () => void,
   done: (error: number) => void,
 ): void {
-  if (records.length === 0 && !log.isInDoubt) {
+  if (records.length === 0 && !log.hasUnconfirmedWrites) {
     // The present state counts once it is committed, too.
     log.whenSettled(done);
     return;
   }
-  if (records.length === 0) records.push(group.encode(group.known));
-  log.write(records, keep, done);
+  if (records.length === 0) records.push(group.encode(group.epochRecord));
+  log.write(records, apply, done);
 }
 
 /**
@@ -70,13 +70,13 @@ export function writeChange<Group extends RecordedGroup<Group, Fact>, Fact>(
  * @param decoded undefined: the record is about something else
  * @param isTombstone what the record's key says holds no longer
  */
-export function replayRecorded<
-  Group extends RecordedGroup<Group, Fact>,
-  Fact extends { readonly type: string },
+export function replayGroupRecord<
+  Group extends ModernGroupState<Group, GroupRecord>,
+  GroupRecord extends { readonly type: string },
 >(
   shard: ShardState,
   groups: Map<string, Group>,
-  decoded: { readonly groupId: string; readonly record: Fact } | undefined,
+  decoded: { readonly groupId: string; readonly record: GroupRecord } | undefined,
   isTombstone: boolean,
   create: (groupId: string) => Group,
 ): void {

@@ -15,7 +15,7 @@ import type { CommittedOffset } from './offsetStore.ts';
 
 export type GroupMetadata = Decoded<typeof groupMetadataValue>;
 
-export type DecodedRecord =
+export type ClassicGroupRecord =
   | {
       readonly type: 'offset';
       readonly groupId: string;
@@ -27,8 +27,8 @@ export type DecodedRecord =
   /** Written by another kind of group, or by a later version: Kafka skips those too. */
   | { readonly type: 'other' };
 
-const offsetKind = 1;
-const groupKind = 2;
+const offsetRecordType = 1;
+const groupRecordType = 2;
 const groupMetadataVersion = 3;
 /** The only version that can say when an offset expires by itself. */
 const expiringOffsetVersion = 1;
@@ -101,10 +101,10 @@ export function groupTombstone(groupId: string): CoordinatorRecord {
 }
 
 /** @throws ProtocolError when the bytes are not what their kind and version promise */
-export function decodeRecord(key: Buffer, value: Buffer | null): DecodedRecord {
+export function decodeClassicGroupRecord(key: Buffer, value: Buffer | null): ClassicGroupRecord {
   const keyReader = new Reader(key);
-  const kind = keyReader.int16();
-  if (kind === offsetKind) {
+  const recordType = keyReader.int16();
+  if (recordType === offsetRecordType) {
     const { group: groupId, topic, partition } = decodeMessage(offsetCommitKey, 0, keyReader);
     return {
       type: 'offset',
@@ -114,7 +114,7 @@ export function decodeRecord(key: Buffer, value: Buffer | null): DecodedRecord {
       offset: value && decodeVersioned(offsetCommitValue, value),
     };
   }
-  if (kind === groupKind) {
+  if (recordType === groupRecordType) {
     const { group: groupId } = decodeMessage(groupMetadataKey, 0, keyReader);
     return { type: 'group', groupId, group: value && decodeVersioned(groupMetadataValue, value) };
   }
@@ -122,11 +122,11 @@ export function decodeRecord(key: Buffer, value: Buffer | null): DecodedRecord {
 }
 
 function offsetKey(group: string, topic: string, partition: number): Buffer {
-  return encodePrefixed(offsetKind, offsetCommitKey, 0, { group, topic, partition });
+  return encodePrefixed(offsetRecordType, offsetCommitKey, 0, { group, topic, partition });
 }
 
 function groupKey(group: string): Buffer {
-  return encodePrefixed(groupKind, groupMetadataKey, 0, { group });
+  return encodePrefixed(groupRecordType, groupMetadataKey, 0, { group });
 }
 
 function groupRecord(groupId: string, metadata: GroupMetadata): CoordinatorRecord {

@@ -5,24 +5,24 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
 import type { RebalanceReason } from './groupEvents.ts';
-import { joinedResponse } from './joinedResponse.ts';
-import type { Joining } from './joinGroup.ts';
-import type { Member } from './member.ts';
+import { buildJoinResponse } from './joinedResponse.ts';
+import type { JoinContext } from './joinGroup.ts';
+import type { ClassicMember } from './member.ts';
 import { rebalanceOrCompleteJoin } from './rebalance.ts';
 import type { ShardState } from './shardState.ts';
 
 /** Answers at once when the current generation still serves, else when the next one is there. */
-export function rejoinGroup(shard: ShardState, group: ClassicGroup, joining: Joining): void {
-  const { request, terms, respond } = joining;
+export function rejoinGroup(shard: ShardState, group: ClassicGroup, join: JoinContext): void {
+  const { request, terms, respond } = join;
   const error = group.memberError(request.memberId, request.groupInstanceId);
   const member = group.members.get(request.memberId);
   if (error !== errorCodes.NONE || member === undefined) {
     respond(joinGroupError(error, request.memberId));
     return;
   }
-  const reason = rebalanceReason(group, member, joining);
+  const reason = rebalanceReason(group, member, join);
   if (reason === undefined) {
-    respond(joinedResponse(group, member));
+    respond(buildJoinResponse(group, member));
     return;
   }
   member.terms = terms;
@@ -36,8 +36,8 @@ export function rejoinGroup(shard: ShardState, group: ClassicGroup, joining: Joi
  */
 function rebalanceReason(
   group: ClassicGroup,
-  member: Member,
-  { request, terms }: Joining,
+  member: ClassicMember,
+  { request, terms }: JoinContext,
 ): RebalanceReason | undefined {
   const clientReason = request.reason;
   if (group.state === 'Stable' && group.leaderId === member.id) {

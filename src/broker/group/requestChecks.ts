@@ -2,9 +2,9 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
 
-const longestOwnId = 36;
+const maxMemberIdLength = 36;
 
-interface Names {
+interface HeartbeatIds {
   readonly memberId: string;
   readonly groupId: string;
   readonly instanceId: string | null;
@@ -12,24 +12,30 @@ interface Names {
 }
 
 /** @param needsId false for one that has none yet. @throws Refusal with INVALID_REQUEST */
-export function checkNames({ memberId, groupId, instanceId, rackId }: Names, needsId = true): void {
-  refuseWhen(needsId && isBlank(memberId), "MemberId can't be empty.");
-  refuseWhen(isBlank(groupId), "GroupId can't be empty.");
-  refuseWhen(isBlank(instanceId), "InstanceId can't be empty.");
-  refuseWhen(isBlank(rackId), "RackId can't be empty.");
+export function checkHeartbeatIds(
+  { memberId, groupId, instanceId, rackId }: HeartbeatIds,
+  needsId = true,
+): void {
+  throwInvalidRequestIf(needsId && isBlank(memberId), "MemberId can't be empty.");
+  throwInvalidRequestIf(isBlank(groupId), "GroupId can't be empty.");
+  throwInvalidRequestIf(isBlank(instanceId), "InstanceId can't be empty.");
+  throwInvalidRequestIf(isBlank(rackId), "RackId can't be empty.");
 }
 
 /**
  * Members of share groups make up their ids themselves, as long as a UUID at most.
  * @throws Refusal with INVALID_REQUEST
  */
-export function checkOwnId(memberId: string | null): asserts memberId is string {
-  refuseWhen(!memberId || memberId.length > longestOwnId, 'Invalid member id in the request.');
+export function checkShareMemberId(memberId: string | null): asserts memberId is string {
+  throwInvalidRequestIf(
+    !memberId || memberId.length > maxMemberIdLength,
+    'Invalid member id in the request.',
+  );
 }
 
 /** @throws Refusal with INVALID_REQUEST */
-export function refuseWhen(isWrong: boolean, why: string): void {
-  if (isWrong) throw new Refusal(errorCodes.INVALID_REQUEST, why);
+export function throwInvalidRequestIf(condition: boolean, message: string): void {
+  if (condition) throw new Refusal(errorCodes.INVALID_REQUEST, message);
 }
 
 function isBlank(text: string | null): boolean {

@@ -5,21 +5,21 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError, noMemberId, syncGroupError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
-import type { Member } from './member.ts';
+import type { ClassicMember } from './member.ts';
 import type { ShardState } from './shardState.ts';
 
 /** Expects the member within `timeoutMs` from now, its session timeout unless said otherwise. */
-export function expectHeartbeat(
+export function rescheduleHeartbeat(
   shard: ShardState,
   group: ClassicGroup,
-  member: Member,
+  member: ClassicMember,
   timeoutMs: number = member.terms.sessionTimeoutMs,
 ): void {
   schedule(shard, group, member.id, timeoutMs);
 }
 
 /** Expects a member that was only given an id to join with it. */
-export function expectPendingMember(
+export function addPendingMember(
   shard: ShardState,
   group: ClassicGroup,
   memberId: string,
@@ -29,7 +29,7 @@ export function expectPendingMember(
   schedule(shard, group, memberId, timeoutMs);
 }
 
-export function forgetHeartbeat(shard: ShardState, group: ClassicGroup, memberId: string): void {
+export function cancelHeartbeat(shard: ShardState, group: ClassicGroup, memberId: string): void {
   shard.timers.cancel(group.groupId, heartbeatTimer(memberId));
 }
 
@@ -37,11 +37,11 @@ export function forgetHeartbeat(shard: ShardState, group: ClassicGroup, memberId
  * Takes a member out of the group. What it still waits for is answered with UNKNOWN_MEMBER_ID, so that a
  * client that lives starts anew. The caller goes on with the rebalance.
  */
-export function removeMember(shard: ShardState, group: ClassicGroup, member: Member): void {
-  forgetHeartbeat(shard, group, member.id);
+export function removeMember(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
+  cancelHeartbeat(shard, group, member.id);
   group.remove(member.id);
-  member.answerJoin(joinGroupError(errorCodes.UNKNOWN_MEMBER_ID, noMemberId));
-  member.answerSync(syncGroupError(errorCodes.UNKNOWN_MEMBER_ID));
+  member.completeJoin(joinGroupError(errorCodes.UNKNOWN_MEMBER_ID, noMemberId));
+  member.completeSync(syncGroupError(errorCodes.UNKNOWN_MEMBER_ID));
 }
 
 function schedule(shard: ShardState, group: ClassicGroup, memberId: string, timeoutMs: number): void {

@@ -12,14 +12,14 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { gather } from '../gather.ts';
 import type { ShareStateStarts } from '../share/shareStateClient.ts';
 import type { Timer, Timers } from '../timers.ts';
-import { leaveAsClassic } from './consumer/classicMembers.ts';
+import { leaveConsumerGroup } from './consumer/classicMembers.ts';
 import { describeConsumerGroup } from './consumer/describe.ts';
 import {
-  type ConsumerHeartbeat,
+  type ConsumerHeartbeatRequest,
   type ConsumerHeartbeatResponse,
   consumerHeartbeat,
 } from './consumer/heartbeat.ts';
-import { type Append, CoordinatorLog, type TransactionalWriter } from './coordinatorLog.ts';
+import { type AppendRecords, CoordinatorLog, type TransactionalWriter } from './coordinatorLog.ts';
 import {
   type DescribeGroupsOptions,
   describeGroups,
@@ -29,12 +29,12 @@ import {
 import { deletedGroup, heartbeatResponse } from './errorResponses.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
 import type { GroupEvent } from './groupEvents.ts';
-import { deleteGroups, removeExpired } from './groupRemoval.ts';
+import { deleteGroups, removeExpiredOffsetsAndGroups } from './groupRemoval.ts';
 import { GroupTimers } from './groupTimers.ts';
 import { heartbeat } from './heartbeat.ts';
 import { joinGroup } from './joinGroup.ts';
 import { leaveGroup } from './leaveGroup.ts';
-import { endTransaction, releaseGroups, replayRecord, startLoadedGroups } from './loading.ts';
+import { completeTransaction, replayRecord, startLoadedGroups, unloadGroups } from './loading.ts';
 import type * as messages from './messageTypes.ts';
 import { commitOffsets } from './offsetCommit.ts';
 import { deleteOffsets, deleteOffsetsOfTopic } from './offsetDelete.ts';
@@ -43,8 +43,12 @@ import { OffsetStore } from './offsetStore.ts';
 import { expireSession } from './sessionExpiry.ts';
 import type { CreateTopics, RequestContext, ShardState, TopicDirectory } from './shardState.ts';
 import { describeShareGroup } from './share/describe.ts';
-import { type ShareHeartbeat, type ShareHeartbeatResponse, shareHeartbeat } from './share/heartbeat.ts';
-import { forgetTopic } from './share/keptStates.ts';
+import {
+  type ShareHeartbeatRequest,
+  type ShareHeartbeatResponse,
+  shareHeartbeat,
+} from './share/heartbeat.ts';
+import { removeTopicFromShareGroups } from './share/keptStates.ts';
 import {
   type AlterShareOffsets,
   type AlterShareOffsetsResponse,
@@ -70,7 +74,7 @@ import { TransactionalOffsets } from './transactionalOffsets.ts';
 interface GroupCoordinatorShardOptions {
   readonly configs: GroupConfigs;
   readonly timers: Timers;
-  readonly append: Append;
+  readonly append: AppendRecords;
   /** Keeps how far share groups are. */
   readonly shareStates: ShareStateStarts;
   readonly topics: TopicDirectory;
@@ -85,7 +89,7 @@ interface GroupCoordinatorShardOptions {
 export class GroupCoordinatorShard {
   readonly #state: ShardState;
   readonly #timers: Timers;
-  #expiration: Timer | undefined;
+  #expirationTimer: Timer | undefined;
 
   constructor(options: GroupCoordinatorShardOptions) {
     const { configs, timers, append, shareStates, topics, newMemberId, createTopics, onEvent } = options;
@@ -98,7 +102,7 @@ export class GroupCoordinatorShard {
       consumerGroups: new Map(),
       streamsGroups: new Map(),
       shareGroups: new Map(),
-      initializing: new Map(),
+      shareInitWaiters: new Map(),
       shareStates,
       offsets: new OffsetStore(),
       transactionalOffsets: new TransactionalOffsets(),
@@ -121,7 +125,7 @@ export class GroupCoordinatorShard {
 
   /** A transaction has ended in the partition's log: the offsets written in it count, or are forgotten. */
   replayMarker(producerId: number, isCommit: boolean): void {
-    endTransaction(this.#state, producerId, isCommit);
+    completeTransaction(this.#state, producerId, isCommit);
   }
 
   /** The log is read to its end: sessions and the expiration of offsets begin to run. */
@@ -135,8 +139,8 @@ export class GroupCoordinatorShard {
    * all timers. The owner fails the appends under way, and uses the shard no more.
    */
   onUnloaded(): void {
-    this.#expiration?.cancel();
-    releaseGroups(this.#state);
+    this.#expirationTimer?.cancel();
+    unloadGroups(this.#state);
   }
 
   joinGroup(
@@ -160,7 +164,7 @@ export class GroupCoordinatorShard {
   }
 
   consumerHeartbeat(
-    request: ConsumerHeartbeat,
+    request: ConsumerHeartbeatRequest,
     context: RequestContext,
     respond: messages.Respond<ConsumerHeartbeatResponse>,
   ): void {
@@ -187,7 +191,7 @@ export class GroupCoordinatorShard {
   }
 
   shareHeartbeat(
-    request: ShareHeartbeat,
+    request: ShareHeartbeatRequest,
     context: RequestContext,
     respond: messages.Respond<ShareHeartbeatResponse>,
   ): void {
@@ -224,7 +228,7 @@ export class GroupCoordinatorShard {
   ): void {
     const consumerGroup = this.#state.consumerGroups.get(request.groupId);
     if (consumerGroup === undefined) respond(leaveGroup(this.#state, request, context));
-    else leaveAsClassic(this.#state, consumerGroup, request, context, respond);
+    else leaveConsumerGroup(this.#state, consumerGroup, request, context, respond);
   }
 
   /** @param writer set when the offsets are to count with its transaction */
@@ -274,21 +278,24 @@ export class GroupCoordinatorShard {
           if (errorCode === errorCodes.NONE) deleteGroups(this.#state, [groupId], done);
           else done([deletedGroup(groupId, errorCode)]);
         }),
-      (answers) => respond(answers.flat()),
+      (results) => respond(results.flat()),
     );
   }
 
   /** A topic is deleted: its offsets are of no use to anybody. */
   onTopicDeleted(name: string, topicId: string): void {
     deleteOffsetsOfTopic(this.#state, name, topicId);
-    forgetTopic(this.#state, topicId);
+    removeTopicFromShareGroups(this.#state, topicId);
   }
 
   #scheduleExpiration(): void {
     const { offsetsRetentionCheckIntervalMs } = this.#state.configs;
-    this.#expiration = this.#timers.scheduleExpiry(this.#timers.now + offsetsRetentionCheckIntervalMs, () => {
-      removeExpired(this.#state);
-      this.#scheduleExpiration();
-    });
+    this.#expirationTimer = this.#timers.scheduleExpiry(
+      this.#timers.now + offsetsRetentionCheckIntervalMs,
+      () => {
+        removeExpiredOffsetsAndGroups(this.#state);
+        this.#scheduleExpiration();
+      },
+    );
   }
 }

@@ -40,7 +40,7 @@ export interface ShardState {
   readonly streamsGroups: Map<string, StreamsGroup>;
   readonly shareGroups: Map<string, ShareGroup>;
   /** Who waits until it is known how far a share group is in new partitions, by group. */
-  readonly initializing: Map<string, (() => void)[]>;
+  readonly shareInitWaiters: Map<string, (() => void)[]>;
   readonly shareStates: ShareStateStarts;
   readonly offsets: OffsetStore;
   readonly transactionalOffsets: TransactionalOffsets;
@@ -73,6 +73,6 @@ export interface RequestContext {
 }
 
 /** Whether this very group object is still the group of its id. */
-export function isCurrent(shard: ShardState, group: ClassicGroup): boolean {
+export function isCurrentGroup(shard: ShardState, group: ClassicGroup): boolean {
   return shard.groups.get(group.groupId) === group;
 }

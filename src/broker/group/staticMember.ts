@@ -3,16 +3,16 @@
  * timeout. It takes over its old place, without a rebalance when nothing else changes.
  */
 import { isWritten } from './coordinatorLog.ts';
-import { coordinatorError, joinGroupError, noMemberId } from './errorResponses.ts';
+import { joinGroupError, noMemberId, toCoordinatorError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
 import type { RebalanceReason } from './groupEvents.ts';
-import { joinedResponse } from './joinedResponse.ts';
-import type { Joining } from './joinGroup.ts';
-import type { Member, MemberTerms } from './member.ts';
+import { buildJoinResponse } from './joinedResponse.ts';
+import type { JoinContext } from './joinGroup.ts';
+import type { ClassicMember, JoinParameters } from './member.ts';
 import { completeJoinPhaseWhenReady, prepareRebalance } from './rebalance.ts';
 import { groupMetadataRecord } from './records.ts';
-import { expectHeartbeat, forgetHeartbeat } from './session.ts';
-import { isCurrent, type ShardState } from './shardState.ts';
+import { cancelHeartbeat, rescheduleHeartbeat } from './session.ts';
+import { isCurrentGroup, type ShardState } from './shardState.ts';
 
 /** Replaces the member of `groupInstanceId`; whoever still uses the old id is fenced. */
 export function replaceStaticMember(
@@ -20,18 +20,18 @@ export function replaceStaticMember(
   group: ClassicGroup,
   groupInstanceId: string,
   newMemberId: string,
-  joining: Joining,
+  joining: JoinContext,
 ): void {
   const oldMemberId = group.staticMemberId(groupInstanceId) ?? noMemberId;
   const oldLeaderId = group.leaderId;
   const member = group.replaceStaticMember(groupInstanceId, newMemberId);
-  forgetHeartbeat(shard, group, oldMemberId);
+  cancelHeartbeat(shard, group, oldMemberId);
   group.pendingSync.delete(oldMemberId);
   const oldTerms = member.terms;
   member.terms = joining.terms;
   member.awaitJoin(joining.respond);
   // By the new session timeout; Kafka 4.4 still counts this first interval by the old one.
-  expectHeartbeat(shard, group, member);
+  rescheduleHeartbeat(shard, group, member);
   const reason: RebalanceReason = {
     type: 'staticMemberReplaced',
     memberId: newMemberId,
@@ -50,10 +50,10 @@ export function replaceStaticMember(
 }
 
 interface Replacement {
-  readonly member: Member;
+  readonly member: ClassicMember;
   readonly oldMemberId: string;
   readonly oldLeaderId: string | null;
-  readonly oldTerms: MemberTerms;
+  readonly oldTerms: JoinParameters;
 }
 
 /**
@@ -64,7 +64,7 @@ function storeNewId(
   shard: ShardState,
   group: ClassicGroup,
   replacement: Replacement,
-  joining: Joining,
+  joining: JoinContext,
 ): void {
   const { member, oldMemberId, oldLeaderId, oldTerms } = replacement;
   const { groupInstanceId } = member.identity;
@@ -79,15 +79,15 @@ function storeNewId(
           ? { skipAssignment: isLeader }
           : { leaderId: oldLeaderId, withMembers: false };
       if (member.isAwaitingJoin && group.state === 'Stable')
-        member.answerJoin(joinedResponse(group, member, exceptions));
+        member.completeJoin(buildJoinResponse(group, member, exceptions));
       return;
     }
-    member.answerJoin(joinGroupError(coordinatorError(error), noMemberId));
-    if (isWritten(error) || !isCurrent(shard, group) || groupInstanceId === null) return;
+    member.completeJoin(joinGroupError(toCoordinatorError(error), noMemberId));
+    if (isWritten(error) || !isCurrentGroup(shard, group) || groupInstanceId === null) return;
     if (group.staticMemberId(groupInstanceId) !== member.id) return;
     const old = group.replaceStaticMember(groupInstanceId, oldMemberId);
     old.terms = oldTerms;
-    forgetHeartbeat(shard, group, member.id);
-    expectHeartbeat(shard, group, old);
+    cancelHeartbeat(shard, group, member.id);
+    rescheduleHeartbeat(shard, group, old);
   });
 }

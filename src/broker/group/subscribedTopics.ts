@@ -6,7 +6,7 @@
 import { ProtocolError, Reader } from '../../protocol/bytes.ts';
 import { consumerProtocolSubscription } from '../../protocol/messages/consumerProtocol.ts';
 import { decodeMessage } from '../../protocol/schema.ts';
-import type { Member } from './member.ts';
+import type { ClassicMember } from './member.ts';
 
 /**
  * @param protocolName the group's protocol, null when there is none
@@ -14,7 +14,7 @@ import type { Member } from './member.ts';
  * protocol
  */
 export function subscribedTopics(
-  members: Iterable<Member>,
+  members: Iterable<ClassicMember>,
   protocolName: string | null,
 ): ReadonlySet<string> | null {
   const topics = new Set<string>();

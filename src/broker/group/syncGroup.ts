@@ -3,15 +3,15 @@
  * assignment counts once it is committed to the log; until then all wait.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { syncAsClassic } from './consumer/classicMembers.ts';
-import { coordinatorError, syncGroupError } from './errorResponses.ts';
+import { syncConsumerGroup } from './consumer/classicMembers.ts';
+import { syncGroupError, toCoordinatorError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
-import { type Member, noAssignment } from './member.ts';
+import { type ClassicMember, noAssignment } from './member.ts';
 import type { Respond, SyncGroupRequest, SyncGroupResponse } from './messageTypes.ts';
-import { noteSync, rebalanceOrCompleteJoin, withdrawAssignments } from './rebalance.ts';
+import { markSynced, rebalanceOrCompleteJoin, resetAssignments } from './rebalance.ts';
 import { groupMetadataRecord } from './records.ts';
-import { expectHeartbeat } from './session.ts';
-import { isCurrent, type RequestContext, type ShardState } from './shardState.ts';
+import { rescheduleHeartbeat } from './session.ts';
+import { isCurrentGroup, type RequestContext, type ShardState } from './shardState.ts';
 
 /**
  * Answers with the member's assignment, or with INVALID_GROUP_ID, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,
@@ -25,7 +25,7 @@ export function syncGroup(
 ): void {
   const consumerGroup = shard.consumerGroups.get(request.groupId);
   if (consumerGroup !== undefined) {
-    syncAsClassic(shard, consumerGroup, request, respond);
+    syncConsumerGroup(shard, consumerGroup, request, respond);
     return;
   }
   const group = shard.groups.get(request.groupId);
@@ -35,7 +35,7 @@ export function syncGroup(
     respond(syncGroupError(error));
     return;
   }
-  noteSync(shard, group, member);
+  markSynced(shard, group, member);
   if (group.state === 'Stable') {
     respond(assignmentResponse(group, member));
     return;
@@ -79,11 +79,11 @@ function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGr
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
     // Members may have come or gone while the record was on its way: then the next generation is under way
     // already.
-    if (!isCurrent(shard, group) || group.state !== 'CompletingRebalance') return;
+    if (!isCurrentGroup(shard, group) || group.state !== 'CompletingRebalance') return;
     if (group.generation !== generation) return;
     if (error !== 0) {
-      const code = coordinatorError(error);
-      withdrawAssignments(shard, group, code);
+      const code = toCoordinatorError(error);
+      resetAssignments(shard, group, code);
       rebalanceOrCompleteJoin(shard, group, { type: 'assignmentNotStored', error: code });
       return;
     }
@@ -96,12 +96,12 @@ function handOut(shard: ShardState, group: ClassicGroup, assignments: ReadonlyMa
   group.transitionTo('Stable', at);
   for (const member of [...group.members.values()]) {
     member.assignment = assignments.get(member.id) ?? noAssignment;
-    if (member.answerSync(assignmentResponse(group, member))) expectHeartbeat(shard, group, member);
+    if (member.completeSync(assignmentResponse(group, member))) rescheduleHeartbeat(shard, group, member);
   }
   shard.onEvent({ type: 'stable', at, groupId: group.groupId, generation: group.generation });
 }
 
-function assignmentResponse(group: ClassicGroup, member: Member): SyncGroupResponse {
+function assignmentResponse(group: ClassicGroup, member: ClassicMember): SyncGroupResponse {
   return {
     throttleTimeMs: 0,
     errorCode: errorCodes.NONE,

@@ -1,6 +1,6 @@
 /** ConsumerGroupHeartbeat: a member of a group of the new protocol joins, stays and leaves (KIP-848). */
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
-import { heartbeatError, heartbeatRefusal } from '../group/consumer/heartbeat.ts';
+import { consumerHeartbeatError, validateConsumerHeartbeat } from '../group/consumer/heartbeat.ts';
 import { on } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
@@ -12,7 +12,7 @@ export const consumerGroupHeartbeat = groupHandler({
       ...(subscribedTopicNames ?? []).map((name) => on('topic', 'describe', name)),
     ],
   },
-  refusal: (request, { apiVersion }) => heartbeatRefusal(request, apiVersion),
+  refusal: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),
   handle: (shard, request, context, respond) => shard.consumerHeartbeat(request, context, respond),
-  failed: (_request, errorCode) => heartbeatError(errorCode),
+  failed: (_request, errorCode) => consumerHeartbeatError(errorCode),
 });

@@ -1,7 +1,7 @@
 /** ConsumerGroupDescribe: state and members of groups of the new protocol that this node coordinates. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
-import { assignedGroupError } from '../group/errorResponses.ts';
+import { describedModernGroupError } from '../group/errorResponses.ts';
 import type { DescribedConsumerGroup } from '../group/messageTypes.ts';
 import { on } from '../security/needs.ts';
 import { type Rights, withOperations } from '../security/rights.ts';
@@ -15,16 +15,16 @@ export const consumerGroupDescribe = handler({
   handle(broker, { groupIds, includeAuthorizedOperations }, { rights }, respond) {
     const groups = groupIds.map((groupId) => {
       const { shard, error } = broker.groups.find(groupId);
-      if (shard === undefined) return assignedGroupError(error, groupId);
+      if (shard === undefined) return describedModernGroupError(error, groupId);
       const group = shard.describeConsumerGroup(groupId, includeAuthorizedOperations);
       return readsHiddenTopics(group, rights)
-        ? assignedGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics)
+        ? describedModernGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics)
         : withOperations(group, rights);
     });
     respond({ groups });
   },
   failed: (request, errorCode) => ({
-    groups: request.groupIds.map((groupId) => assignedGroupError(errorCode, groupId)),
+    groups: request.groupIds.map((groupId) => describedModernGroupError(errorCode, groupId)),
   }),
 });
 

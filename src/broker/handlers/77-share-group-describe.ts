@@ -1,7 +1,7 @@
 /** ShareGroupDescribe: state and members of share groups that this node coordinates (KIP-932). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
-import { assignedGroupError } from '../group/errorResponses.ts';
+import { describedModernGroupError } from '../group/errorResponses.ts';
 import { on } from '../security/needs.ts';
 import { withOperations } from '../security/rights.ts';
 import { hiddenTopics } from './69-consumer-group-describe.ts';
@@ -15,16 +15,16 @@ export const shareGroupDescribe = handler({
   handle(broker, { groupIds, includeAuthorizedOperations }, { rights }, respond) {
     const groups = groupIds.map((groupId) => {
       const { shard, error } = broker.groups.find(groupId);
-      if (shard === undefined) return assignedGroupError(error, groupId);
+      if (shard === undefined) return describedModernGroupError(error, groupId);
       const group = shard.describeShareGroup(groupId, includeAuthorizedOperations);
       const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
       return topics.every(({ topicName }) => rights.may('describe', 'topic', topicName))
         ? withOperations(group, rights)
-        : assignedGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics);
+        : describedModernGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics);
     });
     respond({ groups });
   },
   failed: (request, errorCode) => ({
-    groups: request.groupIds.map((groupId) => assignedGroupError(errorCode, groupId)),
+    groups: request.groupIds.map((groupId) => describedModernGroupError(errorCode, groupId)),
   }),
 });

@@ -2,7 +2,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';
 import { Refusal } from '../controller/refusal.ts';
-import { checkOwnId } from '../group/requestChecks.ts';
+import { checkShareMemberId } from '../group/requestChecks.ts';
 import { currentLeader } from '../handlers/leaderPartition.ts';
 import { type Need, on } from '../security/needs.ts';
 import type { SessionPartition, SessionRequest } from './shareSessions.ts';
@@ -20,7 +20,7 @@ export function needsOfMember({ groupId }: MemberRequest): readonly Need[] {
 /** @throws Refusal with INVALID_REQUEST */
 export function checkMember({ groupId, memberId, shareSessionEpoch: epoch }: MemberRequest): SessionRequest {
   if (groupId === null) throw new Refusal(errorCodes.INVALID_REQUEST, 'Invalid group id in the request.');
-  checkOwnId(memberId);
+  checkShareMemberId(memberId);
   return { groupId, memberId, epoch };
 }
 

@@ -5,7 +5,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { CoordinatorShard } from '../coordinatorRuntime.ts';
-import { type Append, isWritten } from '../group/coordinatorLog.ts';
+import { type AppendRecords, isWritten } from '../group/coordinatorLog.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { type End, judgeEnd } from './endTransaction.ts';
 import type { MarkerSender } from './markerSender.ts';
@@ -16,7 +16,7 @@ type Transaction = states.Transaction;
 
 export interface TransactionShardOptions {
   readonly timers: Timers;
-  readonly append: Append;
+  readonly append: AppendRecords;
   readonly markers: MarkerSender;
   /** `transaction.max.timeout.ms` */
   readonly maxTimeoutMs: number;

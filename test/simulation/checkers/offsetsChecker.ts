@@ -2,7 +2,7 @@
  * How far groups have come: committed offsets never go back, neither in the log nor in what the present
  * coordinator tells, and what is before them was processed.
  */
-import { decodeRecord } from '../../../src/broker/group/records.ts';
+import { decodeClassicGroupRecord } from '../../../src/broker/group/records.ts';
 import { type ClusterEye, committedIn } from './clusterEye.ts';
 import { check } from './violation.ts';
 
@@ -57,7 +57,7 @@ export class OffsetsChecker {
       if (log === undefined) return;
       for (const { key, value } of committedIn(this.#eye.bytesBefore(log, log.logEndOffset))) {
         if (key === null) continue;
-        const record = decodeRecord(key, value);
+        const record = decodeClassicGroupRecord(key, value);
         if (record.type !== 'offset' || record.offset === null) continue;
         const name = `${record.groupId} ${record.topic}-${record.partition}`;
         const before = last.get(name) ?? -1;

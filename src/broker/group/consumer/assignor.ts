@@ -9,26 +9,26 @@ export interface Subscriber {
   readonly memberId: string;
   readonly topics: readonly AssignableTopic[];
   /** What it was to have before, by partition key: as much of it as possible stays. */
-  readonly before: ReadonlySet<string>;
+  readonly previousTarget: ReadonlySet<string>;
 }
 
 /** By member id; every partition of a topic that somebody reads goes to one who reads it. */
 export type Assignor = (subscribers: readonly Subscriber[]) => ReadonlyMap<string, ReadonlySet<string>>;
 
 /** The topics that somebody reads, each with its readers. */
-export function readersByTopic(
+export function subscribersByTopic(
   subscribers: readonly Subscriber[],
 ): ReadonlyMap<AssignableTopic, readonly Subscriber[]> {
   const topics = new Map<string, AssignableTopic>();
-  const readers = new Map<AssignableTopic, Subscriber[]>();
+  const byTopic = new Map<AssignableTopic, Subscriber[]>();
   for (const subscriber of subscribers) {
-    for (const each of subscriber.topics) {
-      const topic = topics.get(each.id) ?? each;
-      topics.set(each.id, topic);
-      const known = readers.get(topic);
-      if (known === undefined) readers.set(topic, [subscriber]);
-      else known.push(subscriber);
+    for (const subscribed of subscriber.topics) {
+      const topic = topics.get(subscribed.id) ?? subscribed;
+      topics.set(subscribed.id, topic);
+      const topicSubscribers = byTopic.get(topic);
+      if (topicSubscribers === undefined) byTopic.set(topic, [subscriber]);
+      else topicSubscribers.push(subscriber);
     }
   }
-  return readers;
+  return byTopic;
 }

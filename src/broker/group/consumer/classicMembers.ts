@@ -5,14 +5,14 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import {
-  coordinatorError,
   joinGroupError,
   leaveGroupError,
   noMemberId,
   syncGroupError,
+  toCoordinatorError,
 } from '../errorResponses.ts';
-import type { MemberTerms } from '../member.ts';
-import { forgetTimers } from '../memberTimers.ts';
+import type { JoinParameters } from '../member.ts';
+import { cancelMemberTimers } from '../memberTimers.ts';
 import type {
   HeartbeatRequest,
   JoinGroupRequest,
@@ -24,37 +24,42 @@ import type {
   SyncGroupResponse,
 } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import { partitionsNamed, readSubscription, writeAssignment } from './clientProtocol.ts';
+import { readSubscription, toPartitionKeys, writeAssignment } from './clientProtocol.ts';
 import type { ConsumerGroup } from './group.ts';
-import { carryOut, GroupChange } from './groupChange.ts';
-import { type ConsumerMember, isClassic } from './member.ts';
-import { takeStep } from './memberStep.ts';
-import { memberOf } from './subscribe.ts';
-import { consumerTimers, expectMember, expectRejoin, withoutMembers } from './timeouts.ts';
-import { classicMetadata } from './upgrade.ts';
+import { ConsumerGroupChange, commitConsumerGroupChange } from './groupChange.ts';
+import { type ConsumerMember, isClassicMember } from './member.ts';
+import { updateConsumerMember } from './memberStep.ts';
+import { getOrCreateConsumerMember } from './subscribe.ts';
+import {
+  consumerTimers,
+  removeConsumerMembers,
+  scheduleRejoinTimeout,
+  scheduleSessionTimeout,
+} from './timeouts.ts';
+import { toConsumerMemberMetadata } from './upgrade.ts';
 
 const protocolType = 'consumer';
 /** From this version on a dynamic member is first given an id, and joins with it (KIP-394). */
-const firstWithIdFirst = 4;
+const memberIdRequiredVersion = 4;
 
 /** Answers with the member's epoch as its generation; no member is the leader. */
-export function joinAsClassic(
+export function joinConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,
-  { request, context, terms }: { request: JoinGroupRequest; context: RequestContext; terms: MemberTerms },
+  { request, context, terms }: { request: JoinGroupRequest; context: RequestContext; terms: JoinParameters },
   respond: Respond<JoinGroupResponse>,
 ): void {
   const { groupId, groupInstanceId } = request;
   const identity = { groupInstanceId, clientId: context.clientId, clientHost: context.clientHost };
   const subscription = readSubscription(terms.protocols);
-  const metadata = classicMetadata({ identity, terms });
+  const metadata = toConsumerMemberMetadata({ identity, terms });
   if (request.protocolType !== protocolType || metadata === undefined || subscription === undefined) {
     respond(joinGroupError(errorCodes.INCONSISTENT_GROUP_PROTOCOL, request.memberId));
     return;
   }
   const isNew = request.memberId === noMemberId;
   const memberId = isNew ? shard.newMemberId(groupInstanceId ?? context.clientId) : request.memberId;
-  if (isNew && groupInstanceId === null && context.apiVersion >= firstWithIdFirst) {
+  if (isNew && groupInstanceId === null && context.apiVersion >= memberIdRequiredVersion) {
     respond(joinGroupError(errorCodes.MEMBER_ID_REQUIRED, memberId));
     return;
   }
@@ -62,7 +67,7 @@ export function joinAsClassic(
     respond(joinGroupError(errorCodes.GROUP_MAX_SIZE_REACHED, noMemberId));
     return;
   }
-  const change = new GroupChange(group);
+  const change = new ConsumerGroupChange(group);
   try {
     const joining = {
       memberId,
@@ -71,23 +76,23 @@ export function joinAsClassic(
       topicPartitions: null,
       isClassic: true,
     };
-    const before = memberOf(change, joining);
-    const owned = partitionsNamed(subscription.ownedPartitions, shard.topics);
-    const member = takeStep(shard, change, before, { metadata, owned, context });
-    carryOut(shard, change, (error) => {
-      const code = coordinatorError(error);
-      respond(code === errorCodes.NONE ? joined(member, terms) : joinGroupError(code, memberId));
+    const oldMember = getOrCreateConsumerMember(change, joining);
+    const owned = toPartitionKeys(subscription.ownedPartitions, shard.topics);
+    const member = updateConsumerMember(shard, change, oldMember, { metadata, owned, context });
+    commitConsumerGroupChange(shard, change, (error) => {
+      const code = toCoordinatorError(error);
+      respond(code === errorCodes.NONE ? joinResponse(member, terms) : joinGroupError(code, memberId));
     });
     if (shard.consumerGroups.get(groupId)?.members.has(memberId) !== true) return;
-    forgetTimers(shard, groupId, memberId);
-    expectMember(shard, groupId, member);
+    cancelMemberTimers(shard, groupId, memberId);
+    scheduleSessionTimeout(shard, groupId, member);
   } catch (error) {
     respond(joinGroupError(Refusal.from(error).code, memberId));
   }
 }
 
 /** Answers with what the member has in the generation that it names. */
-export function syncAsClassic(
+export function syncConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,
   request: SyncGroupRequest,
@@ -100,11 +105,11 @@ export function syncAsClassic(
     respond(syncGroupError(error || errorCodes.REBALANCE_IN_PROGRESS));
     return;
   }
-  expectMember(shard, request.groupId, member);
+  scheduleSessionTimeout(shard, request.groupId, member);
   shard.log.whenSettled((logError) => {
-    const code = coordinatorError(logError);
+    const code = toCoordinatorError(logError);
     const protocolName = member.metadata.classicMemberMetadata?.supportedProtocols[0]?.name ?? null;
-    const assignment = writeAssignment(member.held.keys(), shard.topics);
+    const assignment = writeAssignment(member.assigned.keys(), shard.topics);
     respond(
       code === errorCodes.NONE
         ? { throttleTimeMs: 0, errorCode: code, protocolType, protocolName, assignment }
@@ -117,7 +122,7 @@ export function syncAsClassic(
  * REBALANCE_IN_PROGRESS when there is something to hear by joining again: what to give up, or what has become
  * free.
  */
-export function heartbeatAsClassic(
+export function classicHeartbeatToConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,
   request: HeartbeatRequest,
@@ -125,10 +130,11 @@ export function heartbeatAsClassic(
   const member = group.members.get(request.memberId);
   const error = memberError(group, request);
   if (error !== errorCodes.NONE || member === undefined) return error;
-  expectMember(shard, group.groupId, member);
+  scheduleSessionTimeout(shard, group.groupId, member);
   const isBehind = member.epoch < group.epoch || member.state === 'unrevoked';
-  if (!isBehind && (member.state === 'stable' || isWaiting(group, member))) return errorCodes.NONE;
-  expectRejoin(shard, group.groupId, member);
+  if (!isBehind && (member.state === 'stable' || hasUnreleasedPartitions(group, member)))
+    return errorCodes.NONE;
+  scheduleRejoinTimeout(shard, group.groupId, member);
   return errorCodes.REBALANCE_IN_PROGRESS;
 }
 
@@ -136,7 +142,7 @@ export function heartbeatAsClassic(
  * Members of the classic protocol leave like this. An administrator removes a static member of either by its
  * instance id alone.
  */
-export function leaveAsClassic(
+export function leaveConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,
   request: LeaveGroupRequest,
@@ -144,30 +150,33 @@ export function leaveAsClassic(
   respond: Respond<LeaveGroupResponse>,
 ): void {
   const leaving = apiVersion >= 3 ? request.members : [{ memberId: request.memberId, groupInstanceId: null }];
-  const gone = new Set<string>();
+  const removedIds = new Set<string>();
   const members = leaving.map(({ memberId, groupInstanceId }) => {
-    const known =
+    const member =
       groupInstanceId === null ? group.members.get(memberId) : group.staticMember(groupInstanceId);
-    const isOther = known !== undefined && memberId !== noMemberId && known.memberId !== memberId;
-    const isKnown = known !== undefined && (isClassic(known) || memberId === noMemberId) && !isOther;
-    if (isKnown) gone.add(known.memberId);
-    const refusal = isOther ? errorCodes.FENCED_INSTANCE_ID : errorCodes.UNKNOWN_MEMBER_ID;
-    return { memberId, groupInstanceId, errorCode: isKnown ? errorCodes.NONE : refusal };
+    const isFenced = member !== undefined && memberId !== noMemberId && member.memberId !== memberId;
+    const canRemove =
+      member !== undefined && (isClassicMember(member) || memberId === noMemberId) && !isFenced;
+    if (canRemove) removedIds.add(member.memberId);
+    const errorCode = isFenced ? errorCodes.FENCED_INSTANCE_ID : errorCodes.UNKNOWN_MEMBER_ID;
+    return { memberId, groupInstanceId, errorCode: canRemove ? errorCodes.NONE : errorCode };
   });
-  const answer = (error: number): void => {
-    const first = error || (members[0]?.errorCode ?? errorCodes.NONE);
-    if (apiVersion < 3 || error !== errorCodes.NONE) respond(leaveGroupError(first));
+  const sendResponse = (error: number): void => {
+    const topLevelError = error || (members[0]?.errorCode ?? errorCodes.NONE);
+    if (apiVersion < 3 || error !== errorCodes.NONE) respond(leaveGroupError(topLevelError));
     else respond({ throttleTimeMs: 0, errorCode: errorCodes.NONE, members });
   };
-  if (gone.size === 0) {
-    answer(errorCodes.NONE);
+  if (removedIds.size === 0) {
+    sendResponse(errorCodes.NONE);
     return;
   }
-  carryOut(shard, withoutMembers(group, gone), (error) => answer(coordinatorError(error)));
-  for (const memberId of gone) consumerTimers.left(shard, group.groupId, memberId);
+  commitConsumerGroupChange(shard, removeConsumerMembers(group, removedIds), (error) =>
+    sendResponse(toCoordinatorError(error)),
+  );
+  for (const memberId of removedIds) consumerTimers.onMemberLeft(shard, group.groupId, memberId);
 }
 
-function joined({ memberId, epoch }: ConsumerMember, { protocols }: MemberTerms): JoinGroupResponse {
+function joinResponse({ memberId, epoch }: ConsumerMember, { protocols }: JoinParameters): JoinGroupResponse {
   return {
     throttleTimeMs: 0,
     errorCode: errorCodes.NONE,
@@ -189,15 +198,15 @@ function memberError(
     generationId,
   }: Pick<HeartbeatRequest, 'memberId' | 'groupInstanceId' | 'generationId'>,
 ): number {
-  const known = groupInstanceId === null ? group.members.get(memberId) : group.staticMember(groupInstanceId);
-  if (known === undefined) return errorCodes.UNKNOWN_MEMBER_ID;
-  if (known.memberId !== memberId) return errorCodes.FENCED_INSTANCE_ID;
-  if (!isClassic(known)) return errorCodes.UNKNOWN_MEMBER_ID;
-  return known.epoch === generationId ? errorCodes.NONE : errorCodes.ILLEGAL_GENERATION;
+  const member = groupInstanceId === null ? group.members.get(memberId) : group.staticMember(groupInstanceId);
+  if (member === undefined) return errorCodes.UNKNOWN_MEMBER_ID;
+  if (member.memberId !== memberId) return errorCodes.FENCED_INSTANCE_ID;
+  if (!isClassicMember(member)) return errorCodes.UNKNOWN_MEMBER_ID;
+  return member.epoch === generationId ? errorCodes.NONE : errorCodes.ILLEGAL_GENERATION;
 }
 
 /** Whether others still have something that the member shall have. */
-function isWaiting(group: ConsumerGroup, member: ConsumerMember): boolean {
-  const missing = [...group.target(member.memberId)].filter((partition) => !member.held.has(partition));
-  return missing.some((partition) => group.isHeldByOthers(member, partition));
+function hasUnreleasedPartitions(group: ConsumerGroup, member: ConsumerMember): boolean {
+  const missing = [...group.target(member.memberId)].filter((partition) => !member.assigned.has(partition));
+  return missing.some((partition) => group.isOwnedByOtherMember(member, partition));
 }

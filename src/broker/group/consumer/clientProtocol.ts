@@ -11,7 +11,7 @@ import { encodePrefixed } from '../../../protocol/prefixedMessage.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Message } from '../../../protocol/schema.ts';
 import type { MemberProtocol } from '../member.ts';
 import type { TopicDirectory } from '../shardState.ts';
-import { byNamedTopic, partitionSet } from './partitions.ts';
+import { groupByNamedTopic, partitionSet } from './partitions.ts';
 
 interface NamedPartitions {
   readonly topic: string;
@@ -22,19 +22,19 @@ interface NamedPartitions {
 export function readSubscription(
   protocols: readonly MemberProtocol[],
 ): Decoded<typeof consumerProtocolSubscription> | undefined {
-  return read(consumerProtocolSubscription, protocols[0]?.metadata);
+  return tryDecode(consumerProtocolSubscription, protocols[0]?.metadata);
 }
 
 /** Undefined when it is not the consumers' own; without any bytes there is no assignment. */
 export function readAssignment(bytes: Buffer, topics: TopicDirectory): ReadonlySet<string> | undefined {
   if (bytes.length === 0) return new Set();
-  const assignment = read(consumerProtocolAssignment, bytes);
-  return assignment && partitionsNamed(assignment.assignedPartitions, topics);
+  const assignment = tryDecode(consumerProtocolAssignment, bytes);
+  return assignment && toPartitionKeys(assignment.assignedPartitions, topics);
 }
 
 /** In version 0, which every client reads. */
 export function writeAssignment(partitions: Iterable<string>, topics: TopicDirectory): Buffer {
-  const assignedPartitions = byNamedTopic(partitions, topics).map(
+  const assignedPartitions = groupByNamedTopic(partitions, topics).map(
     ({ topicName: topic, partitions: indexes }) => ({
       topic,
       partitions: indexes,
@@ -44,19 +44,22 @@ export function writeAssignment(partitions: Iterable<string>, topics: TopicDirec
 }
 
 /** Those of topics that are there. */
-export function partitionsNamed(
-  named: readonly NamedPartitions[],
+export function toPartitionKeys(
+  namedPartitions: readonly NamedPartitions[],
   topics: TopicDirectory,
 ): ReadonlySet<string> {
   return partitionSet(
-    named.flatMap(({ topic, partitions }) => {
+    namedPartitions.flatMap(({ topic, partitions }) => {
       const topicId = topics.topicId(topic);
       return topicId === undefined ? [] : { topicId, partitions };
     }),
   );
 }
 
-function read<S extends AnyStruct>(message: Message<S>, bytes: Buffer | undefined): Decoded<S> | undefined {
+function tryDecode<S extends AnyStruct>(
+  message: Message<S>,
+  bytes: Buffer | undefined,
+): Decoded<S> | undefined {
   if (bytes === undefined) return undefined;
   const reader = new Reader(bytes);
   try {

@@ -2,14 +2,14 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import { operationsNotTold } from '../../security/rights.ts';
 import { allGroupOperations } from '../describeGroups.ts';
-import { assignedGroupError } from '../errorResponses.ts';
+import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedConsumerGroup } from '../messageTypes.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { ConsumerGroup } from './group.ts';
-import { type ConsumerMember, isClassic } from './member.ts';
-import { byNamedTopic } from './partitions.ts';
-import { noConsumerGroup } from './subscribe.ts';
-import { assignorName } from './targets.ts';
+import { type ConsumerMember, isClassicMember } from './member.ts';
+import { groupByNamedTopic } from './partitions.ts';
+import { consumerGroupNotFound } from './subscribe.ts';
+import { preferredAssignorName } from './targets.ts';
 
 /** Which protocol a member speaks. */
 const memberTypes = { classic: 0, consumer: 1 };
@@ -21,8 +21,8 @@ export function describeConsumerGroup(
 ): DescribedConsumerGroup {
   const group = shard.consumerGroups.get(groupId);
   if (group === undefined) {
-    const { code, message } = noConsumerGroup(shard, groupId);
-    return assignedGroupError(code, groupId, message);
+    const { code, message } = consumerGroupNotFound(shard, groupId);
+    return describedModernGroupError(code, groupId, message);
   }
   return {
     errorCode: errorCodes.NONE,
@@ -30,7 +30,7 @@ export function describeConsumerGroup(
     groupState: group.state,
     groupEpoch: group.epoch,
     assignmentEpoch: group.targetEpoch,
-    assignorName: assignorName(group),
+    assignorName: preferredAssignorName(group),
     members: Array.from(group.members.values(), (member) => describeMember(group, member, shard.topics)),
     authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsNotTold,
   };
@@ -41,7 +41,7 @@ function describeMember(
   member: ConsumerMember,
   topics: TopicDirectory,
 ): DescribedConsumerGroup['members'][number] {
-  const { memberId, metadata, epoch, held } = member;
+  const { memberId, metadata, epoch, assigned } = member;
   const { instanceId, rackId, clientId, clientHost, subscribedTopicNames, subscribedTopicRegex } = metadata;
   return {
     memberId,
@@ -52,8 +52,8 @@ function describeMember(
     clientHost,
     subscribedTopicNames,
     subscribedTopicRegex,
-    assignment: { topicPartitions: byNamedTopic(held.keys(), topics) },
-    targetAssignment: { topicPartitions: byNamedTopic(group.target(memberId), topics) },
-    memberType: isClassic(member) ? memberTypes.classic : memberTypes.consumer,
+    assignment: { topicPartitions: groupByNamedTopic(assigned.keys(), topics) },
+    targetAssignment: { topicPartitions: groupByNamedTopic(group.target(memberId), topics) },
+    memberType: isClassicMember(member) ? memberTypes.classic : memberTypes.consumer,
   };
 }

@@ -4,17 +4,23 @@
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import type { RecordedGroup } from '../recordedGroup.ts';
-import { type ConsumerMember, holds, isClassic, newMember, nothingAssigned } from './member.ts';
-import { topicOf } from './partitions.ts';
-import { type ConsumerGroupRecord, encodeRecord, type ResolvedPattern } from './records.ts';
+import type { ModernGroupState } from '../recordedGroup.ts';
+import {
+  type ConsumerMember,
+  emptyAssignment,
+  isClassicMember,
+  newConsumerMember,
+  ownsPartition,
+} from './member.ts';
+import { topicIdFromKey } from './partitions.ts';
+import { type ConsumerGroupRecord, encodeConsumerGroupRecord, type ResolvedPattern } from './records.ts';
 
 /** Kafka's names, as ConsumerGroupDescribe and ListGroups print them. */
 type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable';
 
 const noPartitions: ReadonlySet<string> = new Set();
 
-export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroupRecord> {
+export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGroupRecord> {
   readonly kind = 'consumer';
   readonly protocolType = 'consumer';
   readonly groupId: string;
@@ -23,7 +29,7 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
   /** For which epoch the targets were made. */
   targetEpoch = 0;
   /** 0 while there are none. */
-  targetsMadeAt = 0;
+  assignmentTimestamp = 0;
   readonly members: Map<string, ConsumerMember>;
   /** What each member shall have, by member id. */
   readonly #targets: Map<string, ReadonlySet<string>>;
@@ -35,15 +41,15 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
    */
   #targetCounts: ReadonlyMap<string, number> | undefined;
 
-  constructor(groupId: string, before?: ConsumerGroup) {
+  constructor(groupId: string, source?: ConsumerGroup) {
     this.groupId = groupId;
-    this.epoch = before?.epoch ?? 0;
-    this.targetEpoch = before?.targetEpoch ?? 0;
-    this.targetsMadeAt = before?.targetsMadeAt ?? 0;
-    this.members = new Map(before?.members);
-    this.#targets = new Map(before?.targets);
-    this.patterns = new Map(before?.patterns);
-    this.#targetCounts = before?.targetCounts;
+    this.epoch = source?.epoch ?? 0;
+    this.targetEpoch = source?.targetEpoch ?? 0;
+    this.assignmentTimestamp = source?.assignmentTimestamp ?? 0;
+    this.members = new Map(source?.members);
+    this.#targets = new Map(source?.targets);
+    this.patterns = new Map(source?.patterns);
+    this.#targetCounts = source?.targetCounts;
   }
 
   get targets(): ReadonlyMap<string, ReadonlySet<string>> {
@@ -53,17 +59,18 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
   get state(): ConsumerGroupState {
     if (this.members.size === 0) return 'Empty';
     if (this.epoch > this.targetEpoch) return 'Assigning';
-    const isDone = [...this.members.values()].every(
+    const isReconciled = [...this.members.values()].every(
       ({ state, epoch }) => state === 'stable' && epoch === this.targetEpoch,
     );
-    return isDone ? 'Stable' : 'Reconciling';
+    return isReconciled ? 'Stable' : 'Reconciling';
   }
 
   get targetCounts(): ReadonlyMap<string, number> {
     if (this.#targetCounts !== undefined) return this.#targetCounts;
     const counts = new Map<string, number>();
     for (const partitions of this.#targets.values()) {
-      for (const key of partitions) counts.set(topicOf(key), (counts.get(topicOf(key)) ?? 0) + 1);
+      for (const key of partitions)
+        counts.set(topicIdFromKey(key), (counts.get(topicIdFromKey(key)) ?? 0) + 1);
     }
     this.#targetCounts = counts;
     return counts;
@@ -74,8 +81,9 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
   }
 
   /** Whether another member still has the partition. */
-  isHeldByOthers(member: ConsumerMember, partition: string): boolean {
-    for (const other of this.members.values()) if (other !== member && holds(other, partition)) return true;
+  isOwnedByOtherMember(member: ConsumerMember, partition: string): boolean {
+    for (const other of this.members.values())
+      if (other !== member && ownsPartition(other, partition)) return true;
     return false;
   }
 
@@ -84,38 +92,38 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
   }
 
   /** By name, and by regular expression as far as it is resolved. */
-  topicsOf({ metadata }: ConsumerMember): ReadonlySet<string> {
+  subscribedTopics({ metadata }: ConsumerMember): ReadonlySet<string> {
     const matching = this.patterns.get(metadata.subscribedTopicRegex ?? '')?.topics ?? [];
     return new Set([...metadata.subscribedTopicNames, ...matching]);
   }
 
   isSubscribedTo(topic: string): boolean {
-    return [...this.members.values()].some((member) => this.topicsOf(member).has(topic));
+    return [...this.members.values()].some((member) => this.subscribedTopics(member).has(topic));
   }
 
-  givenIn(
-    { held, revoking }: ConsumerMember,
+  assignmentEpochFor(
+    { assigned, pendingRevocation }: ConsumerMember,
     { topicId }: { readonly topicId: string | undefined },
     partition: number,
   ): number | undefined {
     const key = partitionKey(topicId ?? '', partition);
-    return held.get(key) ?? revoking.get(key);
+    return assigned.get(key) ?? pendingRevocation.get(key);
   }
 
-  speaksClassic(member: ConsumerMember): boolean {
-    return isClassic(member);
+  usesClassicProtocol(member: ConsumerMember): boolean {
+    return isClassicMember(member);
   }
 
   copy(): ConsumerGroup {
     return new ConsumerGroup(this.groupId, this);
   }
 
-  get known(): ConsumerGroupRecord {
+  get epochRecord(): ConsumerGroupRecord {
     return { type: 'group', epoch: this.epoch };
   }
 
   encode(record: ConsumerGroupRecord): CoordinatorRecord {
-    return encodeRecord(this.groupId, record);
+    return encodeConsumerGroupRecord(this.groupId, record);
   }
 
   /** What ends it, once it has no members. */
@@ -137,7 +145,7 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
         break;
       case 'targets':
         this.targetEpoch = record.epoch ?? 0;
-        this.targetsMadeAt = record.at;
+        this.assignmentTimestamp = record.at;
         break;
       case 'target':
         if (record.partitions === null) this.#targets.delete(record.memberId);
@@ -152,7 +160,7 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
       case 'assignment':
         // What a member has may be told after the member is gone, when the log was compacted.
         if (record.assignment !== null || this.members.has(record.memberId)) {
-          const assignment = record.assignment ?? nothingAssigned;
+          const assignment = record.assignment ?? emptyAssignment;
           this.members.set(record.memberId, { ...this.#member(record.memberId), ...assignment });
         }
         break;
@@ -164,6 +172,6 @@ export class ConsumerGroup implements RecordedGroup<ConsumerGroup, ConsumerGroup
   }
 
   #member(memberId: string): ConsumerMember {
-    return this.members.get(memberId) ?? newMember(memberId);
+    return this.members.get(memberId) ?? newConsumerMember(memberId);
   }
 }

@@ -6,39 +6,43 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import { joinGroupError, syncGroupError } from '../errorResponses.ts';
 import type { ClassicGroup } from '../group.ts';
-import { RecordedChange, writeChange } from '../recordedGroup.ts';
+import { ModernGroupChange, writeChange } from '../recordedGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { tellStep } from '../stepEvents.ts';
 import type { ConsumerGroup } from './group.ts';
 import type { ConsumerGroupRecord } from './records.ts';
-import { assignorName } from './targets.ts';
+import { preferredAssignorName } from './targets.ts';
 
-export class GroupChange extends RecordedChange<ConsumerGroup, ConsumerGroupRecord> {}
+export class ConsumerGroupChange extends ModernGroupChange<ConsumerGroup, ConsumerGroupRecord> {}
 
 /** Writes the records; `done` is called when they are committed, or with the log's error. */
-export function carryOut(shard: ShardState, change: GroupChange, done: (error: number) => void): void {
+export function commitConsumerGroupChange(
+  shard: ShardState,
+  change: ConsumerGroupChange,
+  done: (error: number) => void,
+): void {
   const { group, before } = change;
-  const keep = (): void => {
+  const apply = (): void => {
     const classic = shard.groups.get(group.groupId);
-    if (classic !== undefined) takeOver(shard, classic);
+    if (classic !== undefined) removeClassicGroup(shard, classic);
     shard.consumerGroups.set(group.groupId, group);
     tellStep(shard, {
       before,
       after: group,
       reason: change.reason,
-      assignorName: assignorName(group),
+      assignorName: preferredAssignorName(group),
       wishOf: ({ metadata }) => String(metadata.subscribedTopicNames),
     });
   };
-  writeChange(shard.log, change, keep, done);
+  writeChange(shard.log, change, apply, done);
 }
 
 /** The group is no longer a classic one: who waits for its rebalance joins again. */
-function takeOver(shard: ShardState, { groupId, members }: ClassicGroup): void {
+function removeClassicGroup(shard: ShardState, { groupId, members }: ClassicGroup): void {
   shard.timers.cancelGroup(groupId);
   shard.groups.delete(groupId);
   for (const member of members.values()) {
-    member.answerJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, member.id));
-    member.answerSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));
+    member.completeJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, member.id));
+    member.completeSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));
   }
 }

@@ -7,90 +7,95 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import type { consumerGroupHeartbeatApi } from '../../../protocol/messages/consumerGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
 import { refusalOf } from '../../controller/refusal.ts';
-import { coordinatorError } from '../errorResponses.ts';
-import { groupNumber } from '../groupConfigs.ts';
+import { toCoordinatorError } from '../errorResponses.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import { carryOut } from './groupChange.ts';
-import { checkHeartbeat, hasEverything } from './heartbeatChecks.ts';
-import { leave } from './leave.ts';
-import type { ConsumerMember, MemberMetadata } from './member.ts';
-import { takeStep } from './memberStep.ts';
-import { byTopic, isSame, partitionSet } from './partitions.ts';
-import { memberOf, openGroup } from './subscribe.ts';
-import { expectMember, expectMembers, expectRevocation } from './timeouts.ts';
+import { commitConsumerGroupChange } from './groupChange.ts';
+import { checkConsumerHeartbeat, isFullRequest } from './heartbeatChecks.ts';
+import { handleConsumerLeave } from './leave.ts';
+import type { ConsumerMember, ConsumerMemberMetadata } from './member.ts';
+import { updateConsumerMember } from './memberStep.ts';
+import { groupByTopic, haveSameKeys, partitionSet } from './partitions.ts';
+import { getOrCreateConsumerGroup, getOrCreateConsumerMember } from './subscribe.ts';
+import { scheduleAllTimeouts, scheduleSessionTimeout, updateRevocationTimeout } from './timeouts.ts';
 
-export type ConsumerHeartbeat = Decoded<typeof consumerGroupHeartbeatApi.request>;
+export type ConsumerHeartbeatRequest = Decoded<typeof consumerGroupHeartbeatApi.request>;
 export type ConsumerHeartbeatResponse = Encodable<typeof consumerGroupHeartbeatApi.response>;
 
 /** The answer to a heartbeat that is wrong by itself, whatever the group. */
-export function heartbeatRefusal(
-  request: ConsumerHeartbeat,
+export function validateConsumerHeartbeat(
+  request: ConsumerHeartbeatRequest,
   apiVersion: number,
 ): ConsumerHeartbeatResponse | undefined {
-  return refusing(() => checkHeartbeat(request, apiVersion));
+  return catchAsResponse(() => checkConsumerHeartbeat(request, apiVersion));
 }
 
 /** Answers when what the heartbeat has changed is committed. */
 export function consumerHeartbeat(
   shard: ShardState,
-  request: ConsumerHeartbeat,
+  request: ConsumerHeartbeatRequest,
   context: RequestContext,
   respond: Respond<ConsumerHeartbeatResponse>,
 ): void {
-  const refused = refusing(() => {
-    if (request.memberEpoch < 0) leave(shard, request, respond);
-    else stay(shard, request, context, respond);
+  const errorResponse = catchAsResponse(() => {
+    if (request.memberEpoch < 0) handleConsumerLeave(shard, request, respond);
+    else joinOrUpdate(shard, request, context, respond);
   });
-  if (refused !== undefined) respond(refused);
+  if (errorResponse !== undefined) respond(errorResponse);
 }
 
-function refusing(work: () => void): ConsumerHeartbeatResponse | undefined {
-  const refusal = refusalOf(work);
-  return refusal && heartbeatError(refusal.code, refusal.message);
+function catchAsResponse(action: () => void): ConsumerHeartbeatResponse | undefined {
+  const error = refusalOf(action);
+  return error && consumerHeartbeatError(error.code, error.message);
 }
 
-export function heartbeatError(
+export function consumerHeartbeatError(
   errorCode: number,
   errorMessage: string | null = null,
 ): ConsumerHeartbeatResponse {
   return { errorCode, errorMessage, memberEpoch: 0, heartbeatIntervalMs: 0 };
 }
 
-function stay(
+function joinOrUpdate(
   shard: ShardState,
-  received: ConsumerHeartbeat,
+  received: ConsumerHeartbeatRequest,
   context: RequestContext,
   respond: Respond<ConsumerHeartbeatResponse>,
 ): void {
   const memberId = received.memberId === '' ? shard.newMemberId(context.clientId) : received.memberId;
   const request = { ...received, memberId };
   const { groupId } = request;
-  const change = openGroup(shard, request);
-  const before = memberOf(change, request);
-  const metadata = metadataOf(before, request, context);
+  const change = getOrCreateConsumerGroup(shard, request);
+  const oldMember = getOrCreateConsumerMember(change, request);
+  const metadata = mergeMetadata(oldMember, request, context);
   const owned = request.topicPartitions && partitionSet(request.topicPartitions);
-  const member = takeStep(shard, change, before, { metadata, owned, context });
-  const takesOver = shard.groups.has(groupId);
-  carryOut(shard, change, (error) => {
-    const code = coordinatorError(error);
-    respond(code === errorCodes.NONE ? answer(shard, request, before, member) : heartbeatError(code));
+  const member = updateConsumerMember(shard, change, oldMember, { metadata, owned, context });
+  const replacesClassicGroup = shard.groups.has(groupId);
+  commitConsumerGroupChange(shard, change, (error) => {
+    const code = toCoordinatorError(error);
+    respond(
+      code === errorCodes.NONE
+        ? buildResponse(shard, request, oldMember, member)
+        : consumerHeartbeatError(code),
+    );
   });
   // A member that the log did not take is none.
   const group = shard.consumerGroups.get(groupId);
   if (group?.members.has(memberId) !== true) return;
-  if (takesOver) expectMembers(shard, group);
-  expectMember(shard, groupId, member);
-  const hasMoved = member.state !== before.state || member.revoking !== before.revoking;
-  if (hasMoved) expectRevocation(shard, groupId, member);
+  if (replacesClassicGroup) scheduleAllTimeouts(shard, group);
+  scheduleSessionTimeout(shard, groupId, member);
+  const hasRevocationChanged =
+    member.state !== oldMember.state || member.pendingRevocation !== oldMember.pendingRevocation;
+  if (hasRevocationChanged) updateRevocationTimeout(shard, groupId, member);
 }
 
 /** What the heartbeat leaves out is as it was. */
-function metadataOf(
+function mergeMetadata(
   { metadata }: ConsumerMember,
-  request: ConsumerHeartbeat,
+  request: ConsumerHeartbeatRequest,
   { clientId, clientHost }: RequestContext,
-): MemberMetadata {
+): ConsumerMemberMetadata {
   const { rebalanceTimeoutMs } = request;
   return {
     instanceId: request.instanceId ?? metadata.instanceId,
@@ -106,18 +111,23 @@ function metadataOf(
 }
 
 /** The assignment is told to who may not know it: it has changed, or the client says everything anew. */
-function answer(
+function buildResponse(
   shard: ShardState,
-  request: ConsumerHeartbeat,
-  before: ConsumerMember,
-  { memberId, epoch, held }: ConsumerMember,
+  request: ConsumerHeartbeatRequest,
+  oldMember: ConsumerMember,
+  { memberId, epoch, assigned }: ConsumerMember,
 ): ConsumerHeartbeatResponse {
-  const isTold = request.memberEpoch === 0 || hasEverything(request) || !isSame(before.held, held);
+  const includesAssignment =
+    request.memberEpoch === 0 || isFullRequest(request) || !haveSameKeys(oldMember.assigned, assigned);
   return {
     errorCode: errorCodes.NONE,
     memberId,
     memberEpoch: epoch,
-    heartbeatIntervalMs: groupNumber(shard.configs, request.groupId, 'consumer.heartbeat.interval.ms'),
-    assignment: isTold ? { topicPartitions: byTopic(held.keys()) } : null,
+    heartbeatIntervalMs: getNumericGroupConfig(
+      shard.configs,
+      request.groupId,
+      'consumer.heartbeat.interval.ms',
+    ),
+    assignment: includesAssignment ? { topicPartitions: groupByTopic(assigned.keys()) } : null,
   };
 }

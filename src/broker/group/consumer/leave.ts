@@ -1,36 +1,36 @@
 /**
  * A member says that it goes: for good, or, as a static member, for a while; then its partitions wait for it.
  */
-import { coordinatorError } from '../errorResponses.ts';
-import { awayEpoch, checkInstance, unknownMember } from '../memberChecks.ts';
+import { toCoordinatorError } from '../errorResponses.ts';
+import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
-import { carryOut, GroupChange } from './groupChange.ts';
-import type { ConsumerHeartbeat, ConsumerHeartbeatResponse } from './heartbeat.ts';
-import { nothingAssigned } from './member.ts';
-import { noConsumerGroup } from './subscribe.ts';
-import { consumerTimers, withoutMembers } from './timeouts.ts';
+import { ConsumerGroupChange, commitConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResponse } from './heartbeat.ts';
+import { emptyAssignment } from './member.ts';
+import { consumerGroupNotFound } from './subscribe.ts';
+import { consumerTimers, removeConsumerMembers } from './timeouts.ts';
 
 /** @throws Refusal with GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
-export function leave(
+export function handleConsumerLeave(
   shard: ShardState,
-  request: ConsumerHeartbeat,
+  request: ConsumerHeartbeatRequest,
   respond: Respond<ConsumerHeartbeatResponse>,
 ): void {
   const { groupId, memberId, memberEpoch, instanceId } = request;
   const group = shard.consumerGroups.get(groupId);
-  if (group === undefined) throw noConsumerGroup(shard, groupId);
+  if (group === undefined) throw consumerGroupNotFound(shard, groupId);
   const member = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
-  if (member === undefined) throw unknownMember(groupId, request);
-  checkInstance(member, request);
-  const isBackSoon = memberEpoch === awayEpoch && instanceId !== null;
-  const change = isBackSoon ? new GroupChange(group) : withoutMembers(group, [memberId]);
-  if (isBackSoon) {
-    const assignment = { ...member, epoch: awayEpoch, revoking: nothingAssigned.revoking };
+  if (member === undefined) throw unknownMemberError(groupId, request);
+  checkInstanceId(member, request);
+  const isTemporary = memberEpoch === staticLeaveEpoch && instanceId !== null;
+  const change = isTemporary ? new ConsumerGroupChange(group) : removeConsumerMembers(group, [memberId]);
+  if (isTemporary) {
+    const assignment = { ...member, epoch: staticLeaveEpoch, revoking: emptyAssignment.pendingRevocation };
     change.write({ type: 'assignment', memberId, assignment });
   }
-  carryOut(shard, change, (error) =>
-    respond({ errorCode: coordinatorError(error), memberId, memberEpoch, heartbeatIntervalMs: 0 }),
+  commitConsumerGroupChange(shard, change, (error) =>
+    respond({ errorCode: toCoordinatorError(error), memberId, memberEpoch, heartbeatIntervalMs: 0 }),
   );
-  consumerTimers.left(shard, groupId, memberId);
+  consumerTimers.onMemberLeft(shard, groupId, memberId);
 }

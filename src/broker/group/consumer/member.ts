@@ -6,10 +6,10 @@ import type { consumerGroupMemberMetadataValue } from '../../../protocol/message
 import type { Decoded } from '../../../protocol/schema.ts';
 
 /** What a member says of itself. */
-export type MemberMetadata = Decoded<typeof consumerGroupMemberMetadataValue>;
+export type ConsumerMemberMetadata = Decoded<typeof consumerGroupMemberMetadataValue>;
 
 /** Partitions by their keys, each with the epoch in which the member was given it. */
-export type HeldPartitions = ReadonlyMap<string, number>;
+export type PartitionEpochs = ReadonlyMap<string, number>;
 
 export interface MemberAssignment {
   /** The member's epoch: that of the assignment it has reached. */
@@ -21,27 +21,27 @@ export interface MemberAssignment {
    * must give up what it waits for.
    */
   readonly state: 'stable' | 'unrevoked' | 'unreleased';
-  readonly held: HeldPartitions;
+  readonly assigned: PartitionEpochs;
   /** What it was told to give up, and has not yet. */
-  readonly revoking: HeldPartitions;
+  readonly pendingRevocation: PartitionEpochs;
 }
 
 export interface ConsumerMember extends MemberAssignment {
   readonly memberId: string;
-  readonly metadata: MemberMetadata;
+  readonly metadata: ConsumerMemberMetadata;
 }
 
-const noPartitions: HeldPartitions = new Map();
+const noPartitions: PartitionEpochs = new Map();
 
-export const nothingAssigned: MemberAssignment = {
+export const emptyAssignment: MemberAssignment = {
   epoch: 0,
   previousEpoch: 0,
   state: 'stable',
-  held: noPartitions,
-  revoking: noPartitions,
+  assigned: noPartitions,
+  pendingRevocation: noPartitions,
 };
 
-export function newMember(memberId: string): ConsumerMember {
+export function newConsumerMember(memberId: string): ConsumerMember {
   const metadata = {
     instanceId: null,
     rackId: null,
@@ -53,14 +53,14 @@ export function newMember(memberId: string): ConsumerMember {
     serverAssignor: null,
     classicMemberMetadata: null,
   };
-  return { memberId, metadata, ...nothingAssigned };
+  return { memberId, metadata, ...emptyAssignment };
 }
 
 /** Whether it speaks the classic protocol. */
-export function isClassic({ metadata }: ConsumerMember): boolean {
+export function isClassicMember({ metadata }: ConsumerMember): boolean {
   return metadata.classicMemberMetadata !== null;
 }
 
-export function holds({ held, revoking }: MemberAssignment, partition: string): boolean {
-  return held.has(partition) || revoking.has(partition);
+export function ownsPartition({ assigned, pendingRevocation }: MemberAssignment, partition: string): boolean {
+  return assigned.has(partition) || pendingRevocation.has(partition);
 }

@@ -3,16 +3,16 @@
  */
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import type { GroupChange } from './groupChange.ts';
-import type { ConsumerMember, MemberMetadata } from './member.ts';
-import { isSame } from './partitions.ts';
+import type { ConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerMember, ConsumerMemberMetadata } from './member.ts';
+import { haveSameKeys } from './partitions.ts';
 import { checkPattern, refreshPatterns } from './patterns.ts';
-import { reconcile } from './reconcile.ts';
-import { areTargetsDue, areTargetsWhole, makeTargets } from './targets.ts';
+import { reconcileConsumerMember } from './reconcile.ts';
+import { isTargetAssignmentDue, targetMatchesTopics, updateTargetAssignment } from './targets.ts';
 
 /** What a member says. */
-interface Said {
-  readonly metadata: MemberMetadata;
+interface MemberUpdate {
+  readonly metadata: ConsumerMemberMetadata;
   /** The partitions that it has; null when it did not say. */
   readonly owned: ReadonlySet<string> | null;
   readonly context: RequestContext;
@@ -24,53 +24,53 @@ interface Said {
  * @returns the member as it is then
  * @throws Refusal with INVALID_REGULAR_EXPRESSION
  */
-export function takeStep(
+export function updateConsumerMember(
   shard: ShardState,
-  change: GroupChange,
-  before: ConsumerMember,
-  said: Said,
+  change: ConsumerGroupChange,
+  oldMember: ConsumerMember,
+  update: MemberUpdate,
 ): ConsumerMember {
-  if (subscribe(shard, change, before, said)) {
+  if (updateSubscription(shard, change, oldMember, update)) {
     change.write({ type: 'group', epoch: change.group.epoch + 1 });
   }
-  if (areTargetsDue(shard, change.group)) makeTargets(shard, change);
+  if (isTargetAssignmentDue(shard, change.group)) updateTargetAssignment(shard, change);
   const { group } = change;
-  const { memberId } = before;
+  const { memberId } = oldMember;
   const member = group.members.get(memberId);
   assert(member !== undefined, `member ${memberId} is in its group`);
   const target = {
     epoch: group.targetEpoch,
     partitions: group.target(memberId),
-    isFree: (partition: string) => !group.isHeldByOthers(member, partition),
+    isFree: (partition: string) => !group.isOwnedByOtherMember(member, partition),
   };
-  const next = reconcile(member, target, said.owned);
+  const next = reconcileConsumerMember(member, target, update.owned);
   if (next !== member) change.write({ type: 'assignment', memberId, assignment: next });
   return next;
 }
 
 /** @returns whether the group needs another assignment */
-function subscribe(
+function updateSubscription(
   shard: ShardState,
-  change: GroupChange,
-  before: ConsumerMember,
-  { metadata, context }: Said,
+  change: ConsumerGroupChange,
+  oldMember: ConsumerMember,
+  { metadata, context }: MemberUpdate,
 ): boolean {
-  const { memberId } = before;
-  const topicsBefore = change.group.topicsOf(before);
+  const { memberId } = oldMember;
+  const oldTopics = change.group.subscribedTopics(oldMember);
   const { subscribedTopicRegex: pattern } = metadata;
-  if (pattern && pattern !== before.metadata.subscribedTopicRegex) checkPattern(pattern);
+  if (pattern && pattern !== oldMember.metadata.subscribedTopicRegex) checkPattern(pattern);
   const isNew = !change.group.members.has(memberId);
-  if (isNew || JSON.stringify(metadata) !== JSON.stringify(before.metadata)) {
+  if (isNew || JSON.stringify(metadata) !== JSON.stringify(oldMember.metadata)) {
     change.write({ type: 'member', memberId, metadata });
   }
-  const hasOtherTopics = refreshPatterns(shard, change, (topic) =>
+  const havePatternsChanged = refreshPatterns(shard, change, (topic) =>
     context.rights.may('describe', 'topic', topic),
   );
   const { group } = change;
   return (
     group.epoch === 0 ||
-    hasOtherTopics ||
-    !isSame(topicsBefore, group.topicsOf({ ...before, metadata })) ||
-    (group.epoch === group.targetEpoch && !areTargetsWhole(group, shard.topics))
+    havePatternsChanged ||
+    !haveSameKeys(oldTopics, group.subscribedTopics({ ...oldMember, metadata })) ||
+    (group.epoch === group.targetEpoch && !targetMatchesTopics(group, shard.topics))
   );
 }

@@ -13,44 +13,44 @@ export function partitionSet(topics: readonly TopicPartitions[]): ReadonlySet<st
   );
 }
 
-export function topicOf(key: string): string {
+export function topicIdFromKey(key: string): string {
   return key.slice(0, key.lastIndexOf(':'));
 }
 
 /** In ascending order of the partitions. */
-export function byTopic(keys: Iterable<string>): TopicPartitions[] {
+export function groupByTopic(keys: Iterable<string>): TopicPartitions[] {
   const topics = new Map<string, number[]>();
   for (const key of keys) {
-    const topicId = topicOf(key);
+    const topicId = topicIdFromKey(key);
     const index = Number(key.slice(topicId.length + 1));
-    const known = topics.get(topicId);
-    if (known === undefined) topics.set(topicId, [index]);
-    else known.push(index);
+    const indexes = topics.get(topicId);
+    if (indexes === undefined) topics.set(topicId, [index]);
+    else indexes.push(index);
   }
   return Array.from(topics, ([topicId, partitions]) => ({
     topicId,
-    partitions: partitions.sort((one, other) => one - other),
+    partitions: partitions.sort((a, b) => a - b),
   }));
 }
 
 /** The same with the names of the topics, as far as they are still there. */
-export function byNamedTopic(
+export function groupByNamedTopic(
   keys: Iterable<string>,
   topics: TopicDirectory,
 ): (TopicPartitions & { readonly topicName: string })[] {
-  return byTopic(keys).flatMap((each) => {
-    const topicName = topics.topicName(each.topicId);
-    return topicName === undefined ? [] : { ...each, topicName };
+  return groupByTopic(keys).flatMap((topic) => {
+    const topicName = topics.topicName(topic.topicId);
+    return topicName === undefined ? [] : { ...topic, topicName };
   });
 }
 
 /** A set of keys, or a map by them. */
-interface Keys {
+interface KeyedCollection {
   readonly size: number;
   has(key: string): boolean;
   keys(): Iterable<string>;
 }
 
-export function isSame(one: Keys, other: Keys): boolean {
-  return one.size === other.size && [...one.keys()].every((key) => other.has(key));
+export function haveSameKeys(left: KeyedCollection, right: KeyedCollection): boolean {
+  return left.size === right.size && [...left.keys()].every((key) => right.has(key));
 }

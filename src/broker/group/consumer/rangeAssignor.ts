@@ -3,12 +3,12 @@
  * members who read several topics have partitions of the same numbers.
  */
 import { partitionKey } from '../../partitionKey.ts';
-import { type AssignableTopic, type Assignor, readersByTopic, type Subscriber } from './assignor.ts';
+import { type AssignableTopic, type Assignor, type Subscriber, subscribersByTopic } from './assignor.ts';
 
 export const assignRanges: Assignor = (subscribers) => {
   const assigned = new Map(subscribers.map(({ memberId }) => [memberId, new Set<string>()]));
-  for (const [topic, readers] of readersByTopic(subscribers)) {
-    for (const [memberId, partitions] of shareOut(topic, readers)) {
+  for (const [topic, topicSubscribers] of subscribersByTopic(subscribers)) {
+    for (const [memberId, partitions] of assignTopic(topic, topicSubscribers)) {
       for (const index of partitions) assigned.get(memberId)?.add(partitionKey(topic.id, index));
     }
   }
@@ -16,27 +16,27 @@ export const assignRanges: Assignor = (subscribers) => {
 };
 
 /** Everybody gets the same number, some get one more: who had more before, then who stands first. */
-function shareOut(
+function assignTopic(
   { id, partitions: count }: AssignableTopic,
-  readers: readonly Subscriber[],
+  topicSubscribers: readonly Subscriber[],
 ): ReadonlyMap<string, readonly number[]> {
-  const all = Array.from({ length: count }, (_, index) => index);
-  const quota = Math.floor(count / readers.length);
-  let larger = count % readers.length;
+  const indexes = Array.from({ length: count }, (_, index) => index);
+  const quota = Math.floor(count / topicSubscribers.length);
+  let extraPartitions = count % topicSubscribers.length;
   const shares = new Map<string, number[]>();
-  for (const { memberId, before } of readers) {
-    const had = all.filter((index) => before.has(partitionKey(id, index)));
-    const keepsOneMore = had.length > quota && larger > 0;
-    if (keepsOneMore) larger -= 1;
-    shares.set(memberId, had.slice(0, quota + (keepsOneMore ? 1 : 0)));
+  for (const { memberId, previousTarget } of topicSubscribers) {
+    const previous = indexes.filter((index) => previousTarget.has(partitionKey(id, index)));
+    const keepsOneMore = previous.length > quota && extraPartitions > 0;
+    if (keepsOneMore) extraPartitions -= 1;
+    shares.set(memberId, previous.slice(0, quota + (keepsOneMore ? 1 : 0)));
   }
-  const kept = new Set([...shares.values()].flat());
-  const free = all.filter((index) => !kept.has(index));
+  const retained = new Set([...shares.values()].flat());
+  const unassigned = indexes.filter((index) => !retained.has(index));
   for (const share of shares.values()) {
     if (share.length > quota) continue;
-    const size = quota + (larger > 0 ? 1 : 0);
-    if (larger > 0) larger -= 1;
-    share.push(...free.splice(0, size - share.length));
+    const size = quota + (extraPartitions > 0 ? 1 : 0);
+    if (extraPartitions > 0) extraPartitions -= 1;
+    share.push(...unassigned.splice(0, size - share.length));
   }
   return shares;
 }

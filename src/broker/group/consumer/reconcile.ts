@@ -2,9 +2,9 @@
  * How a member comes to what it shall have: it first gives up what is no longer its own, and is given what
  * others have given up. So a partition never has two owners, and who keeps its partitions is not disturbed.
  */
-import { type ConsumerMember, type HeldPartitions, nothingAssigned } from './member.ts';
+import { type ConsumerMember, emptyAssignment, type PartitionEpochs } from './member.ts';
 
-export interface Target {
+export interface MemberTarget {
   readonly epoch: number;
   readonly partitions: ReadonlySet<string>;
   /** Whether no other member has a partition. */
@@ -15,43 +15,52 @@ export interface Target {
  * The member's next step, or the member itself when there is none.
  * @param owned what the member says it has; null when it did not say
  */
-export function reconcile(
+export function reconcileConsumerMember(
   member: ConsumerMember,
-  target: Target,
+  target: MemberTarget,
   owned: ReadonlySet<string> | null,
 ): ConsumerMember {
   switch (member.state) {
     case 'stable':
-      return member.epoch === target.epoch ? member : nextStep(member, member.epoch, target, owned);
+      return member.epoch === target.epoch
+        ? member
+        : computeNextAssignment(member, member.epoch, target, owned);
     case 'unrevoked':
-      if (stillOwns(owned, member.revoking)) return member;
-      return nextStep(member, Math.min(member.epoch + 1, target.epoch), target, owned);
+      if (stillOwns(owned, member.pendingRevocation)) return member;
+      return computeNextAssignment(member, Math.min(member.epoch + 1, target.epoch), target, owned);
     case 'unreleased':
-      return nextStep(member, member.epoch, target, owned);
+      return computeNextAssignment(member, member.epoch, target, owned);
   }
 }
 
-function nextStep(
+function computeNextAssignment(
   member: ConsumerMember,
   epoch: number,
-  { epoch: targetEpoch, partitions, isFree }: Target,
+  { epoch: targetEpoch, partitions, isFree }: MemberTarget,
   owned: ReadonlySet<string> | null,
 ): ConsumerMember {
-  const held = new Map([...member.held].filter(([partition]) => partitions.has(partition)));
-  const revoking = new Map([...member.held].filter(([partition]) => !partitions.has(partition)));
-  if (revoking.size > 0 && stillOwns(owned, revoking)) {
-    return { ...member, state: 'unrevoked', epoch, previousEpoch: member.epoch, held, revoking };
+  const assigned = new Map([...member.assigned].filter(([partition]) => partitions.has(partition)));
+  const pendingRevocation = new Map([...member.assigned].filter(([partition]) => !partitions.has(partition)));
+  if (pendingRevocation.size > 0 && stillOwns(owned, pendingRevocation)) {
+    return { ...member, state: 'unrevoked', epoch, previousEpoch: member.epoch, assigned, pendingRevocation };
   }
-  const missing = [...partitions].filter((partition) => !held.has(partition));
+  const missing = [...partitions].filter((partition) => !assigned.has(partition));
   const free = missing.filter(isFree);
   const state = free.length === missing.length ? 'stable' : 'unreleased';
-  const isWhereItWas = member.state === state && member.epoch === targetEpoch;
-  if (isWhereItWas && free.length === 0 && revoking.size === 0) return member;
-  for (const partition of free) held.set(partition, targetEpoch);
-  const { revoking: nothing } = nothingAssigned;
-  return { ...member, state, epoch: targetEpoch, previousEpoch: member.epoch, held, revoking: nothing };
+  const isUnchanged = member.state === state && member.epoch === targetEpoch;
+  if (isUnchanged && free.length === 0 && pendingRevocation.size === 0) return member;
+  for (const partition of free) assigned.set(partition, targetEpoch);
+  const { pendingRevocation: noPartitions } = emptyAssignment;
+  return {
+    ...member,
+    state,
+    epoch: targetEpoch,
+    previousEpoch: member.epoch,
+    assigned,
+    pendingRevocation: noPartitions,
+  };
 }
 
-function stillOwns(owned: ReadonlySet<string> | null, partitions: HeldPartitions): boolean {
+function stillOwns(owned: ReadonlySet<string> | null, partitions: PartitionEpochs): boolean {
   return owned === null || [...partitions.keys()].some((partition) => owned.has(partition));
 }

@@ -8,16 +8,16 @@ import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Message } from '../../../protocol/schema.ts';
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import { coordinatorRecord, epochInMetadata } from '../coordinatorRecord.ts';
-import type { HeldPartitions, MemberAssignment, MemberMetadata } from './member.ts';
-import { byTopic, partitionSet } from './partitions.ts';
+import { encodeCoordinatorRecord, readGroupEpoch } from '../coordinatorRecord.ts';
+import type { ConsumerMemberMetadata, MemberAssignment, PartitionEpochs } from './member.ts';
+import { groupByTopic, partitionSet } from './partitions.ts';
 
 export type ResolvedPattern = Decoded<typeof records.consumerGroupRegularExpressionValue>;
 
 /** One fact about a group; null: it holds no longer. */
 export type ConsumerGroupRecord =
   | { readonly type: 'group'; readonly epoch: number | null }
-  | { readonly type: 'member'; readonly memberId: string; readonly metadata: MemberMetadata | null }
+  | { readonly type: 'member'; readonly memberId: string; readonly metadata: ConsumerMemberMetadata | null }
   | { readonly type: 'targets'; readonly epoch: number | null; readonly at: number }
   | { readonly type: 'target'; readonly memberId: string; readonly partitions: ReadonlySet<string> | null }
   | { readonly type: 'assignment'; readonly memberId: string; readonly assignment: MemberAssignment | null }
@@ -27,11 +27,11 @@ const version = 0;
 /** As Kafka numbers them. */
 const states = ['stable', 'unrevoked', 'unreleased'] as const;
 
-export function encodeRecord(groupId: string, record: ConsumerGroupRecord): CoordinatorRecord {
+export function encodeConsumerGroupRecord(groupId: string, record: ConsumerGroupRecord): CoordinatorRecord {
   switch (record.type) {
     case 'group': {
       const value = record.epoch === null ? null : { epoch: record.epoch };
-      return coordinatorRecord(
+      return encodeCoordinatorRecord(
         records.consumerGroupMetadataKey,
         { groupId },
         records.consumerGroupMetadataValue,
@@ -41,7 +41,7 @@ export function encodeRecord(groupId: string, record: ConsumerGroupRecord): Coor
     case 'member': {
       const key = { groupId, memberId: record.memberId };
       const { consumerGroupMemberMetadataKey, consumerGroupMemberMetadataValue } = records;
-      return coordinatorRecord(
+      return encodeCoordinatorRecord(
         consumerGroupMemberMetadataKey,
         key,
         consumerGroupMemberMetadataValue,
@@ -51,25 +51,40 @@ export function encodeRecord(groupId: string, record: ConsumerGroupRecord): Coor
     case 'targets': {
       const value =
         record.epoch === null ? null : { assignmentEpoch: record.epoch, assignmentTimestamp: record.at };
-      const { consumerGroupTargetAssignmentMetadataKey: keys } = records;
-      return coordinatorRecord(keys, { groupId }, records.consumerGroupTargetAssignmentMetadataValue, value);
+      const { consumerGroupTargetAssignmentMetadataKey: keyMessage } = records;
+      return encodeCoordinatorRecord(
+        keyMessage,
+        { groupId },
+        records.consumerGroupTargetAssignmentMetadataValue,
+        value,
+      );
     }
     case 'target': {
-      const value = record.partitions && { topicPartitions: byTopic(record.partitions) };
+      const value = record.partitions && { topicPartitions: groupByTopic(record.partitions) };
       const key = { groupId, memberId: record.memberId };
-      const { consumerGroupTargetAssignmentMemberKey: keys } = records;
-      return coordinatorRecord(keys, key, records.consumerGroupTargetAssignmentMemberValue, value);
+      const { consumerGroupTargetAssignmentMemberKey: keyMessage } = records;
+      return encodeCoordinatorRecord(
+        keyMessage,
+        key,
+        records.consumerGroupTargetAssignmentMemberValue,
+        value,
+      );
     }
     case 'assignment': {
-      const value = record.assignment && assignmentValue(record.assignment);
+      const value = record.assignment && toAssignmentValue(record.assignment);
       const key = { groupId, memberId: record.memberId };
-      const { consumerGroupCurrentMemberAssignmentKey: keys } = records;
-      return coordinatorRecord(keys, key, records.consumerGroupCurrentMemberAssignmentValue, value);
+      const { consumerGroupCurrentMemberAssignmentKey: keyMessage } = records;
+      return encodeCoordinatorRecord(
+        keyMessage,
+        key,
+        records.consumerGroupCurrentMemberAssignmentValue,
+        value,
+      );
     }
     case 'pattern': {
       const key = { groupId, regularExpression: record.pattern };
       const { consumerGroupRegularExpressionKey, consumerGroupRegularExpressionValue } = records;
-      return coordinatorRecord(
+      return encodeCoordinatorRecord(
         consumerGroupRegularExpressionKey,
         key,
         consumerGroupRegularExpressionValue,
@@ -94,7 +109,7 @@ export function decodeConsumerGroupRecord(
   switch (kind) {
     case records.consumerGroupMetadataKey.key: {
       const { groupId } = decodeMessage(records.consumerGroupMetadataKey, version, reader);
-      return { groupId, record: { type: 'group', epoch: value === null ? null : epochInMetadata(value) } };
+      return { groupId, record: { type: 'group', epoch: value === null ? null : readGroupEpoch(value) } };
     }
     case records.consumerGroupMemberMetadataKey.key: {
       const { groupId, memberId } = decodeMessage(records.consumerGroupMemberMetadataKey, version, reader);
@@ -103,29 +118,32 @@ export function decodeConsumerGroupRecord(
     }
     case records.consumerGroupTargetAssignmentMetadataKey.key: {
       const { groupId } = decodeMessage(records.consumerGroupTargetAssignmentMetadataKey, version, reader);
-      const read = readValue(records.consumerGroupTargetAssignmentMetadataValue);
-      const record = { epoch: read?.assignmentEpoch ?? null, at: read?.assignmentTimestamp ?? 0 };
+      const decoded = readValue(records.consumerGroupTargetAssignmentMetadataValue);
+      const record = { epoch: decoded?.assignmentEpoch ?? null, at: decoded?.assignmentTimestamp ?? 0 };
       return { groupId, record: { type: 'targets', ...record } };
     }
     case records.consumerGroupTargetAssignmentMemberKey.key: {
-      const { consumerGroupTargetAssignmentMemberKey: keys } = records;
-      const { groupId, memberId } = decodeMessage(keys, version, reader);
-      const read = readValue(records.consumerGroupTargetAssignmentMemberValue);
-      const partitions = read && partitionSet(read.topicPartitions);
+      const { consumerGroupTargetAssignmentMemberKey: keyMessage } = records;
+      const { groupId, memberId } = decodeMessage(keyMessage, version, reader);
+      const decoded = readValue(records.consumerGroupTargetAssignmentMemberValue);
+      const partitions = decoded && partitionSet(decoded.topicPartitions);
       return { groupId, record: { type: 'target', memberId, partitions } };
     }
     case records.consumerGroupCurrentMemberAssignmentKey.key: {
-      const { consumerGroupCurrentMemberAssignmentKey: keys } = records;
-      const { groupId, memberId } = decodeMessage(keys, version, reader);
-      const read = readValue(records.consumerGroupCurrentMemberAssignmentValue);
-      return { groupId, record: { type: 'assignment', memberId, assignment: read && assignmentOf(read) } };
+      const { consumerGroupCurrentMemberAssignmentKey: keyMessage } = records;
+      const { groupId, memberId } = decodeMessage(keyMessage, version, reader);
+      const decoded = readValue(records.consumerGroupCurrentMemberAssignmentValue);
+      return {
+        groupId,
+        record: { type: 'assignment', memberId, assignment: decoded && fromAssignmentValue(decoded) },
+      };
     }
     case records.consumerGroupRegularExpressionKey.key: {
-      const read = decodeMessage(records.consumerGroupRegularExpressionKey, version, reader);
+      const decoded = decodeMessage(records.consumerGroupRegularExpressionKey, version, reader);
       const resolved = readValue(records.consumerGroupRegularExpressionValue);
       return {
-        groupId: read.groupId,
-        record: { type: 'pattern', pattern: read.regularExpression, resolved },
+        groupId: decoded.groupId,
+        record: { type: 'pattern', pattern: decoded.regularExpression, resolved },
       };
     }
     default:
@@ -135,35 +153,37 @@ export function decodeConsumerGroupRecord(
 
 type AssignmentValue = Decoded<typeof records.consumerGroupCurrentMemberAssignmentValue>;
 
-function assignmentValue(assignment: MemberAssignment): AssignmentValue {
-  const partitionsOf = (held: HeldPartitions): AssignmentValue['assignedPartitions'] =>
-    byTopic(held.keys()).map(({ topicId, partitions }) => ({
+function toAssignmentValue(assignment: MemberAssignment): AssignmentValue {
+  const toTopicPartitions = (epochs: PartitionEpochs): AssignmentValue['assignedPartitions'] =>
+    groupByTopic(epochs.keys()).map(({ topicId, partitions }) => ({
       topicId,
       partitions,
-      assignmentEpochs: partitions.map((index) => held.get(partitionKey(topicId, index)) ?? 0),
+      assignmentEpochs: partitions.map((index) => epochs.get(partitionKey(topicId, index)) ?? 0),
     }));
   return {
     memberEpoch: assignment.epoch,
     previousMemberEpoch: assignment.previousEpoch,
     state: states.indexOf(assignment.state),
-    assignedPartitions: partitionsOf(assignment.held),
-    partitionsPendingRevocation: partitionsOf(assignment.revoking),
+    assignedPartitions: toTopicPartitions(assignment.assigned),
+    partitionsPendingRevocation: toTopicPartitions(assignment.pendingRevocation),
   };
 }
 
-function assignmentOf(value: AssignmentValue): MemberAssignment {
-  const heldIn = (topics: AssignmentValue['assignedPartitions']): HeldPartitions =>
+function fromAssignmentValue(value: AssignmentValue): MemberAssignment {
+  const toPartitionEpochs = (topics: AssignmentValue['assignedPartitions']): PartitionEpochs =>
     new Map(
       topics.flatMap(({ topicId, partitions, assignmentEpochs }) =>
         // Kafka before 4.3 did not say since when.
-        partitions.map((index, at) => [partitionKey(topicId, index), assignmentEpochs?.[at] ?? 0] as const),
+        partitions.map(
+          (index, position) => [partitionKey(topicId, index), assignmentEpochs?.[position] ?? 0] as const,
+        ),
       ),
     );
   return {
     epoch: value.memberEpoch,
     previousEpoch: value.previousMemberEpoch,
     state: states[value.state] ?? 'stable',
-    held: heldIn(value.assignedPartitions),
-    revoking: heldIn(value.partitionsPendingRevocation),
+    assigned: toPartitionEpochs(value.assignedPartitions),
+    pendingRevocation: toPartitionEpochs(value.partitionsPendingRevocation),
   };
 }

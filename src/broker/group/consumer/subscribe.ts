@@ -6,80 +6,88 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
 import {
-  awayEpoch,
-  type Coming,
-  checkEpoch,
-  checkInstance,
-  unknownMember,
-  unreleasedInstance,
+  checkInstanceId,
+  checkMemberEpoch,
+  type MemberRequester,
+  staticLeaveEpoch,
+  unknownMemberError,
+  unreleasedInstanceError,
 } from '../memberChecks.ts';
 import type { ShardState } from '../shardState.ts';
 import { ConsumerGroup } from './group.ts';
-import { GroupChange } from './groupChange.ts';
-import type { ConsumerHeartbeat } from './heartbeat.ts';
-import { type ConsumerMember, isClassic, newMember } from './member.ts';
+import { ConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerHeartbeatRequest } from './heartbeat.ts';
+import { type ConsumerMember, isClassicMember, newConsumerMember } from './member.ts';
 import { partitionSet } from './partitions.ts';
-import { upgrade } from './upgrade.ts';
+import { upgradeClassicGroup } from './upgrade.ts';
 
 /** What both protocols say of who comes. */
-interface ComingConsumer extends Coming, Pick<ConsumerHeartbeat, 'topicPartitions'> {
+interface ConsumerRequester extends MemberRequester, Pick<ConsumerHeartbeatRequest, 'topicPartitions'> {
   readonly isClassic?: boolean;
 }
 
 /** @throws Refusal with GROUP_ID_NOT_FOUND or GROUP_MAX_SIZE_REACHED */
-export function openGroup(
+export function getOrCreateConsumerGroup(
   shard: ShardState,
-  { groupId, memberId, memberEpoch }: ConsumerHeartbeat,
-): GroupChange {
-  const joins = memberEpoch === 0;
-  const known = shard.consumerGroups.get(groupId);
-  if (known !== undefined) {
+  { groupId, memberId, memberEpoch }: ConsumerHeartbeatRequest,
+): ConsumerGroupChange {
+  const isJoining = memberEpoch === 0;
+  const existing = shard.consumerGroups.get(groupId);
+  if (existing !== undefined) {
     const { consumerMaxSize } = shard.configs;
-    if (known.members.size >= consumerMaxSize && !known.members.has(memberId)) {
-      const why = `The consumer group has reached its maximum capacity of ${consumerMaxSize} members.`;
-      throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, why);
+    if (existing.members.size >= consumerMaxSize && !existing.members.has(memberId)) {
+      const message = `The consumer group has reached its maximum capacity of ${consumerMaxSize} members.`;
+      throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, message);
     }
-    return new GroupChange(known);
+    return new ConsumerGroupChange(existing);
   }
-  const other = findGroup(shard, groupId);
-  if (joins && other === undefined) return new GroupChange(new ConsumerGroup(groupId));
-  if (joins && other?.kind === 'classic') {
-    return other.state === 'Empty'
-      ? new GroupChange(new ConsumerGroup(groupId), groupTombstones(other))
-      : upgrade(shard, other);
+  const otherGroup = findGroup(shard, groupId);
+  if (isJoining && otherGroup === undefined) return new ConsumerGroupChange(new ConsumerGroup(groupId));
+  if (isJoining && otherGroup?.kind === 'classic') {
+    return otherGroup.state === 'Empty'
+      ? new ConsumerGroupChange(new ConsumerGroup(groupId), groupTombstones(otherGroup))
+      : upgradeClassicGroup(shard, otherGroup);
   }
-  throw noConsumerGroup(shard, groupId);
+  throw consumerGroupNotFound(shard, groupId);
 }
 
-export function noConsumerGroup(shard: ShardState, groupId: string): Refusal {
-  const isOther = findGroup(shard, groupId) !== undefined;
-  const why = isOther ? `Group ${groupId} is not a consumer group.` : `Consumer group ${groupId} not found.`;
-  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, why);
+export function consumerGroupNotFound(shard: ShardState, groupId: string): Refusal {
+  const hasOtherType = findGroup(shard, groupId) !== undefined;
+  const message = hasOtherType
+    ? `Group ${groupId} is not a consumer group.`
+    : `Consumer group ${groupId} not found.`;
+  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
 }
 
 /**
  * The member as it was before the heartbeat; one that joins is made.
  * @throws Refusal with UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
  */
-export function memberOf(change: GroupChange, request: ComingConsumer): ConsumerMember {
+export function getOrCreateConsumerMember(
+  change: ConsumerGroupChange,
+  request: ConsumerRequester,
+): ConsumerMember {
   const { memberId, memberEpoch, instanceId } = request;
-  const joins = memberEpoch === 0;
-  const known =
+  const isJoining = memberEpoch === 0;
+  const existing =
     instanceId === null ? change.group.members.get(memberId) : change.group.staticMember(instanceId);
-  if (known === undefined) {
-    if (joins) return newMember(memberId);
-    throw unknownMember(change.group.groupId, request);
+  if (existing === undefined) {
+    if (isJoining) return newConsumerMember(memberId);
+    throw unknownMemberError(change.group.groupId, request);
   }
-  if (instanceId !== null && joins && known.memberId !== memberId) {
-    return replaceStaticMember(change, known, request);
+  if (instanceId !== null && isJoining && existing.memberId !== memberId) {
+    return replaceStaticMember(change, existing, request);
   }
-  checkInstance(known, request);
-  checkEpoch('consumer', known, request, () => hasOnlyItsOwn(known, request));
-  return known;
+  checkInstanceId(existing, request);
+  checkMemberEpoch('consumer', existing, request, () => ownsOnlyAssignedPartitions(existing, request));
+  return existing;
 }
 
-function hasOnlyItsOwn({ held }: ConsumerMember, { topicPartitions }: ComingConsumer): boolean {
-  return topicPartitions !== null && [...partitionSet(topicPartitions)].every((key) => held.has(key));
+function ownsOnlyAssignedPartitions(
+  { assigned }: ConsumerMember,
+  { topicPartitions }: ConsumerRequester,
+): boolean {
+  return topicPartitions !== null && [...partitionSet(topicPartitions)].every((key) => assigned.has(key));
 }
 
 /**
@@ -87,18 +95,18 @@ function hasOnlyItsOwn({ held }: ConsumerMember, { topicPartitions }: ComingCons
  * goes.
  */
 function replaceStaticMember(
-  change: GroupChange,
-  known: ConsumerMember,
-  coming: ComingConsumer,
+  change: ConsumerGroupChange,
+  existing: ConsumerMember,
+  request: ConsumerRequester,
 ): ConsumerMember {
-  const { memberId, isClassic: comesAsClassic = false } = coming;
+  const { memberId, isClassic: joinsAsClassic = false } = request;
   // A process of the classic protocol never says that it goes for a while.
-  if (known.epoch !== awayEpoch && !isClassic(known) && !comesAsClassic) {
-    throw unreleasedInstance(known, coming);
+  if (existing.epoch !== staticLeaveEpoch && !isClassicMember(existing) && !joinsAsClassic) {
+    throw unreleasedInstanceError(existing, request);
   }
-  const target = change.group.target(known.memberId);
-  forgetMember(change, known.memberId);
-  const member: ConsumerMember = { ...known, memberId, epoch: 0, previousEpoch: 0 };
+  const target = change.group.target(existing.memberId);
+  writeMemberTombstones(change, existing.memberId);
+  const member: ConsumerMember = { ...existing, memberId, epoch: 0, previousEpoch: 0 };
   change.write({ type: 'member', memberId, metadata: member.metadata });
   change.write({ type: 'target', memberId, partitions: target });
   change.write({ type: 'assignment', memberId, assignment: member });
@@ -106,7 +114,7 @@ function replaceStaticMember(
 }
 
 /** Ends all that the log says of a member. */
-export function forgetMember(change: GroupChange, memberId: string): void {
+export function writeMemberTombstones(change: ConsumerGroupChange, memberId: string): void {
   change.write({ type: 'assignment', memberId, assignment: null });
   change.write({ type: 'target', memberId, partitions: null });
   change.write({ type: 'member', memberId, metadata: null });

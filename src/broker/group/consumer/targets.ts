@@ -1,10 +1,10 @@
 /** What the members of a group shall have: whether that must be made anew, and by which assignor. */
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { AssignableTopic, Assignor } from './assignor.ts';
 import type { ConsumerGroup } from './group.ts';
-import type { GroupChange } from './groupChange.ts';
-import { isSame } from './partitions.ts';
+import type { ConsumerGroupChange } from './groupChange.ts';
+import { haveSameKeys } from './partitions.ts';
 import { assignRanges } from './rangeAssignor.ts';
 import { assignUniformly } from './uniformAssignor.ts';
 
@@ -15,7 +15,7 @@ export const assignors: ReadonlyMap<string, Assignor> = new Map([
 ]);
 
 /** What most of the members ask for. */
-export function assignorName({ members }: ConsumerGroup): string {
+export function preferredAssignorName({ members }: ConsumerGroup): string {
   const votes = new Map([...assignors.keys()].map((name) => [name, 0]));
   for (const { metadata } of members.values()) {
     const { serverAssignor: name } = metadata;
@@ -29,13 +29,13 @@ export function assignorName({ members }: ConsumerGroup): string {
  * Whether the targets are all of the partitions that the members read, and no others: not so when partitions
  * were added, or a topic came or went.
  */
-export function areTargetsWhole(group: ConsumerGroup, topics: TopicDirectory): boolean {
-  const names = new Set([...group.members.values()].flatMap((member) => [...group.topicsOf(member)]));
-  const wanted = assignable(names, topics);
+export function targetMatchesTopics(group: ConsumerGroup, topics: TopicDirectory): boolean {
+  const names = new Set([...group.members.values()].flatMap((member) => [...group.subscribedTopics(member)]));
+  const subscribed = toAssignableTopics(names, topics);
   const { targetCounts } = group;
   return (
-    wanted.length === targetCounts.size &&
-    wanted.every(({ id, partitions }) => targetCounts.get(id) === partitions)
+    subscribed.length === targetCounts.size &&
+    subscribed.every(({ id, partitions }) => targetCounts.get(id) === partitions)
   );
 }
 
@@ -43,31 +43,31 @@ export function areTargetsWhole(group: ConsumerGroup, topics: TopicDirectory): b
  * Whether targets are out of date, and may be made anew: `consumer.assignment.interval.ms` has passed since
  * the last ones.
  */
-export function areTargetsDue({ configs, timers }: ShardState, group: ConsumerGroup): boolean {
-  const { epoch, targetEpoch, targetsMadeAt, groupId } = group;
-  const intervalMs = groupNumber(configs, groupId, 'consumer.assignment.interval.ms');
-  return epoch > targetEpoch && (targetsMadeAt === 0 || timers.now >= targetsMadeAt + intervalMs);
+export function isTargetAssignmentDue({ configs, timers }: ShardState, group: ConsumerGroup): boolean {
+  const { epoch, targetEpoch, assignmentTimestamp, groupId } = group;
+  const intervalMs = getNumericGroupConfig(configs, groupId, 'consumer.assignment.interval.ms');
+  return epoch > targetEpoch && (assignmentTimestamp === 0 || timers.now >= assignmentTimestamp + intervalMs);
 }
 
 /** Makes the targets for the group's present epoch. */
-export function makeTargets({ topics, timers }: ShardState, change: GroupChange): void {
+export function updateTargetAssignment({ topics, timers }: ShardState, change: ConsumerGroupChange): void {
   const { group } = change;
   const { epoch, members, targets } = group;
   const subscribers = [...members.values()].map((member) => ({
     memberId: member.memberId,
-    topics: assignable(group.topicsOf(member), topics),
+    topics: toAssignableTopics(group.subscribedTopics(member), topics),
     before: group.target(member.memberId),
   }));
-  const assign = assignors.get(assignorName(group)) ?? assignUniformly;
+  const assign = assignors.get(preferredAssignorName(group)) ?? assignUniformly;
   for (const [memberId, partitions] of assign(subscribers)) {
-    const before = targets.get(memberId);
-    if (before !== undefined && isSame(before, partitions)) continue;
+    const previous = targets.get(memberId);
+    if (previous !== undefined && haveSameKeys(previous, partitions)) continue;
     change.write({ type: 'target', memberId, partitions });
   }
   change.write({ type: 'targets', epoch, at: timers.now });
 }
 
-function assignable(names: Iterable<string>, topics: TopicDirectory): AssignableTopic[] {
+function toAssignableTopics(names: Iterable<string>, topics: TopicDirectory): AssignableTopic[] {
   return [...names].flatMap((name) => {
     const id = topics.topicId(name);
     return id === undefined ? [] : { id, partitions: topics.partitionCount(name) };

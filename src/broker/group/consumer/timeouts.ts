@@ -1,51 +1,51 @@
 /**
  * By when members of a consumer group are expected to be heard of, to give up partitions, and to join again.
  */
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroup } from './group.ts';
-import { carryOut, GroupChange } from './groupChange.ts';
-import { type ConsumerMember, isClassic } from './member.ts';
-import { forgetPatterns } from './patterns.ts';
-import { forgetMember } from './subscribe.ts';
+import { ConsumerGroupChange, commitConsumerGroupChange } from './groupChange.ts';
+import { type ConsumerMember, isClassicMember } from './member.ts';
+import { removeUnusedPatterns } from './patterns.ts';
+import { writeMemberTombstones } from './subscribe.ts';
 
-export const consumerTimers: MemberTimers<ConsumerGroup, GroupChange> = new MemberTimers({
-  groupsOf: ({ consumerGroups }) => consumerGroups,
-  withoutMember: (group, memberId) => withoutMembers(group, [memberId]),
-  carryOut,
+export const consumerTimers: MemberTimers<ConsumerGroup, ConsumerGroupChange> = new MemberTimers({
+  getGroups: ({ consumerGroups }) => consumerGroups,
+  removeMember: (group, memberId) => removeConsumerMembers(group, [memberId]),
+  commit: commitConsumerGroupChange,
 });
 
 /** Expects the next heartbeat within the session timeout. */
-export function expectMember(
+export function scheduleSessionTimeout(
   shard: ShardState,
   groupId: string,
   { memberId, metadata }: ConsumerMember,
 ): void {
   const timeoutMs =
     metadata.classicMemberMetadata?.sessionTimeoutMs ??
-    groupNumber(shard.configs, groupId, 'consumer.session.timeout.ms');
-  consumerTimers.expectWithin(shard, groupId, memberId, timeoutMs);
+    getNumericGroupConfig(shard.configs, groupId, 'consumer.session.timeout.ms');
+  consumerTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
 
 /** All at once: another coordinator, or another kind of group, has expected them so far. */
-export function expectMembers(shard: ShardState, { groupId, members }: ConsumerGroup): void {
+export function scheduleAllTimeouts(shard: ShardState, { groupId, members }: ConsumerGroup): void {
   for (const member of members.values()) {
-    expectMember(shard, groupId, member);
-    expectRevocation(shard, groupId, member);
+    scheduleSessionTimeout(shard, groupId, member);
+    updateRevocationTimeout(shard, groupId, member);
   }
 }
 
 /** The log is read: members are expected to be heard of from now on. */
 export function startConsumerGroups(shard: ShardState): void {
-  for (const group of shard.consumerGroups.values()) expectMembers(shard, group);
+  for (const group of shard.consumerGroups.values()) scheduleAllTimeouts(shard, group);
 }
 
 /**
  * Expects a member of the classic protocol, which was told to join again, to do so within its rebalance
  * timeout.
  */
-export function expectRejoin(
+export function scheduleRejoinTimeout(
   shard: ShardState,
   groupId: string,
   { memberId, metadata }: ConsumerMember,
@@ -58,19 +58,23 @@ export function expectRejoin(
 }
 
 /** Expects a member that was told to give up partitions to do so within its own rebalance timeout. */
-export function expectRevocation(shard: ShardState, groupId: string, member: ConsumerMember): void {
+export function updateRevocationTimeout(shard: ShardState, groupId: string, member: ConsumerMember): void {
   const { memberId, state, metadata } = member;
-  if (state !== 'unrevoked' || isClassic(member)) shard.timers.cancel(groupId, revocationTimer(memberId));
-  else consumerTimers.expectRevocation(shard, groupId, member, metadata.rebalanceTimeoutMs);
+  if (state !== 'unrevoked' || isClassicMember(member))
+    shard.timers.cancel(groupId, revocationTimer(memberId));
+  else consumerTimers.scheduleRevocationTimeout(shard, groupId, member, metadata.rebalanceTimeoutMs);
 }
 
 /**
  * The group without some members, in a new epoch: the others share their partitions with the next heartbeats.
  */
-export function withoutMembers(group: ConsumerGroup, memberIds: Iterable<string>): GroupChange {
-  const change = new GroupChange(group);
-  for (const memberId of memberIds) forgetMember(change, memberId);
-  forgetPatterns(change);
+export function removeConsumerMembers(
+  group: ConsumerGroup,
+  memberIds: Iterable<string>,
+): ConsumerGroupChange {
+  const change = new ConsumerGroupChange(group);
+  for (const memberId of memberIds) writeMemberTombstones(change, memberId);
+  removeUnusedPatterns(change);
   change.write({ type: 'group', epoch: group.epoch + 1 });
   return change;
 }

@@ -3,67 +3,70 @@
  * topics, and as few as possible move.
  */
 import { partitionKey } from '../../partitionKey.ts';
-import { type Assignor, readersByTopic, type Subscriber } from './assignor.ts';
-import { topicOf } from './partitions.ts';
+import { type Assignor, type Subscriber, subscribersByTopic } from './assignor.ts';
+import { topicIdFromKey } from './partitions.ts';
 
 /** Member id → its partitions. */
-type Shares = ReadonlyMap<string, Set<string>>;
+type Assignments = ReadonlyMap<string, Set<string>>;
 
 export const assignUniformly: Assignor = (subscribers) => {
-  const readers = new Map(
-    [...readersByTopic(subscribers)]
+  const topicsById = new Map(
+    [...subscribersByTopic(subscribers)]
       // Who can go to few goes first: the others even it out.
-      .toSorted(([, some], [, others]) => some.length - others.length)
-      .map(([topic, all]) => [topic.id, { count: topic.partitions, members: all }] as const),
+      .toSorted(([, a], [, b]) => a.length - b.length)
+      .map(([topic, members]) => [topic.id, { count: topic.partitions, members }] as const),
   );
-  const shares: Shares = new Map(subscribers.map(({ memberId }) => [memberId, new Set<string>()]));
-  const given = new Set<string>();
-  for (const { memberId, before, topics } of subscribers) {
+  const assignments: Assignments = new Map(subscribers.map(({ memberId }) => [memberId, new Set<string>()]));
+  const assignedKeys = new Set<string>();
+  for (const { memberId, previousTarget, topics } of subscribers) {
     const counts = new Map(topics.map(({ id, partitions }) => [id, partitions]));
-    for (const key of before) {
-      const topicId = topicOf(key);
-      const isThere = Number(key.slice(topicId.length + 1)) < (counts.get(topicId) ?? 0);
-      if (!isThere || given.has(key)) continue;
-      given.add(key);
-      shares.get(memberId)?.add(key);
+    for (const key of previousTarget) {
+      const topicId = topicIdFromKey(key);
+      const exists = Number(key.slice(topicId.length + 1)) < (counts.get(topicId) ?? 0);
+      if (!exists || assignedKeys.has(key)) continue;
+      assignedKeys.add(key);
+      assignments.get(memberId)?.add(key);
     }
   }
-  for (const [topicId, { count, members }] of readers) {
+  for (const [topicId, { count, members }] of topicsById) {
     for (let index = 0; index < count; index += 1) {
       const key = partitionKey(topicId, index);
-      if (!given.has(key)) shares.get(lightest(shares, members))?.add(key);
+      if (!assignedKeys.has(key)) assignments.get(findLeastLoaded(assignments, members))?.add(key);
     }
   }
-  while (moveOne(shares, (topicId) => readers.get(topicId)?.members ?? [])) {
+  while (moveOnePartition(assignments, (topicId) => topicsById.get(topicId)?.members ?? [])) {
     // Each move makes the shares more alike, so that it comes to an end.
   }
-  return shares;
+  return assignments;
 };
 
-function lightest(shares: Shares, members: readonly Subscriber[]): string {
+function findLeastLoaded(assignments: Assignments, members: readonly Subscriber[]): string {
   let best = '';
-  let least = Number.POSITIVE_INFINITY;
+  let minSize = Number.POSITIVE_INFINITY;
   for (const { memberId } of members) {
-    const size = shares.get(memberId)?.size ?? 0;
-    if (size >= least) continue;
+    const size = assignments.get(memberId)?.size ?? 0;
+    if (size >= minSize) continue;
     best = memberId;
-    least = size;
+    minSize = size;
   }
   return best;
 }
 
 /** Takes a partition from whoever has the most and can give to one who has at least two fewer. */
-function moveOne(shares: Shares, readersOf: (topicId: string) => readonly Subscriber[]): boolean {
+function moveOnePartition(
+  assignments: Assignments,
+  getSubscribers: (topicId: string) => readonly Subscriber[],
+): boolean {
   const receivers = new Map<string, string>();
-  for (const [, share] of [...shares].toSorted(([, some], [, others]) => others.size - some.size)) {
-    for (const key of [...share].reverse()) {
-      const topicId = topicOf(key);
-      const receiver = receivers.get(topicId) ?? lightest(shares, readersOf(topicId));
+  for (const [, partitions] of [...assignments].toSorted(([, a], [, b]) => b.size - a.size)) {
+    for (const key of [...partitions].reverse()) {
+      const topicId = topicIdFromKey(key);
+      const receiver = receivers.get(topicId) ?? findLeastLoaded(assignments, getSubscribers(topicId));
       receivers.set(topicId, receiver);
-      const taking = shares.get(receiver);
-      if (taking === undefined || share.size - taking.size < 2) continue;
-      share.delete(key);
-      taking.add(key);
+      const receiverPartitions = assignments.get(receiver);
+      if (receiverPartitions === undefined || partitions.size - receiverPartitions.size < 2) continue;
+      partitions.delete(key);
+      receiverPartitions.add(key);
       return true;
     }
   }

@@ -5,46 +5,46 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import type { ClassicGroup } from '../group.ts';
-import type { Member } from '../member.ts';
+import type { ClassicMember } from '../member.ts';
 import { groupTombstone } from '../records.ts';
 import type { ShardState } from '../shardState.ts';
 import { readAssignment, readSubscription } from './clientProtocol.ts';
 import { ConsumerGroup } from './group.ts';
-import { GroupChange } from './groupChange.ts';
-import { type MemberMetadata, nothingAssigned } from './member.ts';
+import { ConsumerGroupChange } from './groupChange.ts';
+import { type ConsumerMemberMetadata, emptyAssignment } from './member.ts';
 
 /** @throws Refusal with GROUP_ID_NOT_FOUND when its members are no consumers, or too many */
-export function upgrade(shard: ShardState, classic: ClassicGroup): GroupChange {
+export function upgradeClassicGroup(shard: ShardState, classic: ClassicGroup): ConsumerGroupChange {
   const { groupId, generation, members } = classic;
-  refuseWhen(!classic.usesConsumerProtocol, groupId, 'the group does not use the consumer embedded protocol');
+  throwIf(!classic.usesConsumerProtocol, groupId, 'the group does not use the consumer embedded protocol');
   const isTooLarge = members.size >= shard.configs.consumerMaxSize;
-  refuseWhen(isTooLarge, groupId, 'the group size exceeds the consumer group maximum size');
-  const change = new GroupChange(new ConsumerGroup(groupId), [groupTombstone(groupId)]);
+  throwIf(isTooLarge, groupId, 'the group size exceeds the consumer group maximum size');
+  const change = new ConsumerGroupChange(new ConsumerGroup(groupId), [groupTombstone(groupId)]);
   for (const member of members.values()) {
     const { id: memberId } = member;
-    const metadata = classicMetadata(member);
+    const metadata = toConsumerMemberMetadata(member);
     const partitions = readAssignment(member.assignment, shard.topics);
     if (metadata === undefined || partitions === undefined) {
-      throw refusal(groupId, 'the embedded consumer protocol is malformed');
+      throw upgradeError(groupId, 'the embedded consumer protocol is malformed');
     }
     change.write({ type: 'member', memberId, metadata });
     change.write({ type: 'target', memberId, partitions });
-    const held = new Map([...partitions].map((partition) => [partition, generation]));
-    const assignment = { ...nothingAssigned, epoch: generation, previousEpoch: generation, held };
+    const assigned = new Map([...partitions].map((partition) => [partition, generation]));
+    const assignment = { ...emptyAssignment, epoch: generation, previousEpoch: generation, held: assigned };
     change.write({ type: 'assignment', memberId, assignment });
   }
   change.write({ type: 'group', epoch: generation });
   change.write({ type: 'targets', epoch: generation, at: shard.timers.now });
-  return new GroupChange(change.group, change.records);
+  return new ConsumerGroupChange(change.group, change.records);
 }
 
 /** What a member of the classic protocol says of itself; undefined when it is no consumer. */
-export function classicMetadata({
+export function toConsumerMemberMetadata({
   identity,
   terms,
-}: Pick<Member, 'terms'> & {
-  readonly identity: Omit<Member['identity'], 'memberId' | 'protocolType'>;
-}): MemberMetadata | undefined {
+}: Pick<ClassicMember, 'terms'> & {
+  readonly identity: Omit<ClassicMember['identity'], 'memberId' | 'protocolType'>;
+}): ConsumerMemberMetadata | undefined {
   const subscription = readSubscription(terms.protocols);
   if (subscription === undefined) return undefined;
   return {
@@ -63,11 +63,11 @@ export function classicMetadata({
   };
 }
 
-function refuseWhen(isWrong: boolean, groupId: string, why: string): void {
-  if (isWrong) throw refusal(groupId, why);
+function throwIf(condition: boolean, groupId: string, reason: string): void {
+  if (condition) throw upgradeError(groupId, reason);
 }
 
-function refusal(groupId: string, why: string): Refusal {
-  const message = `Cannot upgrade classic group ${groupId} to consumer group because ${why}.`;
+function upgradeError(groupId: string, reason: string): Refusal {
+  const message = `Cannot upgrade classic group ${groupId} to consumer group because ${reason}.`;
   return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
 }

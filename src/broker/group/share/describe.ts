@@ -2,9 +2,9 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { operationsNotTold } from '../../security/rights.ts';
-import { byNamedTopic } from '../consumer/partitions.ts';
+import { groupByNamedTopic } from '../consumer/partitions.ts';
 import { allGroupOperations } from '../describeGroups.ts';
-import { assignedGroupError } from '../errorResponses.ts';
+import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedShareGroup } from '../messageTypes.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { ShareMember } from './group.ts';
@@ -30,7 +30,7 @@ export function describeShareGroup(
     };
   } catch (error) {
     const { code, message } = Refusal.from(error);
-    return assignedGroupError(code, groupId, message);
+    return describedModernGroupError(code, groupId, message);
   }
 }
 
@@ -38,6 +38,6 @@ function describeMember(
   { memberId, epoch, metadata, partitions }: ShareMember,
   topics: TopicDirectory,
 ): DescribedShareGroup['members'][number] {
-  const topicPartitions = byNamedTopic(partitions, topics);
+  const topicPartitions = groupByNamedTopic(partitions, topics);
   return { memberId, memberEpoch: epoch, ...metadata, assignment: { topicPartitions } };
 }

@@ -3,7 +3,7 @@
  * partition.
  */
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import type { RecordedGroup } from '../recordedGroup.ts';
+import type { ModernGroupState } from '../recordedGroup.ts';
 import {
   encodeShareGroupRecord,
   type KeptStates,
@@ -18,7 +18,7 @@ export interface ShareMember extends ShareAssignment {
 }
 
 const noPartitions: ReadonlySet<string> = new Set();
-const nothingAssigned: ShareAssignment = { epoch: 0, previousEpoch: 0, partitions: noPartitions };
+const emptyAssignment: ShareAssignment = { epoch: 0, previousEpoch: 0, partitions: noPartitions };
 const noMetadata: ShareMemberMetadata = {
   rackId: null,
   clientId: '',
@@ -27,7 +27,7 @@ const noMetadata: ShareMemberMetadata = {
 };
 const noStates: KeptStates = { initialized: new Map(), deleting: new Map() };
 
-export class ShareGroup implements RecordedGroup<ShareGroup, ShareGroupRecord> {
+export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord> {
   readonly kind = 'share';
   readonly protocolType = 'share';
   readonly groupId: string;
@@ -40,13 +40,13 @@ export class ShareGroup implements RecordedGroup<ShareGroup, ShareGroupRecord> {
   readonly targets: Map<string, ReadonlySet<string>>;
   states: KeptStates;
 
-  constructor(groupId: string, before?: ShareGroup) {
+  constructor(groupId: string, source?: ShareGroup) {
     this.groupId = groupId;
-    this.epoch = before?.epoch ?? 0;
-    this.targetEpoch = before?.targetEpoch ?? 0;
-    this.members = new Map(before?.members);
-    this.targets = new Map(before?.targets);
-    this.states = before?.states ?? noStates;
+    this.epoch = source?.epoch ?? 0;
+    this.targetEpoch = source?.targetEpoch ?? 0;
+    this.members = new Map(source?.members);
+    this.targets = new Map(source?.targets);
+    this.states = source?.states ?? noStates;
   }
 
   /** Kafka's names: members need not wait for each other, so that there is nothing in between. */
@@ -54,7 +54,7 @@ export class ShareGroup implements RecordedGroup<ShareGroup, ShareGroupRecord> {
     return this.members.size === 0 ? 'Empty' : 'Stable';
   }
 
-  get known(): ShareGroupRecord {
+  get epochRecord(): ShareGroupRecord {
     return { type: 'group', epoch: this.epoch };
   }
 
@@ -103,12 +103,12 @@ export class ShareGroup implements RecordedGroup<ShareGroup, ShareGroupRecord> {
         break;
       case 'member':
         if (record.metadata === null) this.members.delete(record.memberId);
-        else this.#change(record.memberId, { metadata: record.metadata });
+        else this.#updateMember(record.memberId, { metadata: record.metadata });
         break;
       case 'assignment':
         // What a member has may be told after the member is gone, when the log was compacted.
         if (record.assignment !== null || this.members.has(record.memberId)) {
-          this.#change(record.memberId, record.assignment ?? nothingAssigned);
+          this.#updateMember(record.memberId, record.assignment ?? emptyAssignment);
         }
         break;
       case 'states':
@@ -117,12 +117,12 @@ export class ShareGroup implements RecordedGroup<ShareGroup, ShareGroupRecord> {
     }
   }
 
-  #change(memberId: string, change: Partial<ShareMember>): void {
-    const known = this.members.get(memberId) ?? newShareMember(memberId);
-    this.members.set(memberId, { ...known, ...change });
+  #updateMember(memberId: string, change: Partial<ShareMember>): void {
+    const member = this.members.get(memberId) ?? newShareMember(memberId);
+    this.members.set(memberId, { ...member, ...change });
   }
 }
 
 export function newShareMember(memberId: string): ShareMember {
-  return { memberId, metadata: noMetadata, ...nothingAssigned };
+  return { memberId, metadata: noMetadata, ...emptyAssignment };
 }

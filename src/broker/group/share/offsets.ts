@@ -7,11 +7,11 @@ import type { alterShareGroupOffsetsApi } from '../../../protocol/messages/alter
 import type { deleteShareGroupOffsetsApi } from '../../../protocol/messages/deleteShareGroupOffsets.ts';
 import { type Decoded, type Encodable, zeroUuid } from '../../../protocol/schema.ts';
 import { Refusal } from '../../controller/refusal.ts';
-import { coordinatorError } from '../errorResponses.ts';
+import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ShareGroup } from './group.ts';
-import { beginStates, deleteStates, type Outcomes } from './keptStates.ts';
+import { deleteShareStates, initializeShareStates, type ShareStateResults } from './keptStates.ts';
 import { findShareGroup } from './subscribe.ts';
 
 export type AlterShareOffsets = Decoded<typeof alterShareGroupOffsetsApi.request>;
@@ -41,7 +41,7 @@ export function alterShareOffsets(
           return { groupId, topicId, partition, startOffset };
         }),
     );
-    beginStates(shard, group, starts, (outcomes, logError) => {
+    initializeShareStates(shard, group, starts, (outcomes, logError) => {
       const responses = topics.map(({ topicName, partitions }) => {
         const topicId = shard.topics.topicId(topicName) ?? zeroUuid;
         return {
@@ -49,7 +49,7 @@ export function alterShareOffsets(
           topicId,
           partitions: partitions.map(({ partitionIndex }) => ({
             partitionIndex,
-            ...withMessage(outcomeOf(outcomes, topicId, partitionIndex) || coordinatorError(logError)),
+            ...withMessage(outcomeOf(outcomes, topicId, partitionIndex) || toCoordinatorError(logError)),
           })),
         };
       });
@@ -73,7 +73,7 @@ export function deleteShareOffsets(
     const known = asked.flatMap(({ topicId }) =>
       topicId !== undefined && (initialized.has(topicId) || deleting.has(topicId)) ? [topicId] : [],
     );
-    const answer = (outcomes: Outcomes, logError: number): void => {
+    const answer = (outcomes: ShareStateResults, logError: number): void => {
       const responses = asked.map(({ topicName, topicId = zeroUuid }) => {
         if (topicId !== zeroUuid && !known.includes(topicId)) {
           const errorMessage = 'There is no offset information to delete.';
@@ -89,13 +89,13 @@ export function deleteShareOffsets(
         return {
           topicName,
           topicId,
-          ...withMessage(unknown || failure?.errorCode || coordinatorError(logError)),
+          ...withMessage(unknown || failure?.errorCode || toCoordinatorError(logError)),
         };
       });
       respond({ errorCode: errorCodes.NONE, responses });
     };
     if (known.length === 0) answer([], errorCodes.NONE);
-    else deleteStates(shard, group, new Set(known), answer);
+    else deleteShareStates(shard, group, new Set(known), answer);
   } catch (error) {
     const { code: errorCode, message: errorMessage } = Refusal.from(error);
     respond({ errorCode, errorMessage, responses: [] });
@@ -120,13 +120,13 @@ export function forgetShareGroup(
     done(errorCodes.NONE);
     return;
   }
-  deleteStates(shard, group, topicIds, (outcomes, logError) => {
+  deleteShareStates(shard, group, topicIds, (outcomes, logError) => {
     const failure = outcomes.find(({ errorCode }) => errorCode !== errorCodes.NONE);
-    done(failure?.errorCode ?? coordinatorError(logError));
+    done(failure?.errorCode ?? toCoordinatorError(logError));
   });
 }
 
-function outcomeOf(outcomes: Outcomes, topicId: string, partition: number): number {
+function outcomeOf(outcomes: ShareStateResults, topicId: string, partition: number): number {
   const found = outcomes.find(({ id }) => id.topicId === topicId && id.partition === partition);
   return found?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }

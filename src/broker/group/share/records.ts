@@ -3,9 +3,9 @@ import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/shareGroupRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Message } from '../../../protocol/schema.ts';
-import { byTopic, partitionSet } from '../consumer/partitions.ts';
+import { groupByTopic, partitionSet } from '../consumer/partitions.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import { coordinatorRecord, epochInMetadata } from '../coordinatorRecord.ts';
+import { encodeCoordinatorRecord, readGroupEpoch } from '../coordinatorRecord.ts';
 
 /** What a member says of itself. */
 export type ShareMemberMetadata = Decoded<typeof records.shareGroupMemberMetadataValue>;
@@ -48,12 +48,12 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
       const { shareGroupMetadataKey, shareGroupMetadataValue } = records;
       // Kafka's hash of the topics' metadata: here the assignment itself is compared with them.
       const value = record.epoch === null ? null : { epoch: record.epoch, metadataHash: 0 };
-      return coordinatorRecord(shareGroupMetadataKey, { groupId }, shareGroupMetadataValue, value);
+      return encodeCoordinatorRecord(shareGroupMetadataKey, { groupId }, shareGroupMetadataValue, value);
     }
     case 'member': {
       const { shareGroupMemberMetadataKey, shareGroupMemberMetadataValue } = records;
       const key = { groupId, memberId: record.memberId };
-      return coordinatorRecord(
+      return encodeCoordinatorRecord(
         shareGroupMemberMetadataKey,
         key,
         shareGroupMemberMetadataValue,
@@ -64,13 +64,18 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
       const { shareGroupTargetAssignmentMetadataKey: keys } = records;
       const { epoch: assignmentEpoch, at: assignmentTimestamp } = record;
       const value = assignmentEpoch === null ? null : { assignmentEpoch, assignmentTimestamp };
-      return coordinatorRecord(keys, { groupId }, records.shareGroupTargetAssignmentMetadataValue, value);
+      return encodeCoordinatorRecord(
+        keys,
+        { groupId },
+        records.shareGroupTargetAssignmentMetadataValue,
+        value,
+      );
     }
     case 'target': {
       const { shareGroupTargetAssignmentMemberKey: keys } = records;
-      const value = record.partitions && { topicPartitions: byTopic(record.partitions) };
+      const value = record.partitions && { topicPartitions: groupByTopic(record.partitions) };
       const key = { groupId, memberId: record.memberId };
-      return coordinatorRecord(keys, key, records.shareGroupTargetAssignmentMemberValue, value);
+      return encodeCoordinatorRecord(keys, key, records.shareGroupTargetAssignmentMemberValue, value);
     }
     case 'assignment': {
       const { shareGroupCurrentMemberAssignmentKey: keys } = records;
@@ -79,14 +84,14 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
         memberEpoch: record.assignment.epoch,
         previousMemberEpoch: record.assignment.previousEpoch,
         state: stable,
-        assignedPartitions: byTopic(record.assignment.partitions),
+        assignedPartitions: groupByTopic(record.assignment.partitions),
       };
-      return coordinatorRecord(keys, key, records.shareGroupCurrentMemberAssignmentValue, value);
+      return encodeCoordinatorRecord(keys, key, records.shareGroupCurrentMemberAssignmentValue, value);
     }
     case 'states': {
       const { shareGroupStatePartitionMetadataKey: keys } = records;
       const value = record.states && statesValue(record.states);
-      return coordinatorRecord(keys, { groupId }, records.shareGroupStatePartitionMetadataValue, value);
+      return encodeCoordinatorRecord(keys, { groupId }, records.shareGroupStatePartitionMetadataValue, value);
     }
   }
 }
@@ -106,7 +111,7 @@ export function decodeShareGroupRecord(
   switch (kind) {
     case records.shareGroupMetadataKey.key: {
       const { groupId } = decodeMessage(records.shareGroupMetadataKey, version, reader);
-      return { groupId, record: { type: 'group', epoch: value === null ? null : epochInMetadata(value) } };
+      return { groupId, record: { type: 'group', epoch: value === null ? null : readGroupEpoch(value) } };
     }
     case records.shareGroupMemberMetadataKey.key: {
       const { groupId, memberId } = decodeMessage(records.shareGroupMemberMetadataKey, version, reader);

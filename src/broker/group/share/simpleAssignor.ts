@@ -3,7 +3,7 @@
  * member reads something. Where there are more members than partitions, they share. As few as possible move.
  */
 import { partitionKey } from '../../partitionKey.ts';
-import { type Assignor, readersByTopic, type Subscriber } from '../consumer/assignor.ts';
+import { type Assignor, type Subscriber, subscribersByTopic } from '../consumer/assignor.ts';
 
 export const simpleAssignorName = 'simple';
 
@@ -14,7 +14,7 @@ export const assignSimply: Assignor = (subscribers) => {
     string,
     { readonly readers: readonly Subscriber[]; readonly partitions: string[] }
   >();
-  for (const [topic, readers] of readersByTopic(subscribers)) {
+  for (const [topic, readers] of subscribersByTopic(subscribers)) {
     const key = JSON.stringify(readers.map(({ memberId }) => memberId));
     const group = byReaders.get(key) ?? { readers, partitions: [] };
     byReaders.set(key, group);
@@ -44,17 +44,20 @@ function shareOut(
   };
   // Who comes first keeps no more than leaves the others as much: what is over is given out below.
   const kept = Math.max(1, Math.floor((readersEach * partitions.length) / readers.length));
-  for (const { memberId, before } of readers) {
+  for (const { memberId, previousTarget } of readers) {
     const share = shares.get(memberId) ?? new Set();
     for (const partition of partitions) {
-      const mayKeep = before.has(partition) && share.size < kept && (missing.get(partition) ?? 0) > 0;
+      const mayKeep = previousTarget.has(partition) && share.size < kept && (missing.get(partition) ?? 0) > 0;
       if (mayKeep) give(partition, share);
     }
   }
   for (const partition of partitions) {
     while ((missing.get(partition) ?? 0) > 0) {
       const open = readers
-        .map(({ memberId, before }) => ({ share: shares.get(memberId) ?? new Set<string>(), before }))
+        .map(({ memberId, previousTarget }) => ({
+          share: shares.get(memberId) ?? new Set<string>(),
+          before: previousTarget,
+        }))
         .filter(({ share }) => !share.has(partition));
       const least = Math.min(...open.map(({ share }) => share.size));
       const lightest = open.filter(({ share }) => share.size === least && least < partitionsEach);

@@ -6,8 +6,8 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup } from '../anyGroup.ts';
 import type { AssignableTopic } from '../consumer/assignor.ts';
-import { isSame, partitionSet } from '../consumer/partitions.ts';
-import { checkEpoch, unknownMember } from '../memberChecks.ts';
+import { haveSameKeys, partitionSet } from '../consumer/partitions.ts';
+import { checkMemberEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { newShareMember, ShareGroup, type ShareMember } from './group.ts';
 import type { ShareGroupChange } from './groupChange.ts';
@@ -39,10 +39,10 @@ export function findShareMember(
   const coming = { memberId, memberEpoch, instanceId: null };
   if (known === undefined) {
     if (memberEpoch === 0) return newShareMember(memberId);
-    throw unknownMember(groupId, coming);
+    throw unknownMemberError(groupId, coming);
   }
   // It shares what it has: there is nothing that it would have to give up first.
-  if (memberEpoch > 0) checkEpoch('share', known, coming, () => true);
+  if (memberEpoch > 0) checkMemberEpoch('share', known, coming, () => true);
   return known;
 }
 
@@ -70,7 +70,7 @@ export function takeStep(
   const { group } = change;
   const partitions = group.target(memberId);
   const member = group.members.get(memberId) ?? before;
-  if (member.epoch === group.targetEpoch && isSame(member.partitions, partitions)) return member;
+  if (member.epoch === group.targetEpoch && haveSameKeys(member.partitions, partitions)) return member;
   const assignment = { epoch: group.targetEpoch, previousEpoch: member.epoch, partitions };
   change.write({ type: 'assignment', memberId, assignment });
   return { ...member, ...assignment };
@@ -82,7 +82,10 @@ function areTargetsWhole(group: ShareGroup, topics: TopicDirectory): boolean {
     topicId: id,
     partitions: Array.from({ length: partitions }, (_, index) => index),
   }));
-  return isSame(partitionSet(wanted), new Set([...group.targets.values()].flatMap((target) => [...target])));
+  return haveSameKeys(
+    partitionSet(wanted),
+    new Set([...group.targets.values()].flatMap((target) => [...target])),
+  );
 }
 
 function makeTargets({ topics, timers }: ShardState, change: ShareGroupChange): void {
@@ -94,7 +97,7 @@ function makeTargets({ topics, timers }: ShardState, change: ShareGroupChange): 
   }));
   for (const [memberId, partitions] of assignSimply(subscribers)) {
     const before = group.targets.get(memberId);
-    if (before === undefined || !isSame(before, partitions))
+    if (before === undefined || !haveSameKeys(before, partitions))
       change.write({ type: 'target', memberId, partitions });
   }
   change.write({ type: 'targets', epoch: group.epoch, at: timers.now });

@@ -2,22 +2,22 @@
  * By when members of a share group are expected to be heard of. What late ones have of records they lose at
  * the partitions' leaders.
  */
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ShareGroup } from './group.ts';
-import { carryOut, ShareGroupChange } from './groupChange.ts';
+import { commitShareGroupChange, ShareGroupChange } from './groupChange.ts';
 
 export const shareTimers: MemberTimers<ShareGroup, ShareGroupChange> = new MemberTimers({
-  groupsOf: ({ shareGroups }) => shareGroups,
-  withoutMember,
-  carryOut,
+  getGroups: ({ shareGroups }) => shareGroups,
+  removeMember: withoutMember,
+  commit: commitShareGroupChange,
 });
 
 /** Expects the next heartbeat within the session timeout. */
 export function expectShareMember(shard: ShardState, groupId: string, memberId: string): void {
-  const timeoutMs = groupNumber(shard.configs, groupId, 'share.session.timeout.ms');
-  shareTimers.expectWithin(shard, groupId, memberId, timeoutMs);
+  const timeoutMs = getNumericGroupConfig(shard.configs, groupId, 'share.session.timeout.ms');
+  shareTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
 
 /** The log is read: members are expected to be heard of from now on. */

@@ -3,7 +3,7 @@
  * and who has what.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
 import { concernsEndpoints, endpointsOf } from './endpoints.ts';
 import type { StreamsGroup } from './group.ts';
@@ -52,7 +52,7 @@ export function answer(
     errorCode: errorCodes.NONE,
     memberId: member.memberId,
     memberEpoch: member.epoch,
-    heartbeatIntervalMs: groupNumber(configs, groupId, 'streams.heartbeat.interval.ms'),
+    heartbeatIntervalMs: getNumericGroupConfig(configs, groupId, 'streams.heartbeat.interval.ms'),
     taskOffsetIntervalMs,
     acceptableRecoveryLag,
     status: status.map(([name, statusDetail]) => ({ statusCode: statusCodes[name], statusDetail })),

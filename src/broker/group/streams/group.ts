@@ -5,7 +5,7 @@
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import type { RecordedGroup } from '../recordedGroup.ts';
+import type { ModernGroupState } from '../recordedGroup.ts';
 import { newMember, nothingAssigned, type StreamsMember } from './member.ts';
 import { encodeRecord, type GroupFacts, type StreamsGroupRecord, type Topology } from './records.ts';
 import type { TaskOffsets } from './taskOffsets.ts';
@@ -32,7 +32,7 @@ const firstFacts: GroupFacts = {
   failedDescriptionTopologyEpoch: -1,
 };
 
-export class StreamsGroup implements RecordedGroup<StreamsGroup, StreamsGroupRecord> {
+export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroupRecord> {
   readonly kind = 'streams';
   readonly protocolType = 'streams';
   readonly groupId: string;
@@ -96,7 +96,7 @@ export class StreamsGroup implements RecordedGroup<StreamsGroup, StreamsGroupRec
     return this.members.size > 0 && this.readerOf(topic) !== undefined;
   }
 
-  givenIn(
+  assignmentEpochFor(
     { held, revoking }: StreamsMember,
     { name }: { readonly name: string },
     partition: number,
@@ -105,7 +105,7 @@ export class StreamsGroup implements RecordedGroup<StreamsGroup, StreamsGroupRec
     return held.active.get(task) ?? revoking.active.get(task);
   }
 
-  speaksClassic(): boolean {
+  usesClassicProtocol(): boolean {
     return false;
   }
 
@@ -113,7 +113,7 @@ export class StreamsGroup implements RecordedGroup<StreamsGroup, StreamsGroupRec
     return new StreamsGroup(this.groupId, this);
   }
 
-  get known(): StreamsGroupRecord {
+  get epochRecord(): StreamsGroupRecord {
     return { type: 'group', facts: this.facts };
   }
 

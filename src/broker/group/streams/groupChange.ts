@@ -1,12 +1,12 @@
 /** One step of a streams group, and what it means for the shard that the group has taken it. */
-import { RecordedChange, writeChange } from '../recordedGroup.ts';
+import { ModernGroupChange, writeChange } from '../recordedGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { tellStep } from '../stepEvents.ts';
 import type { StreamsGroup } from './group.ts';
 import type { StreamsGroupRecord } from './records.ts';
 import { assignorName } from './stickyAssignor.ts';
 
-export class GroupChange extends RecordedChange<StreamsGroup, StreamsGroupRecord> {}
+export class GroupChange extends ModernGroupChange<StreamsGroup, StreamsGroupRecord> {}
 
 /** Writes the records; `done` is called when they are committed, or with the log's error. */
 export function carryOut(shard: ShardState, change: GroupChange, done: (error: number) => void): void {

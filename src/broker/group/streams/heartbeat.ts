@@ -7,7 +7,7 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupHeartbeatApi } from '../../../protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
 import { refusalOf } from '../../controller/refusal.ts';
-import { coordinatorError } from '../errorResponses.ts';
+import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import { answer } from './answer.ts';
@@ -75,7 +75,7 @@ function stay(
   const aboutTopics = createMissingTopics(shard, groupId, topology.missingTopics, context);
   const told = answer(shard, change.group, context.apiVersion, { request, step, aboutTopics });
   carryOut(shard, change, (error) => {
-    const code = coordinatorError(error);
+    const code = toCoordinatorError(error);
     respond(code === errorCodes.NONE ? told : heartbeatError(code));
   });
   // A member that the log did not take is none.

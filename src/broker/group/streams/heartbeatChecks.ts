@@ -3,8 +3,8 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { illegalTopicNameReason } from '../../controller/topicName.ts';
 import { isInternalTopic } from '../../internalTopics.ts';
-import { awayEpoch } from '../memberChecks.ts';
-import { checkNames, refuseWhen } from '../requestChecks.ts';
+import { staticLeaveEpoch } from '../memberChecks.ts';
+import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConfiguredTopology } from './configuredTopology.ts';
 import type { StreamsHeartbeat } from './heartbeat.ts';
 import type { Topology } from './records.ts';
@@ -14,30 +14,33 @@ import { namedTopics } from './topology.ts';
 export function checkHeartbeat(request: StreamsHeartbeat): void {
   const { instanceId, memberEpoch, topology, activeTasks, standbyTasks, warmupTasks } = request;
   if (topology !== null) checkTopics(topology);
-  checkNames(request);
+  checkHeartbeatIds(request);
   if (memberEpoch === 0) checkJoin(request);
-  refuseWhen(memberEpoch === awayEpoch && instanceId === null, "InstanceId can't be null.");
-  refuseWhen(
-    memberEpoch < awayEpoch,
-    `MemberEpoch is ${memberEpoch}, but must be greater than or equal to ${awayEpoch}.`,
+  throwInvalidRequestIf(memberEpoch === staticLeaveEpoch && instanceId === null, "InstanceId can't be null.");
+  throwInvalidRequestIf(
+    memberEpoch < staticLeaveEpoch,
+    `MemberEpoch is ${memberEpoch}, but must be greater than or equal to ${staticLeaveEpoch}.`,
   );
   const told = [activeTasks, standbyTasks, warmupTasks].filter((tasks) => tasks !== null).length;
-  refuseWhen(told === 1 || told === 2, 'If one task-type is non-null, all must be non-null.');
-  refuseWhen(memberEpoch !== 0 && topology !== null, 'Topology can only be provided when (re-)joining.');
+  throwInvalidRequestIf(told === 1 || told === 2, 'If one task-type is non-null, all must be non-null.');
+  throwInvalidRequestIf(
+    memberEpoch !== 0 && topology !== null,
+    'Topology can only be provided when (re-)joining.',
+  );
 }
 
 function checkJoin(request: StreamsHeartbeat): void {
   const { rebalanceTimeoutMs, activeTasks, standbyTasks, warmupTasks, topology } = request;
-  refuseWhen(rebalanceTimeoutMs === -1, 'RebalanceTimeoutMs must be provided in first request.');
-  refuseWhen(activeTasks?.length !== 0, 'ActiveTasks must be empty when (re-)joining.');
-  refuseWhen(standbyTasks?.length !== 0, 'StandbyTasks must be empty when (re-)joining.');
-  refuseWhen(warmupTasks?.length !== 0, 'WarmupTasks must be empty when (re-)joining.');
-  refuseWhen(topology === null, 'Topology must be non-null when (re-)joining.');
+  throwInvalidRequestIf(rebalanceTimeoutMs === -1, 'RebalanceTimeoutMs must be provided in first request.');
+  throwInvalidRequestIf(activeTasks?.length !== 0, 'ActiveTasks must be empty when (re-)joining.');
+  throwInvalidRequestIf(standbyTasks?.length !== 0, 'StandbyTasks must be empty when (re-)joining.');
+  throwInvalidRequestIf(warmupTasks?.length !== 0, 'WarmupTasks must be empty when (re-)joining.');
+  throwInvalidRequestIf(topology === null, 'Topology must be non-null when (re-)joining.');
   const repartitions = topology?.subtopologies.flatMap(
     ({ repartitionSourceTopics }) => repartitionSourceTopics,
   );
   const isNegative = repartitions?.some(({ partitions }) => partitions < 0) === true;
-  refuseWhen(isNegative, 'Number of partitions must be at least 1.');
+  throwInvalidRequestIf(isNegative, 'Number of partitions must be at least 1.');
   const changelogs = topology?.subtopologies.flatMap(({ stateChangelogTopics }) => stateChangelogTopics);
   const fixed = changelogs?.find(({ partitions }) => partitions !== 0);
   if (fixed === undefined) return;
@@ -62,7 +65,7 @@ function checkTopics({ subtopologies }: Pick<Topology, 'subtopologies'>): void {
     throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, why);
   }
   const hasPatterns = subtopologies.some(({ sourceTopicRegex }) => sourceTopicRegex.length > 0);
-  refuseWhen(hasPatterns, 'Regular expressions for source topics are not supported yet.');
+  throwInvalidRequestIf(hasPatterns, 'Regular expressions for source topics are not supported yet.');
 }
 
 /** @throws Refusal with INVALID_REQUEST when a member has tasks that there are not */
@@ -72,9 +75,12 @@ export function checkTasks({ subtopologies, problem }: ConfiguredTopology, reque
   const told = [activeTasks, standbyTasks, warmupTasks].flatMap((tasks) => tasks ?? []);
   for (const { subtopologyId, partitions } of told) {
     const tasks = subtopologies?.get(subtopologyId)?.tasks;
-    refuseWhen(tasks === undefined, `Subtopology ${subtopologyId} does not exist in the topology.`);
+    throwInvalidRequestIf(
+      tasks === undefined,
+      `Subtopology ${subtopologyId} does not exist in the topology.`,
+    );
     const wrong = partitions.find((partition) => partition < 0 || partition >= (tasks ?? 0));
-    refuseWhen(
+    throwInvalidRequestIf(
       wrong !== undefined,
       `Task ${wrong} for subtopology ${subtopologyId} is invalid. Number of tasks for this subtopology: ${tasks}`,
     );

@@ -6,12 +6,12 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
 import {
-  awayEpoch,
-  type Coming,
-  checkEpoch,
-  checkInstance,
-  unknownMember,
-  unreleasedInstance,
+  checkInstanceId,
+  checkMemberEpoch,
+  type MemberRequester,
+  staticLeaveEpoch,
+  unknownMemberError,
+  unreleasedInstanceError,
 } from '../memberChecks.ts';
 import type { ShardState } from '../shardState.ts';
 import { StreamsGroup } from './group.ts';
@@ -46,18 +46,18 @@ export function noStreamsGroup(shard: ShardState, groupId: string): Refusal {
  * @param owned what it says it has; null when it did not say
  * @throws Refusal with UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
  */
-export function memberOf(change: GroupChange, coming: Coming, owned: Tasks | null): StreamsMember {
+export function memberOf(change: GroupChange, coming: MemberRequester, owned: Tasks | null): StreamsMember {
   const { memberId, memberEpoch, instanceId } = coming;
   const { group } = change;
   const joins = memberEpoch === 0;
   const known = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
   if (known === undefined) {
     if (joins) return newMember(memberId);
-    throw unknownMember(group.groupId, coming);
+    throw unknownMemberError(group.groupId, coming);
   }
   if (joins && known.memberId !== memberId) return replaceStaticMember(change, known, coming);
-  checkInstance(known, coming);
-  checkEpoch('streams', known, coming, () => hasOnlyItsOwn(known, owned));
+  checkInstanceId(known, coming);
+  checkMemberEpoch('streams', known, coming, () => hasOnlyItsOwn(known, owned));
   return known;
 }
 
@@ -80,8 +80,12 @@ function hasOnlyItsOwn({ held }: StreamsMember, owned: Tasks | null): boolean {
  * A process that comes back under its instance id has the place of the one before, once that has said that it
  * goes.
  */
-function replaceStaticMember(change: GroupChange, known: StreamsMember, coming: Coming): StreamsMember {
-  if (known.epoch !== awayEpoch) throw unreleasedInstance(known, coming);
+function replaceStaticMember(
+  change: GroupChange,
+  known: StreamsMember,
+  coming: MemberRequester,
+): StreamsMember {
+  if (known.epoch !== staticLeaveEpoch) throw unreleasedInstanceError(known, coming);
   const { memberId } = coming;
   const tasks = change.group.target(known.memberId);
   forgetMember(change, known.memberId);

@@ -1,6 +1,6 @@
 /** A member says that it goes: for good, or, as a static member, for a while; then its tasks wait for it. */
-import { coordinatorError } from '../errorResponses.ts';
-import { awayEpoch, checkInstance, unknownMember } from '../memberChecks.ts';
+import { toCoordinatorError } from '../errorResponses.ts';
+import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
 import { carryOut, GroupChange } from './groupChange.ts';
@@ -20,18 +20,18 @@ export function leave(
   if (group === undefined) throw noStreamsGroup(shard, groupId);
   if (shutdownApplication) group.live.shutdownAskedBy ??= memberId;
   const member = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
-  if (member === undefined) throw unknownMember(groupId, request);
-  checkInstance(member, request);
-  const isBackSoon = memberEpoch === awayEpoch;
+  if (member === undefined) throw unknownMemberError(groupId, request);
+  checkInstanceId(member, request);
+  const isBackSoon = memberEpoch === staticLeaveEpoch;
   const change = isBackSoon ? new GroupChange(group) : withoutMember(group, memberId);
   if (isBackSoon) {
     const active = new Map(Array.from(member.held.active.keys(), (task) => [task, 0] as const));
     const held = { ...member.held, active };
-    const assignment = { ...member, epoch: awayEpoch, held, revoking: nothingHeld };
+    const assignment = { ...member, epoch: staticLeaveEpoch, held, revoking: nothingHeld };
     change.write({ type: 'assignment', memberId, assignment });
   }
   carryOut(shard, change, (error) =>
-    respond({ ...heartbeatError(coordinatorError(error)), memberId, memberEpoch, status: [] }),
+    respond({ ...heartbeatError(toCoordinatorError(error)), memberId, memberEpoch, status: [] }),
   );
-  streamsTimers.left(shard, groupId, memberId);
+  streamsTimers.onMemberLeft(shard, groupId, memberId);
 }

@@ -3,7 +3,7 @@
  * is told of them.
  */
 import { clusterName } from '../../security/resources.ts';
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import type { InternalTopic } from './configuredTopology.ts';
 
@@ -29,7 +29,7 @@ export function createMissingTopics(
     configs: topicConfigs.map(({ key, value }) => ({ name: key, value })),
   }));
   // As in Kafka, who has heard of a refusal has had time to mend it before the next attempt.
-  const retryAfterMs = 2 * groupNumber(configs, groupId, 'streams.heartbeat.interval.ms');
+  const retryAfterMs = 2 * getNumericGroupConfig(configs, groupId, 'streams.heartbeat.interval.ms');
   const refused = [...createTopics(topics, clientId, retryAfterMs)];
   if (refused.length === 0) return '';
   const told = refused.slice(0, mostTold).map(([name, why]) => `${name} (${why})`);

@@ -5,7 +5,7 @@ import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Message } from '../../../protocol/schema.ts';
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import { coordinatorRecord } from '../coordinatorRecord.ts';
+import { encodeCoordinatorRecord } from '../coordinatorRecord.ts';
 import type { MemberAssignment, MemberMetadata } from './member.ts';
 import { bySubtopology, type HeldTasks, named, type Tasks, taskSet } from './tasks.ts';
 
@@ -31,11 +31,16 @@ export function encodeRecord(groupId: string, record: StreamsGroupRecord): Coord
   switch (record.type) {
     case 'group': {
       const { streamsGroupMetadataKey, streamsGroupMetadataValue } = records;
-      return coordinatorRecord(streamsGroupMetadataKey, { groupId }, streamsGroupMetadataValue, record.facts);
+      return encodeCoordinatorRecord(
+        streamsGroupMetadataKey,
+        { groupId },
+        streamsGroupMetadataValue,
+        record.facts,
+      );
     }
     case 'topology': {
       const { streamsGroupTopologyKey, streamsGroupTopologyValue } = records;
-      return coordinatorRecord(
+      return encodeCoordinatorRecord(
         streamsGroupTopologyKey,
         { groupId },
         streamsGroupTopologyValue,
@@ -45,7 +50,7 @@ export function encodeRecord(groupId: string, record: StreamsGroupRecord): Coord
     case 'member': {
       const key = { groupId, memberId: record.memberId };
       const { streamsGroupMemberMetadataKey, streamsGroupMemberMetadataValue } = records;
-      return coordinatorRecord(
+      return encodeCoordinatorRecord(
         streamsGroupMemberMetadataKey,
         key,
         streamsGroupMemberMetadataValue,
@@ -56,19 +61,24 @@ export function encodeRecord(groupId: string, record: StreamsGroupRecord): Coord
       const { epoch, at } = record;
       const value = epoch === null ? null : { assignmentEpoch: epoch, assignmentTimestamp: at };
       const { streamsGroupTargetAssignmentMetadataKey: keys } = records;
-      return coordinatorRecord(keys, { groupId }, records.streamsGroupTargetAssignmentMetadataValue, value);
+      return encodeCoordinatorRecord(
+        keys,
+        { groupId },
+        records.streamsGroupTargetAssignmentMetadataValue,
+        value,
+      );
     }
     case 'target': {
       const value = record.tasks && named(record.tasks);
       const key = { groupId, memberId: record.memberId };
       const { streamsGroupTargetAssignmentMemberKey: keys } = records;
-      return coordinatorRecord(keys, key, records.streamsGroupTargetAssignmentMemberValue, value);
+      return encodeCoordinatorRecord(keys, key, records.streamsGroupTargetAssignmentMemberValue, value);
     }
     case 'assignment': {
       const value = record.assignment && assignmentValue(record.assignment);
       const key = { groupId, memberId: record.memberId };
       const { streamsGroupCurrentMemberAssignmentKey: keys } = records;
-      return coordinatorRecord(keys, key, records.streamsGroupCurrentMemberAssignmentValue, value);
+      return encodeCoordinatorRecord(keys, key, records.streamsGroupCurrentMemberAssignmentValue, value);
     }
   }
 }

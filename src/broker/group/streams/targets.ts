@@ -1,5 +1,5 @@
 /** What the members of a streams group shall have: when that is made anew, and how. */
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
 import { type ConfiguredTopology, configureTopology } from './configuredTopology.ts';
 import { carryOut, GroupChange } from './groupChange.ts';
@@ -15,7 +15,7 @@ const firstAssignment = 'first assignment';
  */
 export function assignLater(shard: ShardState, groupId: string): void {
   const { configs, timers, streamsGroups, topics } = shard;
-  const delayMs = groupNumber(configs, groupId, 'streams.initial.rebalance.delay.ms');
+  const delayMs = getNumericGroupConfig(configs, groupId, 'streams.initial.rebalance.delay.ms');
   if (delayMs === 0 || timers.isScheduled(groupId, firstAssignment)) return;
   timers.schedule(groupId, firstAssignment, delayMs, () => {
     const group = streamsGroups.get(groupId);
@@ -33,7 +33,7 @@ export function delayOf({ configs, timers }: ShardState, { group }: GroupChange)
   if (timers.isScheduled(groupId, firstAssignment)) {
     return 'Assignment delayed due to the configured initial rebalance delay.';
   }
-  const intervalMs = groupNumber(configs, groupId, 'streams.assignment.interval.ms');
+  const intervalMs = getNumericGroupConfig(configs, groupId, 'streams.assignment.interval.ms');
   return targetsMadeAt > 0 && timers.now < targetsMadeAt + intervalMs
     ? 'Assignment delayed due to the configured assignment interval.'
     : undefined;
@@ -47,7 +47,7 @@ export function makeTargets(
 ): void {
   const { group } = change;
   const { epoch, members, targets, groupId, live } = group;
-  const replicas = groupNumber(configs, groupId, 'streams.num.standby.replicas');
+  const replicas = getNumericGroupConfig(configs, groupId, 'streams.num.standby.replicas');
   const assignable = Array.from(members.values(), ({ memberId, metadata, held }) => {
     const { reached } = live.taskOffsets.get(memberId) ?? noTaskOffsets;
     return {

@@ -4,7 +4,7 @@
  * 4.4 assigns none.)
  */
 import { partitionKey } from '../../partitionKey.ts';
-import { byTopic, isSame } from '../consumer/partitions.ts';
+import { groupByTopic, haveSameKeys } from '../consumer/partitions.ts';
 
 export interface TaskIds {
   readonly subtopologyId: string;
@@ -47,7 +47,7 @@ export function partitionOf(task: string): number {
 
 /** In the order of subtopologies and partitions. */
 export function bySubtopology(tasks: Iterable<string>): TaskIds[] {
-  return byTopic([...tasks].sort()).map(({ topicId, partitions }) => ({
+  return groupByTopic([...tasks].sort()).map(({ topicId, partitions }) => ({
     subtopologyId: topicId,
     partitions,
   }));
@@ -62,7 +62,7 @@ export function named({ active, standby }: Tasks | HeldTasks): NamedTasks {
 }
 
 export function areSame(one: Tasks | HeldTasks, other: Tasks | HeldTasks): boolean {
-  return isSame(one.active, other.active) && isSame(one.standby, other.standby);
+  return haveSameKeys(one.active, other.active) && haveSameKeys(one.standby, other.standby);
 }
 
 export function hasAll(tasks: Tasks, { active, standby }: HeldTasks): boolean {

@@ -1,5 +1,5 @@
 /** By when threads of Kafka Streams are expected to be heard of, and to give up tasks. */
-import { groupNumber } from '../groupConfigs.ts';
+import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
 import type { StreamsGroup } from './group.ts';
@@ -7,15 +7,15 @@ import { carryOut, forgetMember, GroupChange } from './groupChange.ts';
 import type { StreamsMember } from './member.ts';
 
 export const streamsTimers: MemberTimers<StreamsGroup, GroupChange> = new MemberTimers({
-  groupsOf: ({ streamsGroups }) => streamsGroups,
-  withoutMember,
-  carryOut,
+  getGroups: ({ streamsGroups }) => streamsGroups,
+  removeMember: withoutMember,
+  commit: carryOut,
 });
 
 /** Expects the next heartbeat within the session timeout. */
 export function expectMember(shard: ShardState, groupId: string, memberId: string): void {
-  const timeoutMs = groupNumber(shard.configs, groupId, 'streams.session.timeout.ms');
-  streamsTimers.expectWithin(shard, groupId, memberId, timeoutMs);
+  const timeoutMs = getNumericGroupConfig(shard.configs, groupId, 'streams.session.timeout.ms');
+  streamsTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
 
 /** The log is read: members are expected to be heard of from now on. */
@@ -32,7 +32,7 @@ export function startStreamsGroups(shard: ShardState): void {
 export function expectRevocation(shard: ShardState, groupId: string, member: StreamsMember): void {
   const { memberId, state, metadata } = member;
   if (state !== 'unrevoked') shard.timers.cancel(groupId, revocationTimer(memberId));
-  else streamsTimers.expectRevocation(shard, groupId, member, metadata.rebalanceTimeoutMs);
+  else streamsTimers.scheduleRevocationTimeout(shard, groupId, member, metadata.rebalanceTimeoutMs);
 }
 
 /** The group without a member, in a new epoch: the others share its tasks with the next heartbeats. */

@@ -6,7 +6,7 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import { assert } from '../../assert.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { javaStringHash } from '../coordinatorPartition.ts';
-import { type GroupConfigs, groupConfig } from '../groupConfigs.ts';
+import { type GroupConfigs, getGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { type ConfiguredTopology, requiredTopics } from './configuredTopology.ts';
 import type { GroupChange } from './groupChange.ts';
@@ -75,14 +75,14 @@ export function namedTopics({
 
 /** The client tags that a group wants its copies spread over. */
 export function rackTagsOf(configs: GroupConfigs, groupId: string): readonly string[] {
-  const tags = groupConfig(configs, groupId, 'streams.rack.aware.assignment.tags').split(',');
+  const tags = getGroupConfig(configs, groupId, 'streams.rack.aware.assignment.tags').split(',');
   return tags.map((tag) => tag.trim()).filter((tag) => tag !== '');
 }
 
 /** What an assignment depends on beside members and topics, in Kafka's words. */
 function assignmentConfigs(configs: GroupConfigs, groupId: string): GroupFacts['lastAssignmentConfigs'] {
   const tags = rackTagsOf(configs, groupId);
-  const replicas = groupConfig(configs, groupId, 'streams.num.standby.replicas');
+  const replicas = getGroupConfig(configs, groupId, 'streams.num.standby.replicas');
   return [
     { key: 'num.standby.replicas', value: replicas },
     ...(tags.length > 0 ? [{ key: 'rack.aware.assignment.tags', value: tags.join() }] : []),

@@ -6,7 +6,7 @@ import * as records from '../../../protocol/messages/shareStateRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
 import { decodeMessage } from '../../../protocol/schema.ts';
 import type { CoordinatorRecord } from '../../group/coordinatorLog.ts';
-import { coordinatorRecord } from '../../group/coordinatorRecord.ts';
+import { encodeCoordinatorRecord } from '../../group/coordinatorRecord.ts';
 import type { ShareState, ShareStateUpdate } from './shareState.ts';
 
 /** What a state belongs to. */
@@ -39,7 +39,7 @@ export function snapshotRecord(
 ): CoordinatorRecord {
   const { shareSnapshotKey, shareSnapshotValue } = records;
   const content = state && { ...state, createTimestamp: now, writeTimestamp: now };
-  return coordinatorRecord(shareSnapshotKey, id, shareSnapshotValue, content);
+  return encodeCoordinatorRecord(shareSnapshotKey, id, shareSnapshotValue, content);
 }
 
 export function updateRecord(
@@ -48,7 +48,7 @@ export function updateRecord(
   update: ShareStateUpdate,
 ): CoordinatorRecord {
   const { shareUpdateKey, shareUpdateValue } = records;
-  return coordinatorRecord(shareUpdateKey, id, shareUpdateValue, { ...update, snapshotEpoch });
+  return encodeCoordinatorRecord(shareUpdateKey, id, shareUpdateValue, { ...update, snapshotEpoch });
 }
 
 export type ShareStateRecord =

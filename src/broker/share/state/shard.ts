@@ -6,8 +6,8 @@
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import type { CoordinatorShard } from '../../coordinatorRuntime.ts';
-import { type Append, CoordinatorLog, type CoordinatorRecord } from '../../group/coordinatorLog.ts';
-import { coordinatorError } from '../../group/errorResponses.ts';
+import { type AppendRecords, CoordinatorLog, type CoordinatorRecord } from '../../group/coordinatorLog.ts';
+import { toCoordinatorError } from '../../group/errorResponses.ts';
 import type { Timers } from '../../timers.ts';
 import {
   coordinatorKey,
@@ -19,7 +19,7 @@ import {
 import { type ShareState, type ShareStateUpdate, updateState } from './shareState.ts';
 
 export interface ShareStateShardOptions {
-  readonly append: Append;
+  readonly append: AppendRecords;
   readonly timers: Timers;
   /** How many records its log has. */
   recordCount(): number;
@@ -228,6 +228,6 @@ export class ShareStateShard implements CoordinatorShard {
 }
 
 function answer(appendError: number, done: Outcome): void {
-  const code = coordinatorError(appendError);
+  const code = toCoordinatorError(appendError);
   done(code, errorMessageOf(code));
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Assignor, Subscriber } from '../../../../src/broker/group/consumer/assignor.ts';
-import { byTopic } from '../../../../src/broker/group/consumer/partitions.ts';
+import { groupByTopic } from '../../../../src/broker/group/consumer/partitions.ts';
 import { assignRanges } from '../../../../src/broker/group/consumer/rangeAssignor.ts';
 import { assignUniformly } from '../../../../src/broker/group/consumer/uniformAssignor.ts';
 import { partitionKey } from '../../../../src/broker/partitionKey.ts';
@@ -26,7 +26,7 @@ function again(assign: Assignor, before: readonly Subscriber[], reads: readonly 
 
 const shown = (assigned: ReadonlyMap<string, ReadonlySet<string>>): string[] =>
   Array.from(assigned.values(), (keys) =>
-    byTopic([...keys].sort())
+    groupByTopic([...keys].sort())
       .map(({ topicId, partitions }) => `${topicId}${partitions.join('')}`)
       .join(' '),
   );
@@ -78,7 +78,7 @@ for (const [name, assign] of Object.entries({ range: assignRanges, uniform: assi
         );
         assert.deepEqual([...assigned.values()].flatMap((keys) => [...keys]).sort(), expected.sort());
         for (const { memberId, topics: own } of subscribers(...names)) {
-          for (const { topicId } of byTopic(assigned.get(memberId) ?? [])) {
+          for (const { topicId } of groupByTopic(assigned.get(memberId) ?? [])) {
             assert.ok(own.some(({ id }) => id === topicId));
           }
         }

@@ -50,9 +50,9 @@ describe('a group of the new protocol', () => {
   });
 
   it('makes new assignments no more often than consumer.assignment.interval.ms says', () => {
-    const ofGroup = (_groupId: string, name: string): string | undefined =>
+    const getGroupConfig = (_groupId: string, name: string): string | undefined =>
       name === 'consumer.assignment.interval.ms' ? '2000' : undefined;
-    const harness = new ShardHarness({ configs: { ofGroup } });
+    const harness = new ShardHarness({ configs: { getGroupConfig } });
     const first = new MemberOnDesk(harness, 'a', ['created']);
     const second = new MemberOnDesk(harness, 'b', ['created']);
     settle(first, second);

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { JoinGroupResponse, SyncGroupResponse } from '../../../../src/broker/group/messageTypes.ts';
-import { decodeRecord } from '../../../../src/broker/group/records.ts';
+import { decodeClassicGroupRecord } from '../../../../src/broker/group/records.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { type Answer, assertError, groupId, protocols, ShardHarness } from './shardHarness.ts';
 
@@ -259,7 +259,7 @@ class World {
     }
     let last = 0;
     for (const { key, value } of this.harness.log) {
-      const record = decodeRecord(key, value);
+      const record = decodeClassicGroupRecord(key, value);
       if (record.type !== 'group') continue;
       assert.ok(record.group === null || record.group.generation >= last, 'generations in the log only grow');
       last = record.group?.generation ?? 0;

@@ -3,11 +3,11 @@
  * say.
  */
 import {
-  type ConsumerHeartbeat,
+  type ConsumerHeartbeatRequest,
   type ConsumerHeartbeatResponse,
-  heartbeatRefusal,
+  validateConsumerHeartbeat,
 } from '../../../../src/broker/group/consumer/heartbeat.ts';
-import { byTopic, partitionSet } from '../../../../src/broker/group/consumer/partitions.ts';
+import { groupByTopic, partitionSet } from '../../../../src/broker/group/consumer/partitions.ts';
 import { everyRight, type Rights } from '../../../../src/broker/security/rights.ts';
 import { errorByCode } from '../../../../src/protocol/errors.ts';
 import { context, groupId, type ShardHarness } from './shardHarness.ts';
@@ -33,7 +33,7 @@ export class MemberOnDesk {
     harness: ShardHarness,
     memberId: string,
     topics: readonly string[] | null,
-    request: Partial<ConsumerHeartbeat> = {},
+    request: Partial<ConsumerHeartbeatRequest> = {},
     rights = everyRight,
   ) {
     this.#rights = rights;
@@ -51,8 +51,8 @@ export class MemberOnDesk {
     this.#send({ memberEpoch, topicPartitions: null });
   }
 
-  #send(request: Partial<ConsumerHeartbeat>): void {
-    const full: ConsumerHeartbeat = {
+  #send(request: Partial<ConsumerHeartbeatRequest>): void {
+    const full: ConsumerHeartbeatRequest = {
       groupId,
       memberId: this.#memberId,
       memberEpoch: this.epoch,
@@ -62,10 +62,10 @@ export class MemberOnDesk {
       subscribedTopicNames: null,
       subscribedTopicRegex: null,
       serverAssignor: null,
-      topicPartitions: byTopic(this.owned),
+      topicPartitions: groupByTopic(this.owned),
       ...request,
     };
-    const refused = heartbeatRefusal(full, 1);
+    const refused = validateConsumerHeartbeat(full, 1);
     if (refused !== undefined) this.#receive(refused);
     else
       this.harness.shard.consumerHeartbeat(full, { ...context(1), rights: this.#rights }, (response) =>

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { ClassicGroup } from '../../../../src/broker/group/group.ts';
-import { Member } from '../../../../src/broker/group/member.ts';
+import { ClassicMember } from '../../../../src/broker/group/member.ts';
 import {
-  decodeRecord,
+  decodeClassicGroupRecord,
   groupMetadataRecord,
   groupTombstone,
   offsetCommitRecord,
@@ -31,7 +31,7 @@ function groupWithOneMember(): ClassicGroup {
     stateTimestamp: 1234,
   });
   group.add(
-    new Member(
+    new ClassicMember(
       {
         memberId: 'm1',
         groupInstanceId: 'i1',
@@ -93,13 +93,13 @@ describe('records of __consumer_offsets', () => {
   it('reads what it writes', () => {
     const { key, value } = offsetCommitRecord('g', 'topic', 3, committed);
     const expected = { type: 'offset', groupId: 'g', topic: 'topic', partition: 3, offset: committed };
-    assert.deepEqual(decodeRecord(key, value), expected);
-    assert.deepEqual(decodeRecord(key, null), { ...expected, offset: null });
+    assert.deepEqual(decodeClassicGroupRecord(key, value), expected);
+    assert.deepEqual(decodeClassicGroupRecord(key, null), { ...expected, offset: null });
   });
 
   it('reads an offset of an old version, in which some fields are missing', () => {
     const value = Buffer.from('0000' + '000000000000002a' + '0000' + '00000000000003e8', 'hex');
-    const record = decodeRecord(Buffer.from(offsetKey, 'hex'), value);
+    const record = decodeClassicGroupRecord(Buffer.from(offsetKey, 'hex'), value);
     assert.deepEqual(record.type === 'offset' && record.offset, {
       offset: 42,
       leaderEpoch: -1,
@@ -111,6 +111,8 @@ describe('records of __consumer_offsets', () => {
   });
 
   it('leaves records of other kinds of group alone', () => {
-    assert.deepEqual(decodeRecord(Buffer.from([0, 3, 0, 1, 0x67]), Buffer.from([0, 0])), { type: 'other' });
+    assert.deepEqual(decodeClassicGroupRecord(Buffer.from([0, 3, 0, 1, 0x67]), Buffer.from([0, 0])), {
+      type: 'other',
+    });
   });
 });

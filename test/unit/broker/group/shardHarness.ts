@@ -107,7 +107,7 @@ export class ShardHarness {
     this.manual = manual;
     this.log = [...log];
     this.shard = new GroupCoordinatorShard({
-      configs: { ...defaultGroupConfigs, ofGroup: withoutInterval, ...configs },
+      configs: { ...defaultGroupConfigs, getGroupConfig: withoutInterval, ...configs },
       timers: this.timers,
       append: (records, done) => {
         if (this.refuses !== 0) {

@@ -1,6 +1,9 @@
 /** A share group at its coordinator: when members go. */
 import assert from 'node:assert/strict';
-import type { ShareHeartbeat, ShareHeartbeatResponse } from '../../../../src/broker/group/share/heartbeat.ts';
+import type {
+  ShareHeartbeatRequest,
+  ShareHeartbeatResponse,
+} from '../../../../src/broker/group/share/heartbeat.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { Answer, assertError, context, groupId, ShardHarness } from './shardHarness.ts';
 
@@ -20,7 +23,7 @@ describe('a share group', () => {
   });
 });
 
-function beat(harness: ShardHarness, request: Partial<ShareHeartbeat>): ShareHeartbeatResponse {
+function beat(harness: ShardHarness, request: Partial<ShareHeartbeatRequest>): ShareHeartbeatResponse {
   const answer = new Answer<ShareHeartbeatResponse>();
   const full = {
     groupId,

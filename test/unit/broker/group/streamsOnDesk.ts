@@ -83,8 +83,8 @@ export function streamsOptions(
       ...configs,
     }),
   );
-  const ofGroup = (_groupId: string, name: string): string | undefined => values.get(name);
-  return { topics: topics.directory, createTopics: topics.create, configs: { ofGroup } };
+  const getGroupConfig = (_groupId: string, name: string): string | undefined => values.get(name);
+  return { topics: topics.directory, createTopics: topics.create, configs: { getGroupConfig } };
 }
 
 /** A thread, as a client is one: it does what the answers to its heartbeats say. */
