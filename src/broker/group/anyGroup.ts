@@ -1,4 +1,4 @@
-/** What the coordinator does with groups of every kind: find them, take them out, put them back. */
+/** Functions that find, remove and restore a group of any type. */
 import type { ConsumerGroup } from './consumer/group.ts';
 import { type CoordinatorRecord, isWritten } from './coordinatorLog.ts';
 import type { ClassicGroup } from './group.ts';
@@ -8,7 +8,7 @@ import type { ShareGroup } from './share/group.ts';
 import type { StreamsGroup } from './streams/group.ts';
 
 export type AnyGroup = ClassicGroup | ModernGroup;
-/** A group of any kind but the classic one. */
+/** A consumer, share or streams group. The coordinator computes the assignment of these groups. */
 type ModernGroup = ConsumerGroup | ShareGroup | StreamsGroup;
 
 export function findGroup(shard: ShardState, groupId: string): AnyGroup | undefined {
@@ -20,7 +20,7 @@ export function allGroups(shard: ShardState): readonly AnyGroup[] {
   return [...groups.values(), ...consumerGroups.values(), ...shareGroups.values(), ...streamsGroups.values()];
 }
 
-/** Takes a group out, with its timers. */
+/** Removes a group and cancels its timers. */
 export function removeGroup(shard: ShardState, { groupId }: AnyGroup): void {
   shard.timers.cancelGroup(groupId);
   shard.groups.delete(groupId);
@@ -29,7 +29,10 @@ export function removeGroup(shard: ShardState, { groupId }: AnyGroup): void {
   shard.shareGroups.delete(groupId);
 }
 
-/** Puts a group back that the log did not let go, unless there is another one by now. */
+/**
+ * Restores a removed group after its tombstones could not be written. Does nothing if another group now has
+ * its ID.
+ */
 export function restoreGroup(shard: ShardState, group: AnyGroup): void {
   if (findGroup(shard, group.groupId) !== undefined) return;
   if (group.kind === 'classic') shard.groups.set(group.groupId, group);
@@ -38,14 +41,15 @@ export function restoreGroup(shard: ShardState, group: AnyGroup): void {
   else shard.streamsGroups.set(group.groupId, group);
 }
 
-/** What ends a group in the log. */
+/** Returns the tombstones that delete a group from the log. */
 export function groupTombstones(group: AnyGroup): readonly CoordinatorRecord[] {
   return group.kind === 'classic' ? [groupTombstone(group.groupId)] : group.tombstones;
 }
 
 /**
- * Lets a classic group take the place of an empty one of another kind. Its offsets stay.
- * @returns false when the group has members, or the log does not let it go
+ * Removes an empty consumer, share or streams group so that a classic group can use its ID. The committed
+ * offsets are retained.
+ * @returns false if the group has members or the tombstones cannot be written
  */
 export function removeEmptyModernGroup(shard: ShardState, groupId: string): boolean {
   const group = findModernGroup(shard, groupId);

@@ -1,27 +1,27 @@
 /**
- * The shard's way to its partition's log: hands records to the owner, and knows which of them are still on
- * their way to being committed. It does not know what a record says.
+ * Appends a shard's records to its partition and tracks the appends that are not committed yet. It does not
+ * interpret the records.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
 
-/** One record of `__consumer_offsets`, in Kafka's own encoding; a null value is a tombstone. */
+/** A record of `__consumer_offsets` in Kafka's format. A null value is a tombstone. */
 export interface CoordinatorRecord {
   readonly key: Buffer;
   readonly value: Buffer | null;
 }
 
-/** The producer in whose transaction records are written: they count once that is committed. */
+/** The producer of a transactional write. Its records take effect when the transaction commits. */
 export interface TransactionalWriter {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
 /**
- * Writes records as one batch to the shard's partition and calls `done` exactly once: with 0 when they are
- * committed (below the high watermark), else with the error of the append (NOT_ENOUGH_REPLICAS,
- * NOT_LEADER_OR_FOLLOWER when the leadership is lost, REQUEST_TIMED_OUT). It may call `done` at once. Commits
- * are reported in the order of the log.
+ * Appends records to the shard's partition as one batch and calls `done` exactly once, possibly
+ * synchronously. The argument is 0 when the records are committed (below the high watermark). Otherwise it is
+ * the append error, such as NOT_ENOUGH_REPLICAS, NOT_LEADER_OR_FOLLOWER or REQUEST_TIMED_OUT. Commits are
+ * reported in log order.
  */
 export type AppendRecords = (
   records: readonly CoordinatorRecord[],
@@ -30,9 +30,11 @@ export type AppendRecords = (
 ) => void;
 
 /**
- * Whether the records are in the log although their commit was not seen in time. They stay there as long as
- * this shard exists: who leads truncates nothing, and who loses the leadership drops the shard. So they
- * count, and only the answer is an error; else the shard would contradict the log that its successor reads.
+ * Returns true if the records are in the log, even if their commit was not confirmed in time.
+ *
+ * Such records stay in the log for the lifetime of the shard, because a leader never truncates and a broker
+ * that loses leadership drops the shard. The shard must apply them, although the client gets an error.
+ * Otherwise its state would differ from the log that the next coordinator replays.
  */
 export function isWritten(error: number): boolean {
   return (
@@ -45,7 +47,7 @@ export function isWritten(error: number): boolean {
 export class CoordinatorLog {
   readonly #append: AppendRecords;
   #sequence = 0;
-  /** In ascending order, since a Set keeps the order of insertion. */
+  /** The sequence numbers of the pending appends, in ascending order. */
   readonly #outstanding = new Set<number>();
   #waiters: { readonly until: number; readonly run: (error: number) => void; error: number }[] = [];
   #hasUnconfirmedWrites = false;
@@ -55,14 +57,14 @@ export class CoordinatorLog {
   }
 
   /**
-   * Whether records are in the log whose commit nobody has seen. The next commit settles it: the log keeps
-   * its order.
+   * True if the log has records whose commit was not confirmed. The next successful commit also confirms
+   * them, because the log is ordered.
    */
   get hasUnconfirmedWrites(): boolean {
     return this.#hasUnconfirmedWrites;
   }
 
-  /** As `AppendRecords`; no records are committed already. */
+  /** See `AppendRecords`. An empty list succeeds immediately. */
   append(
     records: readonly CoordinatorRecord[],
     done: (error: number) => void,
@@ -85,8 +87,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * As `append`, of records that count as soon as they are in the log: `keep` runs then, and before `done`,
-   * so that the next request goes on from there.
+   * Appends records that take effect as soon as they are in the log. `apply` runs at that point, before
+   * `done`, so that the next request sees the new state.
    */
   write(records: readonly CoordinatorRecord[], apply: () => void, done: (error: number) => void): void {
     let syncResult: number | undefined;
@@ -101,8 +103,8 @@ export class CoordinatorLog {
   }
 
   /**
-   * Runs `run` when everything appended so far is committed or has failed: what a stable read waits for. It
-   * is told the first error, or 0.
+   * Calls `run` when all earlier appends have committed or failed, with the first error or 0. Stable reads
+   * wait for this.
    */
   whenSettled(run: (error: number) => void): void {
     if (this.#outstanding.size === 0) run(errorCodes.NONE);

@@ -1,13 +1,13 @@
-/** One record of a coordinator's topic, from a message for the key and one for the value. */
+/** Encodes the records of a coordinator's internal topic. */
 import { Reader } from '../../protocol/bytes.ts';
 import { encodePrefixed } from '../../protocol/prefixedMessage.ts';
 import type { AnyStruct, Encodable, Message } from '../../protocol/schema.ts';
 import type { CoordinatorRecord } from './coordinatorLog.ts';
 
-/** Of keys and values that have one version so far. */
+/** These keys and values have only one version so far. */
 const version = 0;
 
-/** @param value null: what the key says holds no longer */
+/** @param value null for a tombstone */
 export function encodeCoordinatorRecord<K extends AnyStruct, V extends AnyStruct>(
   keyMessage: Message<K>,
   key: Encodable<K>,
@@ -21,8 +21,8 @@ export function encodeCoordinatorRecord<K extends AnyStruct, V extends AnyStruct
 }
 
 /**
- * The epoch with which the metadata of consumer and share groups begins. The hash that Kafka writes behind it
- * is a number of 64 bits, and of no use here.
+ * Reads the epoch at the start of a consumer or share group's metadata value. Ignores the 64-bit hash that
+ * Kafka writes after it.
  */
 export function readGroupEpoch(value: Buffer): number {
   const reader = new Reader(value);

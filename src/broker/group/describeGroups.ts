@@ -1,7 +1,4 @@
-/**
- * DescribeGroups (versions 0 to 6) and ListGroups (0 to 5): what administrators see of a shard's groups.
- * Reads only.
- */
+/** Handles DescribeGroups (versions 0 to 6) and ListGroups (versions 0 to 5) for the groups of one shard. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { authorizedOperations, everyRight, operationsNotTold } from '../security/rights.ts';
 import { allGroups, findGroup } from './anyGroup.ts';
@@ -11,16 +8,22 @@ import type { ClassicMember } from './member.ts';
 import type { DescribedGroup, ListedGroup } from './messageTypes.ts';
 import type { ShardState } from './shardState.ts';
 
-/** Until the handler asks what the client may: all that Kafka knows for a group. */
+/**
+ * All operations that Kafka defines for a group. The request handler replaces this with the client's actual
+ * permissions.
+ */
 export const allGroupOperations = authorizedOperations(everyRight, 'group', '');
 
 export interface DescribeGroupsOptions {
   readonly apiVersion: number;
-  /** From v3; nobody is forbidden anything here. */
+  /** Available from v3. The shard does not check permissions. */
   readonly includeAuthorizedOperations: boolean;
 }
 
-/** A group that is not there is described as `Dead`; from v6 with GROUP_ID_NOT_FOUND beside it (KIP-1043). */
+/**
+ * Describes classic groups. An unknown group has the state `Dead`, and from v6 also the error
+ * GROUP_ID_NOT_FOUND (KIP-1043).
+ */
 export function describeGroups(
   shard: ShardState,
   groupIds: readonly string[],
@@ -39,13 +42,13 @@ export function describeGroups(
 }
 
 export interface ListGroupsFilter {
-  /** Names of states in any case; none means all. */
+  /** Case-insensitive state names. An empty list matches all states. */
   readonly states: readonly string[];
-  /** Group types in any case; none means all. */
+  /** Case-insensitive group types. An empty list matches all types. */
   readonly types: readonly string[];
 }
 
-/** A filter that matches nothing lists nothing: an unknown state is no error. */
+/** Lists the groups that match the filter. An unknown state matches nothing and is not an error. */
 export function listGroups(shard: ShardState, { states, types }: ListGroupsFilter): ListedGroup[] {
   const requestedStates = new Set(states.map((state) => state.trim().toLowerCase()));
   const requestedTypes = new Set(types.map((type) => type.trim().toLowerCase()));
@@ -69,7 +72,9 @@ function describeMissingGroup(shard: ShardState, groupId: string, apiVersion: nu
   return { ...described, groupState: 'Dead' };
 }
 
-/** Protocol and subscriptions are told of a stable group only: during a rebalance they are not settled. */
+/**
+ * Includes the protocol and subscriptions only for a stable group, because a rebalance can still change them.
+ */
 function describeClassicGroup(group: ClassicGroup): DescribedGroup {
   const protocolName = group.state === 'Stable' ? (group.protocolName ?? '') : '';
   return {

@@ -1,7 +1,6 @@
 /**
- * Responses that carry one error and nothing else, in the shape each API and version wants. For the
- * coordinator's own refusals and for its owner's: not the coordinator, still loading, the log refused the
- * records.
+ * Builds the error responses of the group APIs. Both the shard and the broker's request handlers use them,
+ * for example when the broker is not the coordinator, the shard is still loading, or a write failed.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { operationsNotTold } from '../security/rights.ts';
@@ -21,7 +20,7 @@ import type {
   SyncGroupResponse,
 } from './messageTypes.ts';
 
-/** The member id of one that has none yet. */
+/** The member ID that a client sends before it has been given one. */
 export const noMemberId = '';
 
 export function joinGroupError(errorCode: number, memberId: string): JoinGroupResponse {
@@ -56,7 +55,7 @@ export function leaveGroupError(errorCode: number): LeaveGroupResponse {
   return { throttleTimeMs: 0, errorCode, members: [] };
 }
 
-/** The same error for every partition of a commit. */
+/** Returns a response with the same error for every partition. */
 export function offsetCommitError(errorCode: number, request: OffsetCommitRequest): OffsetCommitResponse {
   return {
     throttleTimeMs: 0,
@@ -72,7 +71,9 @@ export function offsetDeleteError(errorCode: number): OffsetDeleteResponse {
   return { errorCode, throttleTimeMs: 0, topics: [] };
 }
 
-/** One group's error in an OffsetFetch. Versions 0 and 1 can only say it partition by partition. */
+/**
+ * Returns the error for one group of an OffsetFetch. Versions 0 and 1 can report errors only per partition.
+ */
 export function offsetFetchError(
   errorCode: number,
   group: OffsetFetchGroup,
@@ -90,7 +91,7 @@ export function offsetFetchError(
   };
 }
 
-/** A partition for which the group has committed nothing, or may not see what it has. */
+/** Returns the entry for a partition that has no committed offset or whose offset cannot be returned. */
 export function noCommittedOffset(
   partitionIndex: number,
   errorCode: number = errorCodes.NONE,
@@ -115,7 +116,7 @@ export function describedGroupError(
   };
 }
 
-/** Of a group whose members the coordinator assigns: nothing but why it is not described. */
+/** Returns the error entry of a ConsumerGroupDescribe or ShareGroupDescribe response. */
 export function describedModernGroupError(
   errorCode: number,
   groupId: string,
@@ -138,8 +139,8 @@ export function deletedGroup(groupId: string, errorCode: number): DeletedGroup {
 }
 
 /**
- * What a client is told when the log refused the coordinator's records: Kafka never shows it a produce error,
- * it tells it to find the coordinator again.
+ * Maps an append error to the error that the client receives. As in Kafka, clients never see produce errors,
+ * and most of the mapped errors make them look up the coordinator again.
  */
 export function toCoordinatorError(appendError: number): number {
   switch (appendError) {

@@ -1,7 +1,6 @@
 /**
- * The state of one classic consumer group (the protocol before KIP-848): who is in it, which generation it is
- * in, and which steps are legal. It schedules nothing, writes nothing and answers no request; `rebalance.ts`
- * does.
+ * The state of a classic group (the protocol before KIP-848): its members, its generation and its valid state
+ * transitions. Timers, writes and responses are handled in `rebalance.ts`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -9,7 +8,10 @@ import { joinGroupError, syncGroupError } from './errorResponses.ts';
 import { ClassicMember, type MemberProtocol } from './member.ts';
 import { subscribedTopics } from './subscribedTopics.ts';
 
-/** Kafka's names, as DescribeGroups and ListGroups print them. (Its `Dead` is a group that is not here.) */
+/**
+ * Kafka's state names, as returned by DescribeGroups and ListGroups. `Dead` is not stored, because it means
+ * that the group does not exist.
+ */
 type GroupState = 'Empty' | 'PreparingRebalance' | 'CompletingRebalance' | 'Stable';
 
 const previousStates: Readonly<Record<GroupState, readonly GroupState[]>> = {
@@ -19,17 +21,20 @@ const previousStates: Readonly<Record<GroupState, readonly GroupState[]>> = {
   Stable: ['CompletingRebalance'],
 };
 
-/** The protocol type of consumers; others (Connect, Schema Registry) use the same machinery. */
+/**
+ * The protocol type of consumers. Kafka Connect and Schema Registry use classic groups with other protocol
+ * types.
+ */
 const consumerProtocolType = 'consumer';
 
-/** What is known of a group before anything happens to it: a new one, or one read from the log. */
+/** The initial state of a new group or of a group loaded from the log. */
 interface InitialGroupState {
   readonly state: 'Empty' | 'Stable';
   readonly generation: number;
   readonly protocolType: string | null;
   readonly protocolName: string | null;
   readonly leaderId: string | null;
-  /** -1 when an old record does not say. */
+  /** -1 if the record is too old to contain it. */
   readonly stateTimestamp: number;
 }
 
@@ -40,13 +45,13 @@ export class ClassicGroup {
   protocolType: string | null;
   protocolName: string | null;
   leaderId: string | null;
-  /** In the order of joining: the next leader is the oldest. */
+  /** The members in join order. The oldest member becomes the next leader. */
   readonly members = new Map<string, ClassicMember>();
-  /** Member ids handed out with MEMBER_ID_REQUIRED and not yet used. */
+  /** The member IDs that were returned with MEMBER_ID_REQUIRED and have not joined yet. */
   readonly pendingJoin = new Set<string>();
-  /** Members of the current generation that have not asked for their assignment yet. */
+  /** The members of the current generation that have not sent SyncGroup yet. */
   readonly pendingSync = new Set<string>();
-  /** A member came during the initial delay, which is then prolonged. */
+  /** True if a member joined during the initial rebalance delay, which extends the delay. */
   newMemberAdded = false;
   #state: GroupState;
   #previousState: GroupState | undefined;
@@ -68,7 +73,9 @@ export class ClassicGroup {
     return this.#state;
   }
 
-  /** The rebalance under way is the first since the group was empty: it waits out the initial delay. */
+  /**
+   * True during the first rebalance after the group was empty. This rebalance waits for the initial delay.
+   */
   get isInitialRebalance(): boolean {
     return this.#state === 'PreparingRebalance' && this.#previousState === 'Empty';
   }
@@ -77,7 +84,7 @@ export class ClassicGroup {
     return previousStates.PreparingRebalance.includes(this.#state);
   }
 
-  /** When the group entered its state, in milliseconds; -1 when unknown. */
+  /** The time of the last state change in epoch milliseconds, or -1 if unknown. */
   get stateTimestamp(): number {
     return this.#stateTimestamp;
   }
@@ -93,7 +100,7 @@ export class ClassicGroup {
     this.#stateTimestamp = now;
   }
 
-  /** Starts the next generation: with members, their protocol is chosen; without, the group is empty. */
+  /** Starts the next generation and selects its protocol. A group without members becomes `Empty`. */
   startNextGeneration(now: number): void {
     this.generation += 1;
     this.pendingSync.clear();
@@ -117,7 +124,10 @@ export class ClassicGroup {
     this.pendingJoin.delete(memberId);
   }
 
-  /** Forgets a member or a pending member; nobody of that id is no error. Answers nothing. */
+  /**
+   * Removes a member or a pending member, and ignores an unknown ID. Does not complete the member's pending
+   * requests.
+   */
   remove(memberId: string): void {
     const instanceId = this.members.get(memberId)?.identity.groupInstanceId;
     if (instanceId != null) this.#staticMembers.delete(instanceId);
@@ -127,14 +137,14 @@ export class ClassicGroup {
     this.pendingSync.delete(memberId);
   }
 
-  /** The current member id of a static member. */
+  /** Returns the current member ID of a static member. */
   staticMemberId(groupInstanceId: string): string | undefined {
     return this.#staticMembers.get(groupInstanceId);
   }
 
   /**
-   * Gives a static member a new member id and keeps everything else (KIP-345). Whoever still waits under the
-   * old id is fenced: two processes run with one `group.instance.id`.
+   * Gives a static member a new member ID and keeps its other state (KIP-345). Pending requests with the old
+   * ID are fenced, because two processes share one `group.instance.id`.
    */
   replaceStaticMember(groupInstanceId: string, newMemberId: string): ClassicMember {
     const oldMemberId = this.#staticMembers.get(groupInstanceId);
@@ -157,7 +167,9 @@ export class ClassicGroup {
     return member;
   }
 
-  /** NONE, UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID when another process has taken over the instance id. */
+  /**
+   * Returns NONE, UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another process has taken over the instance ID.
+   */
   memberError(memberId: string, groupInstanceId: string | null): number {
     if (groupInstanceId !== null) {
       const current = this.#staticMembers.get(groupInstanceId);
@@ -177,14 +189,14 @@ export class ClassicGroup {
     return this.pendingJoin.size === 0 && this.joinedCount === this.members.size;
   }
 
-  /** The longest that any member asks for. */
+  /** The longest rebalance timeout of any member. */
   get rebalanceTimeoutMs(): number {
     let longest = 0;
     for (const { terms } of this.members.values()) longest = Math.max(longest, terms.rebalanceTimeoutMs);
     return longest;
   }
 
-  /** Makes sure that the leader is a member that has joined; false when nobody has. */
+  /** Ensures that the leader is a member that has rejoined. Returns false if no member has. */
   electJoinedLeader(): boolean {
     const leader = this.leaderId === null ? undefined : this.members.get(this.leaderId);
     if (leader?.isAwaitingJoin === true) return true;
@@ -197,7 +209,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Whether a member that speaks these protocols can be in the group: one at least is spoken by all others.
+   * Returns true if a member with these protocols can join. All current members must support at least one of
+   * them.
    */
   supportsProtocols(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (this.#state === 'Empty') return protocolType !== '' && protocols.length > 0;
@@ -205,8 +218,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Each member votes for the common protocol it likes best; the most votes win, the first voted for at a
-   * tie.
+   * Selects the protocol by vote. Each member votes for its preferred common protocol. In a tie, the protocol
+   * that received a vote first wins.
    */
   selectProtocol(): string {
     const votes = new Map<string, number>();
@@ -226,7 +239,7 @@ export class ClassicGroup {
     return winner;
   }
 
-  /** A group that hides its topics counts as subscribed to all, when it is one of consumers. */
+  /** If the subscriptions are unknown, a group of consumers is treated as subscribed to every topic. */
   isSubscribedTo(topic: string): boolean {
     return this.#subscribedTopics?.has(topic) ?? this.usesConsumerProtocol;
   }
@@ -235,7 +248,7 @@ export class ClassicGroup {
     return this.#subscribedTopics !== null;
   }
 
-  /** Reads the topics from the members' subscriptions, for offset expiration and OffsetDelete. */
+  /** Reads the topics from the members' subscriptions. Offset expiration and OffsetDelete need them. */
   refreshSubscribedTopics(): void {
     this.#subscribedTopics = this.usesConsumerProtocol
       ? subscribedTopics(this.members.values(), this.protocolName)
@@ -248,7 +261,6 @@ export class ClassicGroup {
   }
 }
 
-/** A group that nobody has used yet. */
 export function newClassicGroup(groupId: string, now: number): ClassicGroup {
   return new ClassicGroup(groupId, {
     state: 'Empty',

@@ -1,24 +1,30 @@
-/**
- * What a broker's settings say about groups. Plain numbers: where they come from is the owner's business.
- */
+/** The broker configs that the group coordinator uses. The broker resolves their values. */
 import { groupConfigs } from '../config/groupConfigDefinitions.ts';
 
 export interface GroupConfigs {
-  /** `group.initial.rebalance.delay.ms`: how long the first join of an empty group waits for more members. */
+  /**
+   * `group.initial.rebalance.delay.ms`: how long the first rebalance of an empty group waits for more
+   * members.
+   */
   readonly initialRebalanceDelayMs: number;
-  /** `group.min.session.timeout.ms` and `group.max.session.timeout.ms`: else INVALID_SESSION_TIMEOUT. */
+  /**
+   * `group.min.session.timeout.ms` and `group.max.session.timeout.ms`. Other values fail with
+   * INVALID_SESSION_TIMEOUT.
+   */
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
-  /** `group.max.size`: members of one group, else GROUP_MAX_SIZE_REACHED. */
+  /** `group.max.size`. Additional members fail with GROUP_MAX_SIZE_REACHED. */
   readonly maxSize: number;
-  /** What holds for one group, by the names of Kafka's group configs: its own value, else the broker's. */
+  /**
+   * Returns a group config by its Kafka name. Falls back to the broker's value if the group has no override.
+   */
   readonly getGroupConfig?: (groupId: string, name: string) => string | undefined;
   /** `group.consumer.max.size` and `group.streams.max.size`. */
   readonly consumerMaxSize: number;
   readonly streamsMaxSize: number;
   /** `group.share.max.size`. */
   readonly shareMaxSize: number;
-  /** `offset.metadata.max.bytes`; Kafka compares it with the length of the Java string. */
+  /** `offset.metadata.max.bytes`. Despite the name, Kafka compares it with the string length. */
   readonly offsetMetadataMaxSize: number;
   /** `offsets.retention.minutes`, in milliseconds. */
   readonly offsetsRetentionMs: number;
@@ -40,18 +46,18 @@ export const defaultGroupConfigs: GroupConfigs = {
   offsetsRetentionCheckIntervalMs: 600_000,
 };
 
-/** A config of a group by its name. */
+/** Returns the value of a group config, or its default. */
 export function getGroupConfig(configs: GroupConfigs, groupId: string, name: string): string {
   return configs.getGroupConfig?.(groupId, name) ?? groupConfigs.get(name)?.default ?? '';
 }
 
-/** One that is a number. */
 export function getNumericGroupConfig(configs: GroupConfigs, groupId: string, name: string): number {
   return Number(getGroupConfig(configs, groupId, name));
 }
 
 /**
- * How long a member that joins for the first time may wait for its answer before the coordinator takes it for
- * gone. It cannot heartbeat while it waits and its connection cannot be watched; Kafka has no setting for it.
+ * How long a new member's first JoinGroup can wait before the coordinator removes the member. The member
+ * cannot send heartbeats while it waits, and the coordinator cannot monitor its connection. Kafka has no
+ * config for this timeout.
  */
 export const newMemberJoinTimeoutMs = 5 * 60_000;

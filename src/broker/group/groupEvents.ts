@@ -1,9 +1,9 @@
 /**
- * What happens to groups, as plain data for a timeline: why a rebalance began, what came out of it. The
- * coordinator tells it and never listens; nothing here influences a group.
+ * The events that the coordinator emits for the group timeline, such as the cause and the result of a
+ * rebalance. They are informational and never affect a group.
  */
 
-/** Why a rebalance begins. `clientReason` is the client's own word (KIP-800), null when it gives none. */
+/** The cause of a rebalance. `clientReason` is the reason that the client sent (KIP-800), or null. */
 export type RebalanceReason =
   | {
       readonly type: 'memberJoined';
@@ -17,11 +17,11 @@ export type RebalanceReason =
       readonly clientReason: string | null;
     }
   | { readonly type: 'sessionTimeout'; readonly memberId: string }
-  /** Members that joined but did not fetch their assignment within the rebalance timeout. */
+  /** Members joined but did not send SyncGroup within the rebalance timeout. */
   | { readonly type: 'syncTimeout'; readonly memberIds: readonly string[] }
-  /** A member came back with other subscriptions or other assignors. */
+  /** A member rejoined with different subscriptions or assignors. */
   | { readonly type: 'metadataChanged'; readonly memberId: string; readonly clientReason: string | null }
-  /** The leader came back: what it saw (new partitions, say) calls for another assignment. */
+  /** The leader rejoined to compute a new assignment, for example because it found new partitions. */
   | { readonly type: 'leaderRejoined'; readonly memberId: string; readonly clientReason: string | null }
   | {
       readonly type: 'staticMemberReplaced';
@@ -29,18 +29,20 @@ export type RebalanceReason =
       readonly groupInstanceId: string;
       readonly clientReason: string | null;
     }
-  /** In a group of the new protocol: partitions or topics that members read were added or removed. */
+  /** Subscribed topics or partitions were added or removed. Classic groups do not report this. */
   | { readonly type: 'topicsChanged' }
-  /** A member of the new protocol did not give up partitions within its rebalance timeout. */
+  /**
+   * A member did not revoke its partitions within its rebalance timeout. Classic groups do not report this.
+   */
   | { readonly type: 'revocationTimeout'; readonly memberId: string }
-  /** The assignment could not be written to the log; `error` is Kafka's code. */
+  /** The assignment could not be written to the log. `error` is a Kafka error code. */
   | { readonly type: 'assignmentNotStored'; readonly error: number }
-  /** Read from the log with more members than `group.max.size` now allows. */
+  /** The group was loaded with more members than `group.max.size` now allows. */
   | { readonly type: 'overCapacity'; readonly size: number };
 
 /** `at` is in milliseconds since the epoch. */
 export type GroupEvent =
-  /** The join phase begins; `generation` is the one that ends. */
+  /** The join phase started. `generation` is the generation that is ending. */
   | {
       readonly type: 'rebalance';
       readonly at: number;
@@ -48,7 +50,7 @@ export type GroupEvent =
       readonly generation: number;
       readonly reason: RebalanceReason;
     }
-  /** The join phase is over: a new generation waits for its leader's assignment, or is empty. */
+  /** The join phase ended. The new generation is empty or waits for the leader's assignment. */
   | {
       readonly type: 'generation';
       readonly at: number;
@@ -57,10 +59,10 @@ export type GroupEvent =
       readonly protocolName: string | null;
       readonly leaderId: string | null;
       readonly memberIds: readonly string[];
-      /** Members that did not come back within the rebalance timeout. */
+      /** The members that did not rejoin within the rebalance timeout. */
       readonly removedMemberIds: readonly string[];
     }
-  /** The assignment is stored and handed out. */
+  /** The assignment was stored and sent to the members. */
   | { readonly type: 'stable'; readonly at: number; readonly groupId: string; readonly generation: number }
-  /** The group is deleted or has expired. */
+  /** The group was deleted or expired. */
   | { readonly type: 'removed'; readonly at: number; readonly groupId: string };

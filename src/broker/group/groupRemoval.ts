@@ -1,7 +1,6 @@
 /**
- * Groups that go: at an administrator's wish (DeleteGroups), or because their offsets have expired. Only
- * groups without members go. The group disappears at once, so that nobody joins what is about to be gone; its
- * offsets with the commit.
+ * Removes empty groups on a DeleteGroups request or when their offsets expire. The group is removed
+ * immediately so that no member can join it. Its offsets are removed when the write completes.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -23,11 +22,11 @@ import type { ShardState } from './shardState.ts';
 interface Removal {
   readonly groupId: string;
   readonly offsets: readonly { readonly topic: string; readonly partition: number }[];
-  /** Undefined when only offsets go. */
+  /** Undefined if only offsets are removed. */
   readonly group: AnyGroup | undefined;
 }
 
-/** Answers for each group with NONE, GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP. */
+/** Handles DeleteGroups. The result for each group is NONE, GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP. */
 export function deleteGroups(
   shard: ShardState,
   groupIds: readonly string[],
@@ -50,12 +49,12 @@ export function deleteGroups(
   });
 }
 
-/** Forgets offsets past their retention, and groups that have neither members nor offsets left. */
+/** Removes expired offsets, and groups that have neither members nor offsets left. */
 export function removeExpiredOffsetsAndGroups(shard: ShardState): void {
   const removals: Removal[] = [];
   for (const group of allGroups(shard)) {
     const { groupId } = group;
-    // Nobody can say that a share group is not to go on where it was (KIP-932).
+    // Share groups never expire (KIP-932).
     if (group.kind === 'share') continue;
     const allOffsets = [...shard.offsets.partitions(groupId)];
     const offsets = allOffsets.filter(({ topic, partition }) => isExpired(shard, group, topic, partition));
@@ -93,8 +92,9 @@ function commitRemovals(
 }
 
 /**
- * Offsets age from the moment the group lost its last member; those of a group that never had members, and
- * those of topics that a stable group no longer reads, from their commit (KIP-211).
+ * Returns true if an offset's retention has passed (KIP-211). Retention starts when the group becomes empty.
+ * It starts at the commit instead if the group never had members, or if a stable group no longer subscribes
+ * to the topic.
  */
 function isExpired(shard: ShardState, group: AnyGroup, topic: string, partition: number): boolean {
   const committed = shard.offsets.get(group.groupId, topic, partition);

@@ -1,6 +1,6 @@
 /**
- * The timers of a shard by group and name: scheduling a name again replaces its timer, and a group that goes
- * takes its timers with it. Over the broker's own `Timers`, so that time stays an input.
+ * A shard's timers, keyed by group and name. Scheduling a name again replaces its timer. It wraps the
+ * broker's `Timers`, so tests can control time.
  */
 import type { Timer, Timers } from '../timers.ts';
 
@@ -17,7 +17,7 @@ export class GroupTimers {
     return this.#timers.now;
   }
 
-  /** Runs `run` once, `delayMs` from now, unless the name is scheduled again or cancelled before. */
+  /** Calls `run` once after `delayMs`, unless the timer is replaced or canceled first. */
   schedule(groupId: string, name: string, delayMs: number, run: () => void): void {
     this.cancel(groupId, name);
     const timer = this.#timers.scheduleExpiry(this.#timers.now + delayMs, () => {

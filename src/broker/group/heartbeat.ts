@@ -1,5 +1,6 @@
 /**
- * Heartbeat, versions 0 to 4: keeps a member's session, and tells it of a rebalance under way.
+ * Handles Heartbeat, versions 0 to 4, which keeps a member's session alive and notifies the member of a
+ * rebalance.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { classicHeartbeatToConsumerGroup } from './consumer/classicMembers.ts';
@@ -8,8 +9,8 @@ import { rescheduleHeartbeat } from './session.ts';
 import type { ShardState } from './shardState.ts';
 
 /**
- * @returns NONE, or INVALID_GROUP_ID, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION or
- *   REBALANCE_IN_PROGRESS, upon which the member joins again; its session is kept then too
+ * @returns NONE, INVALID_GROUP_ID, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION or
+ * REBALANCE_IN_PROGRESS. The last one makes the member rejoin, and also renews its session.
  */
 export function heartbeat(shard: ShardState, request: HeartbeatRequest): number {
   const { groupId, memberId, groupInstanceId, generationId } = request;

@@ -1,9 +1,11 @@
 /**
- * JoinGroup, versions 0 to 9: who may join, under which id, and as what. A member without an id is dealt with
- * here, one that is known in `rejoinGroup.ts`. The answer waits for the end of the join phase.
+ * Handles JoinGroup, versions 0 to 9. This file handles new members, and `rejoinGroup.ts` handles existing
+ * ones. The response is sent when the join phase ends.
  *
- * v0 has no rebalance timeout (the session timeout serves); from v4 a dynamic member is first given an id and
- * joins with it (MEMBER_ID_REQUIRED, KIP-394); v5 static members (KIP-345); v9 skips an assignment (KIP-814).
+ * - v0 has no rebalance timeout and uses the session timeout instead.
+ * - From v4, a dynamic member first receives an ID with MEMBER_ID_REQUIRED and then joins with it (KIP-394).
+ * - v5 adds static members (KIP-345).
+ * - v9 lets the leader skip the assignment (KIP-814).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { removeEmptyModernGroup } from './anyGroup.ts';
@@ -22,12 +24,12 @@ import { isCurrentGroup, type RequestContext, type ShardState } from './shardSta
 import { replaceStaticMember } from './staticMember.ts';
 
 /**
- * Ids that a group hands out without seeing them used; Kafka has no limit, and no memory of clients that
- * never return.
+ * The maximum number of unused member IDs per group. It bounds the memory used for clients that never return.
+ * Kafka has no such limit.
  */
 const maxPendingMembers = 10_000;
 
-/** A JoinGroup on its way through the coordinator. */
+/** A JoinGroup request with its context and response callback. */
 export interface JoinContext {
   readonly request: JoinGroupRequest;
   readonly context: RequestContext;
@@ -36,7 +38,7 @@ export interface JoinContext {
 }
 
 /**
- * Answers with the generation once the join phase ends, or at once with INVALID_GROUP_ID,
+ * Responds with the generation when the join phase ends. Fails immediately with INVALID_GROUP_ID,
  * INVALID_SESSION_TIMEOUT, UNKNOWN_MEMBER_ID, MEMBER_ID_REQUIRED, FENCED_INSTANCE_ID,
  * INCONSISTENT_GROUP_PROTOCOL or GROUP_MAX_SIZE_REACHED.
  */
@@ -96,8 +98,8 @@ function admitMember(shard: ShardState, group: ClassicGroup, join: JoinContext):
   } else if (memberId === noMemberId) {
     joinWithoutId(shard, group, join);
   } else if (group.pendingJoin.has(memberId)) {
-    // Only dynamic members are given an id in advance; a client that mixes the two is broken, as Kafka sees
-    // it too.
+    // Only dynamic members receive an ID in advance. As in Kafka, a pending ID with an instance ID is a
+    // client bug.
     if (groupInstanceId === null) addMember(shard, group, memberId, join);
     else respond(joinGroupError(errorCodes.UNKNOWN_SERVER_ERROR, memberId));
   } else {
@@ -114,7 +116,10 @@ function validateRequest(shard: ShardState, { groupId, sessionTimeoutMs }: JoinG
   return errorCodes.NONE;
 }
 
-/** Copies the subscriptions: decoded bytes are views of a network buffer, and these outlive it. */
+/**
+ * Copies the subscription bytes, because decoded bytes are views of a network buffer that the member
+ * outlives.
+ */
 function toJoinParameters(request: JoinGroupRequest, { apiVersion }: RequestContext): JoinParameters {
   const { sessionTimeoutMs, rebalanceTimeoutMs } = request;
   return {
@@ -124,7 +129,10 @@ function toJoinParameters(request: JoinGroupRequest, { apiVersion }: RequestCont
   };
 }
 
-/** A new group is written while it is still empty: that is what the next coordinator would find it as. */
+/**
+ * Writes a new group as an empty group, so that the next coordinator can load it. Removes the group if the
+ * write fails.
+ */
 function storeNewGroup(shard: ShardState, group: ClassicGroup): void {
   shard.log.append([emptyGroupRecord(group)], (error) => {
     if (isWritten(error) || !isCurrentGroup(shard, group) || group.generation > 0) return;
@@ -137,8 +145,8 @@ function storeNewGroup(shard: ShardState, group: ClassicGroup): void {
 }
 
 /**
- * `group.max.size`. During a join phase those who wait are counted, not the members: the last to come back
- * are the ones to go when the limit was lowered.
+ * Checks `group.max.size`. During the join phase, only members that have rejoined count. If the limit was
+ * lowered, the members that rejoin last are removed.
  */
 function hasRoomFor(shard: ShardState, group: ClassicGroup, memberId: string): boolean {
   const { maxSize } = shard.configs;

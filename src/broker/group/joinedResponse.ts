@@ -1,6 +1,6 @@
 /**
- * The answer to a successful JoinGroup: the generation, and for the leader everybody's subscriptions, from
- * which it computes the assignment.
+ * Builds a successful JoinGroup response. The leader also receives all subscriptions, from which it computes
+ * the assignment.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -8,16 +8,16 @@ import type { ClassicGroup } from './group.ts';
 import type { ClassicMember } from './member.ts';
 import type { JoinGroupResponse } from './messageTypes.ts';
 
-/** Where the answer to a static member that is back without a rebalance differs from the usual. */
+/** Overrides for a static member that rejoins without a rebalance. */
 export interface JoinResponseOverrides {
-  /** Tells the leader not to assign anew (KIP-814). */
+  /** If true, the leader must not compute a new assignment (KIP-814). */
   readonly skipAssignment?: boolean;
-  /** Whom the answer calls the leader. */
+  /** The leader ID to report. */
   readonly leaderId?: string | null;
   readonly includeMembers?: boolean;
 }
 
-/** The current generation, as a member that has joined it is told. */
+/** Returns the response for a member of the current generation. */
 export function buildJoinResponse(
   group: ClassicGroup,
   member: ClassicMember,

@@ -1,6 +1,6 @@
 /**
- * LeaveGroup, versions 0 to 5: members that go of their own will, or are sent away by an administrator who
- * knows only their `group.instance.id`. Up to v2 one member by its id, from v3 a batch (KIP-345).
+ * Handles LeaveGroup, versions 0 to 5. Members can leave by themselves, or an administrator can remove them
+ * by `group.instance.id`. Versions up to 2 name one member, and later versions name a batch (KIP-345).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { leaveGroupError, noMemberId } from './errorResponses.ts';
@@ -12,9 +12,7 @@ import type { RequestContext, ShardState } from './shardState.ts';
 
 type LeavingMember = Pick<LeaveGroupRequest['members'][number], 'memberId' | 'groupInstanceId' | 'reason'>;
 
-/**
- * The answer says for each member NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID; those with NONE are gone.
- */
+/** Removes the members. The result for each is NONE, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID. */
 export function leaveGroup(
   shard: ShardState,
   request: LeaveGroupRequest,
@@ -44,7 +42,7 @@ function removeLeavingMember(
     cancelHeartbeat(shard, group, memberId);
     return errorCodes.NONE;
   }
-  // An administrator removes a static member without knowing its member id.
+  // An administrator can remove a static member without knowing its member ID.
   const currentId =
     memberId === noMemberId && groupInstanceId !== null ? group.staticMemberId(groupInstanceId) : memberId;
   const error = group.memberError(currentId ?? noMemberId, groupInstanceId);

@@ -1,6 +1,6 @@
 /**
- * From records to state: what the next coordinator knows after reading the partition's log from its start.
- * Members come back with their generation, their assignment and their offsets; requests that waited do not.
+ * Rebuilds a shard's state by replaying its partition. Members are restored with their generation, assignment
+ * and offsets. Pending requests are not restored.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { findGroup } from './anyGroup.ts';
@@ -23,7 +23,6 @@ import { StreamsGroup } from './streams/group.ts';
 import { decodeStreamsGroupRecord } from './streams/records.ts';
 import { startStreamsGroups } from './streams/timeouts.ts';
 
-/** Applies one record of the log. */
 export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | null, producerId: number): void {
   const record = decodeClassicGroupRecord(key, value);
   switch (record.type) {
@@ -41,7 +40,7 @@ export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | nul
   }
 }
 
-/** Of the groups whose members the coordinator assigns: each kind has keys of its own. */
+/** Replays a record of a consumer, share or streams group. Each group type has its own record keys. */
 function replayModernGroupRecord(shard: ShardState, key: Buffer, value: Buffer | null): void {
   const { consumerGroups, shareGroups, streamsGroups } = shard;
   const isTombstone = value === null;
@@ -54,8 +53,8 @@ function replayModernGroupRecord(shard: ShardState, key: Buffer, value: Buffer |
 }
 
 /**
- * Applies a committed offset, or its deletion when null. Whoever commits without joining makes a group
- * without members: Kafka's "simple" group.
+ * Applies a committed offset, or deletes it if `offset` is null. A commit for an unknown group creates a
+ * group without members, which Kafka calls a simple group.
  */
 export function applyOffset(
   shard: ShardState,
@@ -73,7 +72,7 @@ export function applyOffset(
   shard.offsets.set(groupId, topic, partition, offset);
 }
 
-/** The offsets that a producer has written in its transaction count from now on, or never. */
+/** Applies the offsets of a committed transaction, or discards those of an aborted one. */
 export function completeTransaction(shard: ShardState, producerId: number, isCommit: boolean): void {
   const written = shard.transactionalOffsets.take(producerId);
   if (!isCommit) return;
@@ -82,7 +81,7 @@ export function completeTransaction(shard: ShardState, producerId: number, isCom
   }
 }
 
-/** The log is read: members are expected to be heard of from now on. */
+/** Starts the member timeouts after the log is loaded. */
 export function startLoadedGroups(shard: ShardState): void {
   for (const group of [...shard.groups.values()]) {
     for (const member of group.members.values()) rescheduleHeartbeat(shard, group, member);
@@ -94,7 +93,7 @@ export function startLoadedGroups(shard: ShardState): void {
   startShareGroups(shard);
 }
 
-/** The leadership is lost: whoever waits looks for the new coordinator. */
+/** Drops all groups after leadership is lost. Pending requests fail with NOT_COORDINATOR. */
 export function unloadGroups(shard: ShardState): void {
   const groups = [...shard.groups.values()];
   shard.timers.cancelAll();
@@ -111,8 +110,8 @@ export function unloadGroups(shard: ShardState): void {
 }
 
 /**
- * Only the chosen protocol was written, so that a member which offers others when it rejoins causes a
- * rebalance.
+ * Creates a group from its stored metadata. Only the selected protocol is stored, so a member that rejoins
+ * with additional protocols triggers a rebalance.
  */
 function toClassicGroup(groupId: string, metadata: GroupMetadata): ClassicGroup {
   const { protocol, protocolType, members } = metadata;

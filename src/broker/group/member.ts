@@ -1,18 +1,15 @@
-/**
- * One member of a classic group: what it told us when it joined, what the leader assigned to it, and the
- * requests of it that still wait for an answer. It decides nothing.
- */
+/** A member of a classic group: its join parameters, its assignment and its pending requests. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
 import type { JoinGroupResponse, Respond, SyncGroupResponse } from './messageTypes.ts';
 
-/** One assignment protocol a member can speak, and its subscription in that protocol's own encoding. */
+/** An assignment protocol that a member supports, with the subscription in that protocol's encoding. */
 export interface MemberProtocol {
   readonly name: string;
   readonly metadata: Buffer;
 }
 
-/** What a member sends anew with every JoinGroup. */
+/** The parameters that a member sends with every JoinGroup. */
 export interface JoinParameters {
   readonly rebalanceTimeoutMs: number;
   readonly sessionTimeoutMs: number;
@@ -29,15 +26,17 @@ interface MemberIdentity {
   readonly protocolType: string;
 }
 
-/** The assignment of a member that has none. */
 export const noAssignment: Buffer = Buffer.alloc(0);
 
 export class ClassicMember {
   readonly identity: MemberIdentity;
   terms: JoinParameters;
-  /** In the protocol's own encoding: the coordinator hands it on unread. */
+  /** The assignment in the protocol's encoding. The coordinator forwards it without parsing it. */
   assignment: Buffer;
-  /** Joined, and not yet answered for the first time: the only waiting members that a timeout may remove. */
+  /**
+   * True until the member's first JoinGroup completes. Only a new member can time out while its request is
+   * pending.
+   */
   isNew = false;
   #awaitingJoin: Respond<JoinGroupResponse> | undefined;
   #awaitingSync: Respond<SyncGroupResponse> | undefined;
@@ -61,16 +60,16 @@ export class ClassicMember {
   }
 
   /**
-   * A request that waits proves that its sender lives, except the very first join: that client may be gone.
+   * A pending request counts as a heartbeat. The first JoinGroup does not, because that client may have
+   * disconnected.
    */
   get hasSatisfiedHeartbeat(): boolean {
     return !this.isNew && (this.isAwaitingJoin || this.isAwaitingSync);
   }
 
   /**
-   * Keeps the answer to a JoinGroup for the end of the join phase. An older JoinGroup of the same member that
-   * still waits (its connection broke, the client retried) is told to try again, so that nothing waits for
-   * ever.
+   * Holds a JoinGroup until the join phase ends. If the client retried and an earlier request is still
+   * pending, that one fails with REBALANCE_IN_PROGRESS so that it does not wait forever.
    */
   awaitJoin(respond: Respond<JoinGroupResponse>): void {
     this.completeJoin(joinGroupError(errorCodes.REBALANCE_IN_PROGRESS, this.id));
@@ -78,21 +77,21 @@ export class ClassicMember {
   }
 
   /**
-   * Keeps the answer to a SyncGroup until the leader's assignment is stored; an older one as in `awaitJoin`.
+   * Holds a SyncGroup until the leader's assignment is stored. An earlier request fails as in `awaitJoin`.
    */
   awaitSync(respond: Respond<SyncGroupResponse>): void {
     this.completeSync(syncGroupError(errorCodes.REBALANCE_IN_PROGRESS));
     this.#awaitingSync = respond;
   }
 
-  /** Answers the JoinGroup that waits, if one does. */
+  /** Responds to the pending JoinGroup, if there is one. */
   completeJoin(response: JoinGroupResponse): void {
     const respond = this.#awaitingJoin;
     this.#awaitingJoin = undefined;
     respond?.(response);
   }
 
-  /** Answers the SyncGroup that waits; false when none does. */
+  /** Responds to the pending SyncGroup. Returns false if there is none. */
   completeSync(response: SyncGroupResponse): boolean {
     const respond = this.#awaitingSync;
     this.#awaitingSync = undefined;
@@ -100,12 +99,12 @@ export class ClassicMember {
     return respond !== undefined;
   }
 
-  /** The subscription under one protocol, undefined when the member does not speak it. */
+  /** Returns the subscription for a protocol, or undefined if the member does not support it. */
   metadata(protocolName: string): Buffer | undefined {
     return this.terms.protocols.find(({ name }) => name === protocolName)?.metadata;
   }
 
-  /** Same protocols in the same order with the same bytes: a rejoin that changes nothing. */
+  /** Returns true if the protocols, their order and their metadata are unchanged. */
   matches(protocols: readonly MemberProtocol[]): boolean {
     const own = this.terms.protocols;
     return (
@@ -117,7 +116,7 @@ export class ClassicMember {
     );
   }
 
-  /** The protocol it likes best among those that every member speaks. */
+  /** Returns the member's preferred protocol among the candidates. */
   vote(candidates: ReadonlySet<string>): string | undefined {
     return this.terms.protocols.find(({ name }) => candidates.has(name))?.name;
   }

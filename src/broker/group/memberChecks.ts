@@ -1,25 +1,22 @@
-/**
- * Whether a member is who it says it is, and comes with the epoch that it was given: for groups whose members
- * the coordinator assigns.
- */
+/** Validates the member ID, instance ID and epoch in requests to consumer, share and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
 
-/** The epoch of a static member that has left and will be back. */
+/** The epoch of a static member that has left temporarily. */
 export const staticLeaveEpoch = -2;
 
-/** Who comes. */
+/** The request fields that identify the member. */
 export interface MemberRequester {
   readonly memberId: string;
   readonly instanceId: string | null;
-  /** 0 = it joins. */
+  /** 0 if the member is joining. */
   readonly memberEpoch: number;
 }
 
 interface ExistingMember {
   readonly memberId: string;
   readonly epoch: number;
-  /** A member whose answer was lost still comes with this one. */
+  /** A member that missed a response still sends this epoch. */
   readonly previousEpoch: number;
 }
 
@@ -31,7 +28,7 @@ export function unknownMemberError(groupId: string, { memberId, instanceId }: Me
   return new Refusal(errorCodes.UNKNOWN_MEMBER_ID, message);
 }
 
-/** A process that comes under an instance id whose process has not said that it goes. */
+/** Returns the error for a member that joins with an instance ID whose current owner has not left. */
 export function unreleasedInstanceError(
   existing: ExistingMember,
   { memberId, instanceId }: MemberRequester,
@@ -42,7 +39,7 @@ export function unreleasedInstanceError(
   return new Refusal(errorCodes.UNRELEASED_INSTANCE_ID, message);
 }
 
-/** @throws Refusal with FENCED_INSTANCE_ID when another process has taken over the instance id */
+/** @throws FENCED_INSTANCE_ID if another process has taken over the instance ID */
 export function checkInstanceId(existing: ExistingMember, { memberId, instanceId }: MemberRequester): void {
   if (instanceId === null || existing.memberId === memberId) return;
   const message = `Static member ${memberId} with instance id ${instanceId} was fenced by member ${existing.memberId}.`;
@@ -50,9 +47,9 @@ export function checkInstanceId(existing: ExistingMember, { memberId, instanceId
 }
 
 /**
- * One epoch behind is right when the answer with the new one was lost: then it has nothing that is not its
- * own.
- * @throws Refusal with FENCED_MEMBER_EPOCH
+ * Checks the epoch in a request. The previous epoch is accepted if the member owns nothing outside its
+ * assignment, because the response with the new epoch may have been lost.
+ * @throws FENCED_MEMBER_EPOCH
  */
 export function checkMemberEpoch(
   kind: 'consumer' | 'share' | 'streams',

@@ -1,6 +1,6 @@
 /**
- * Members whom the coordinator assigns must be heard of in time, and must give up in time what they were told
- * to. Who is late is taken out of the group.
+ * The session and revocation timeouts of members of consumer, share and streams groups. A member that times
+ * out is removed from its group.
  */
 import { isWritten } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
@@ -21,15 +21,17 @@ interface ChangeWithReason {
   reason: RebalanceReason | undefined;
 }
 
-/** How a kind of group is found, and lets a member go. */
+/** The operations that differ between group types. */
 interface GroupOperations<Group extends TimedGroup, Change extends ChangeWithReason> {
   getGroups(shard: ShardState): ReadonlyMap<string, Group>;
-  /** The group in a new epoch: the others share what the member had with their next heartbeats. */
+  /**
+   * Returns a change that removes the member and bumps the group epoch. Later heartbeats reassign its work.
+   */
   removeMember(group: Group, memberId: string): Change;
   commit(shard: ShardState, change: Change, done: (error: number) => void): void;
 }
 
-/** Until the log is asked again when it did not take the end of a member. */
+/** The delay before retrying a member removal that could not be written. */
 const retryDelayMs = 500;
 
 export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithReason> {
@@ -39,14 +41,17 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     this.#operations = operations;
   }
 
-  /** Expects the next heartbeat. */
+  /** Fences the member unless it sends a heartbeat within `timeoutMs`. */
   scheduleSessionTimeout(shard: ShardState, groupId: string, memberId: string, timeoutMs: number): void {
     shard.timers.schedule(groupId, sessionTimer(memberId), timeoutMs, () =>
       this.fence(shard, groupId, memberId, 'sessionTimeout'),
     );
   }
 
-  /** Expects a member that was told to give something up to have moved on from its epoch by then. */
+  /**
+   * Fences the member unless it completes its revocation, and thus leaves its current epoch, within
+   * `timeoutMs`.
+   */
   scheduleRevocationTimeout(
     shard: ShardState,
     groupId: string,
@@ -79,10 +84,7 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     });
   }
 
-  /**
-   * To be called when a member has said that it goes: it is expected no more, unless the log did not take its
-   * end.
-   */
+  /** Cancels the timers of a member that left. They keep running if the removal could not be written. */
   onMemberLeft(shard: ShardState, groupId: string, memberId: string): void {
     const isMember = this.#operations.getGroups(shard).get(groupId)?.members.has(memberId);
     if (isMember !== true) cancelMemberTimers(shard, groupId, memberId);

@@ -1,6 +1,6 @@
 /**
- * The decoded requests, the responses and the internal records that the group coordinator speaks, by name.
- * Types only: what is on the wire is declared in `protocol/messages/`.
+ * Type aliases for the group coordinator's requests and responses. The wire formats are declared in
+ * `protocol/messages/`.
  */
 import type { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
 import type { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
@@ -39,8 +39,5 @@ export type DescribedShareGroup = Encodable<typeof shareGroupDescribeApi.respons
 export type ListedGroup = Decoded<typeof listGroupsApi.response>['groups'][number];
 export type DeletedGroup = Decoded<typeof deleteGroupsApi.response>['results'][number];
 
-/**
- * An answer is a callback: it may be called at once, after a commit, or when a rebalance ends; always exactly
- * once.
- */
+/** A response callback. It is called exactly once: immediately, after a commit, or when a rebalance ends. */
 export type Respond<Response> = (response: Response) => void;

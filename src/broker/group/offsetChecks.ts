@@ -1,8 +1,8 @@
-/** Who may commit and read offsets of a group whose members the coordinator assigns. */
+/** Validates offset commits and fetches for consumer and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { OffsetCommitRequest, OffsetFetchGroup } from './messageTypes.ts';
 
-/** The first OffsetCommit whose clients know of member epochs. */
+/** The first OffsetCommit version that supports member epochs. */
 const memberEpochVersion = 9;
 
 interface Topic {
@@ -10,25 +10,31 @@ interface Topic {
   readonly topicId: string | undefined;
 }
 
-/** What the checks must know of a group, whatever its members are given. */
+/** The part of a consumer or streams group that validation needs. */
 interface CommittingGroup<Member> {
   readonly members: ReadonlyMap<string, Member>;
-  /** The epoch in which a member was given a partition that it has; undefined when it has not. */
+  /**
+   * Returns the epoch in which the partition was assigned to the member, or undefined if the member does not
+   * own it.
+   */
   assignmentEpochFor(member: Member, topic: Topic, partition: number): number | undefined;
-  /** Whether it speaks the classic protocol, which knows no epochs of members. */
+  /** Returns true if the member uses the classic protocol, which has no member epochs. */
   usesClassicProtocol(member: Member): boolean;
 }
 
 /**
- * Tells for each partition whether it may be committed: NONE, UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH and the
- * like.
+ * Returns NONE if a partition's offset can be committed, or an error such as UNKNOWN_MEMBER_ID or
+ * STALE_MEMBER_EPOCH.
  */
 export type CommitValidator = (topic: Topic, partition: number) => number;
 
 /**
- * A member of an older epoch may still commit what it has had since then (KIP-1251). Who names no epoch is an
- * administrator, or assigns itself its partitions: allowed while the group has no members. A producer need
- * not say for which member it commits.
+ * Creates the validator for a commit request.
+ *
+ * - A member with an older epoch can commit the partitions that it has owned since that epoch (KIP-1251).
+ * - A request without an epoch comes from an administrator or a manually assigned consumer. It is allowed if
+ *   the group is empty.
+ * - A transactional commit does not have to name a member.
  */
 export function createCommitValidator<Member extends { readonly epoch: number }>(
   group: CommittingGroup<Member>,
@@ -56,7 +62,7 @@ export function createCommitValidator<Member extends { readonly epoch: number }>
   };
 }
 
-/** Who names no member may always read. */
+/** Returns the error code for an offset fetch. A request that names no member is always allowed. */
 export function validateOffsetFetch(
   { members }: { readonly members: ReadonlyMap<string, { readonly epoch: number }> },
   { memberId, memberEpoch }: OffsetFetchGroup,

@@ -1,7 +1,6 @@
 /**
- * OffsetCommit, versions 2 to 10: who may commit for a group, and the records that say how far it has come.
- * An offset counts, and the answer goes out, once its record is committed to the log. From v10 topics come by
- * id.
+ * Handles OffsetCommit, versions 2 to 10. An offset takes effect, and the response is sent, after its record
+ * is committed to the log. From v10, topics are identified by ID.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { isWritten, type TransactionalWriter } from './coordinatorLog.ts';
@@ -31,9 +30,9 @@ interface Commit {
 }
 
 /**
- * Answers for each partition with NONE, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION or
- * OFFSET_METADATA_TOO_LARGE, or for all with what is wrong with the member: UNKNOWN_MEMBER_ID,
- * FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS, GROUP_ID_NOT_FOUND.
+ * Commits offsets. The result for each partition is NONE, UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION or
+ * OFFSET_METADATA_TOO_LARGE. These errors apply to the whole request: UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,
+ * ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS and GROUP_ID_NOT_FOUND.
  */
 export function commitOffsets(
   shard: ShardState,
@@ -52,7 +51,7 @@ export function commitOffsets(
   const error = skipsClassicCheck
     ? errorCodes.NONE
     : validateClassicCommit(group, request, context, isTransactional);
-  // A consumer's commit is a sign of life; a producer's is none of its consumer.
+  // A consumer's commit counts as a heartbeat. A transactional commit comes from a producer, so it does not.
   if (error === errorCodes.NONE && !isTransactional) renewSession(shard, group, request.memberId);
   if (error !== errorCodes.NONE || commits.length === 0) {
     respond(buildResponse(topics, error));
@@ -75,14 +74,14 @@ export function commitOffsets(
   shard.log.append(records, done, writer);
 }
 
-/** Undefined when the group is a classic one, or none. */
+/** Returns undefined for a classic or unknown group. */
 function findValidator(
   { consumerGroups, shareGroups, streamsGroups }: ShardState,
   request: OffsetCommitRequest,
   apiVersion: number,
   isTransactional: boolean,
 ): CommitValidator | undefined {
-  // A share group keeps how far it is elsewhere.
+  // Share groups store their offsets in the share coordinator.
   if (shareGroups.has(request.groupId)) return () => errorCodes.GROUP_ID_NOT_FOUND;
   const consumerGroup = consumerGroups.get(request.groupId);
   if (consumerGroup !== undefined)
@@ -138,9 +137,12 @@ function collectCommits(
 }
 
 /**
- * Without a generation the commit comes from an administrator or from a consumer that assigns itself its
- * partitions: allowed while the group has no members. With one, the member must be of this very generation. A
- * producer commits in its transaction for consumers that it knows, and need not say for which member.
+ * Validates a commit for a classic or unknown group.
+ *
+ * - A request with a generation must come from a member of the current generation.
+ * - A request without one comes from an administrator or a manually assigned consumer. It is allowed if the
+ *   group is empty.
+ * - A transactional commit does not have to name a member.
  */
 function validateClassicCommit(
   group: ClassicGroup | undefined,
@@ -163,8 +165,8 @@ function validateClassicCommit(
   const error = group.memberError(memberId, groupInstanceId);
   if (error !== errorCodes.NONE) return error;
   if (generation !== group.generation) return errorCodes.ILLEGAL_GENERATION;
-  // The member has seen the new generation and not its assignment. A producer is not told: its client would
-  // take it for fatal.
+  // The member has the new generation but not its assignment yet. Producers are exempt, because they treat
+  // this error as fatal.
   const isAwaitingAssignment = group.state === 'CompletingRebalance' && !isTransactional;
   return isAwaitingAssignment ? errorCodes.REBALANCE_IN_PROGRESS : errorCodes.NONE;
 }
@@ -174,7 +176,7 @@ function renewSession(shard: ShardState, group: ClassicGroup | undefined, member
   if (group !== undefined && member !== undefined) rescheduleHeartbeat(shard, group, member);
 }
 
-/** @param error holds for every partition that was fine until then */
+/** @param error the error for every partition that has no error of its own */
 function buildResponse(topics: readonly CheckedTopic[], error: number): OffsetCommitResponse {
   return {
     throttleTimeMs: 0,

@@ -1,6 +1,4 @@
-/**
- * Offsets that go: at an administrator's wish (OffsetDelete, KIP-496), and with the topic they belong to.
- */
+/** Deletes committed offsets on an OffsetDelete request (KIP-496) and when their topic is deleted. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { type AnyGroup, findGroup } from './anyGroup.ts';
@@ -18,8 +16,9 @@ interface OffsetKey {
 }
 
 /**
- * Answers with INVALID_GROUP_ID, GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP (a group with members that are not
- * consumers), or for each partition NONE, UNKNOWN_TOPIC_OR_PARTITION or GROUP_SUBSCRIBED_TO_TOPIC.
+ * Handles OffsetDelete. The request fails with INVALID_GROUP_ID, GROUP_ID_NOT_FOUND, or NON_EMPTY_GROUP if
+ * the group has members that are not consumers. The result for each partition is NONE,
+ * UNKNOWN_TOPIC_OR_PARTITION or GROUP_SUBSCRIBED_TO_TOPIC.
  */
 export function deleteOffsets(
   shard: ShardState,
@@ -59,10 +58,7 @@ export function deleteOffsets(
   );
 }
 
-/**
- * Forgets what was committed for a topic that is deleted, and keeps what belongs to a later topic of that
- * name.
- */
+/** Deletes the offsets of a deleted topic. Keeps the offsets of a newer topic with the same name. */
 export function deleteOffsetsOfTopic(shard: ShardState, name: string, topicId: string): void {
   const keys: OffsetKey[] = [];
   for (const groupId of shard.offsets.groupIds()) {

@@ -1,7 +1,6 @@
 /**
- * OffsetFetch, versions 1 to 10: what a group has committed, for some partitions or for all. From v8 one
- * request asks for several groups, which may live in several shards: each shard answers for its own. From v10
- * topics come by id.
+ * Handles OffsetFetch, versions 1 to 10. From v8, a request can name several groups, and each shard handles
+ * its own. From v10, topics are identified by ID.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -20,11 +19,11 @@ import type { ShardState } from './shardState.ts';
 
 export interface OffsetFetchOptions {
   readonly apiVersion: number;
-  /** Wait for the commits under way instead of answering what was true before them (KIP-447). */
+  /** If true, the fetch waits for pending commits instead of returning older offsets (KIP-447). */
   readonly requireStable: boolean;
 }
 
-/** The groups of a request in the form of v8, whatever its version. */
+/** Returns the groups of a request of any version in the v8 format. */
 export function offsetFetchGroups(
   request: OffsetFetchRequest,
   apiVersion: number,
@@ -34,7 +33,7 @@ export function offsetFetchGroups(
   return [{ groupId: request.groupId, memberId: null, memberEpoch: -1, topics }];
 }
 
-/** The response of a version from the answers for its groups: one group before v8. */
+/** Builds the response from the results per group. Versions before 8 have exactly one group. */
 export function offsetFetchResponse(
   groups: readonly OffsetFetchedGroup[],
   apiVersion: number,
@@ -49,9 +48,7 @@ export function offsetFetchResponse(
   };
 }
 
-/**
- * Offset -1 stands for a partition without a commit, and for every partition of a group that is not there.
- */
+/** Fetches a group's offsets. The offset is -1 if the partition has no commit or the group does not exist. */
 export function fetchOffsets(
   shard: ShardState,
   group: OffsetFetchGroup,
@@ -100,12 +97,12 @@ function fetchTopicOffsets(
   return { name: topicName ?? name, topicId, partitions };
 }
 
-/** A topic that was deleted and created again under its name has no offsets of its predecessor. */
+/** A recreated topic does not inherit the offsets of the deleted topic with the same name. */
 function hasDifferentTopicId(committed: CommittedOffset, topicId: string): boolean {
   return topicId !== zeroUuid && committed.topicId !== zeroUuid && committed.topicId !== topicId;
 }
 
-/** From v10 topics that no longer exist have no id to be named by, and are left out. */
+/** Returns all offsets of a group. From v10, deleted topics are omitted because they have no ID. */
 function fetchAllOffsets(
   shard: ShardState,
   groupId: string,

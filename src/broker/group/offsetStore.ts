@@ -1,33 +1,33 @@
 /**
- * The committed offsets of a shard's groups, changed by committed records and by nothing else; and which
- * partitions have a commit on its way to the log, so that nobody deletes a group or an offset under it.
+ * Stores the committed offsets of a shard's groups. Only committed records change them. The store also tracks
+ * pending commits, so that a group or offset is not deleted during a commit.
  */
 
 export interface CommittedOffset {
   readonly offset: number;
-  /** -1 when the client did not say. */
+  /** -1 if the client did not send it. */
   readonly leaderEpoch: number;
   readonly metadata: string;
   readonly commitTimestamp: number;
-  /** Milliseconds; -1 unless the commit itself asked for a retention time (versions 2 to 4). */
+  /** In epoch milliseconds. -1 unless the commit specified a retention time (versions 2 to 4). */
   readonly expireTimestamp: number;
-  /** The topic's id at the time of the commit; the zero uuid when the record does not say. */
+  /** The topic ID at the time of the commit, or the zero UUID if the record has none. */
   readonly topicId: string;
 }
 
-/** topic → partition → T */
+/** Values by topic name and partition. */
 type ByPartition<T> = Map<string, Map<number, T>>;
 
 export class OffsetStore {
   readonly #committed = new Map<string, ByPartition<CommittedOffset>>();
-  /** How many commits of a partition are under way. */
+  /** The number of pending commits per partition. */
   readonly #pending = new Map<string, ByPartition<number>>();
 
   get(groupId: string, topic: string, partition: number): CommittedOffset | undefined {
     return this.#committed.get(groupId)?.get(topic)?.get(partition);
   }
 
-  /** All committed offsets of a group, topic by topic; empty when it has none. */
+  /** Returns a group's committed offsets by topic and partition. */
   getGroupOffsets(groupId: string): ReadonlyMap<string, ReadonlyMap<number, CommittedOffset>> {
     return this.#committed.get(groupId) ?? new Map();
   }
@@ -40,12 +40,12 @@ export class OffsetStore {
     deleteIn(this.#committed, groupId, topic, partition);
   }
 
-  /** A commit is handed to the log. */
+  /** Registers a commit that is being appended to the log. */
   addPending(groupId: string, topic: string, partition: number): void {
     setIn(this.#pending, groupId, topic, partition, this.#pendingCount(groupId, topic, partition) + 1);
   }
 
-  /** A commit that began is committed or has failed. */
+  /** Unregisters a commit that succeeded or failed. */
   removePending(groupId: string, topic: string, partition: number): void {
     const count = this.#pendingCount(groupId, topic, partition) - 1;
     if (count > 0) setIn(this.#pending, groupId, topic, partition, count);
@@ -60,7 +60,7 @@ export class OffsetStore {
     return this.#pending.has(groupId);
   }
 
-  /** Every partition for which the log says something or is about to. */
+  /** Yields every partition that has a committed or pending offset. */
   *partitions(groupId: string): Generator<{ readonly topic: string; readonly partition: number }> {
     for (const [topic, partitions] of this.#committed.get(groupId) ?? []) {
       for (const partition of partitions.keys()) yield { topic, partition };
@@ -72,7 +72,7 @@ export class OffsetStore {
     }
   }
 
-  /** The groups that have committed something. */
+  /** Returns the IDs of the groups that have committed offsets. */
   groupIds(): IterableIterator<string> {
     return this.#committed.keys();
   }

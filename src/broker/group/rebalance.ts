@@ -1,7 +1,6 @@
 /**
- * The rebalance of a classic group, from the moment somebody makes it necessary to the new generation: the
- * join phase with its two clocks (the initial delay and the rebalance timeout), and the watch over who
- * fetches the assignment.
+ * Runs the rebalance of a classic group. The join phase is limited by the initial delay and the rebalance
+ * timeout. A further timeout removes members that do not send SyncGroup.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -17,7 +16,9 @@ import { isCurrentGroup, type ShardState } from './shardState.ts';
 const joinTimer = 'join';
 const syncTimer = 'sync';
 
-/** Begins a rebalance where that is legal; during one, ends its join phase when everybody is there. */
+/**
+ * Starts a rebalance. If one is already in its join phase, completes that phase when all members have joined.
+ */
 export function rebalanceOrCompleteJoin(
   shard: ShardState,
   group: ClassicGroup,
@@ -27,7 +28,7 @@ export function rebalanceOrCompleteJoin(
   else completeJoinPhaseWhenReady(shard, group);
 }
 
-/** Begins the join phase: from now on members learn from their heartbeats that they must join again. */
+/** Starts the join phase. Heartbeat responses now instruct the members to rejoin. */
 export function prepareRebalance(shard: ShardState, group: ClassicGroup, reason: RebalanceReason): void {
   if (group.state === 'CompletingRebalance') resetAssignments(shard, group, errorCodes.REBALANCE_IN_PROGRESS);
   shard.timers.cancel(group.groupId, syncTimer);
@@ -46,15 +47,15 @@ export function prepareRebalance(shard: ShardState, group: ClassicGroup, reason:
   }
 }
 
-/** Ends the join phase when everybody has joined, unless the group still waits out its initial delay. */
+/** Completes the join phase if all members have joined and the group is not in its initial delay. */
 export function completeJoinPhaseWhenReady(shard: ShardState, group: ClassicGroup): void {
   if (group.state !== 'PreparingRebalance' || group.isInitialRebalance) return;
   if (group.hasAllMembersJoined) completeJoinPhase(shard, group);
 }
 
 /**
- * Ends the join phase with those who are there: dynamic members that are not have left, static ones keep
- * their place. When nobody is there, the group waits on until the session timeouts have emptied it.
+ * Completes the join phase. Dynamic members that did not rejoin are removed, and static members stay. If no
+ * member rejoined, the group keeps waiting until the session timeouts have emptied it.
  */
 export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void {
   shard.timers.cancel(group.groupId, joinTimer);
@@ -75,8 +76,7 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
     removedMemberIds,
   });
   if (group.state === 'Empty') {
-    // Should the write fail, the next coordinator sees the former generation, whose members will time out
-    // there too.
+    // If the write fails, the next coordinator loads the previous generation, and its members time out there.
     shard.log.append([groupMetadataRecord(group, new Map())], () => {});
     return;
   }
@@ -84,7 +84,7 @@ export function completeJoinPhase(shard: ShardState, group: ClassicGroup): void 
   shard.timers.schedule(group.groupId, syncTimer, group.rebalanceTimeoutMs, () => expireSync(shard, group));
 }
 
-/** Takes back what was assigned in the generation under way, and tells those who wait for it. */
+/** Clears the assignments of the current generation and fails the pending SyncGroup requests. */
 export function resetAssignments(shard: ShardState, group: ClassicGroup, error: number): void {
   assert(group.state === 'CompletingRebalance', 'assignments are reset only in CompletingRebalance');
   for (const member of group.members.values()) {
@@ -93,13 +93,16 @@ export function resetAssignments(shard: ShardState, group: ClassicGroup, error: 
   }
 }
 
-/** A member has asked for its assignment; the clock stops when it was the last. */
+/** Records a member's SyncGroup, and cancels the sync timeout after the last one. */
 export function markSynced(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
   group.pendingSync.delete(member.id);
   if (group.pendingSync.size === 0) shard.timers.cancel(group.groupId, syncTimer);
 }
 
-/** The initial delay, prolonged while members keep coming, up to the rebalance timeout in all. */
+/**
+ * Waits for the initial delay. The delay is extended while new members join, up to the rebalance timeout in
+ * total.
+ */
 function scheduleInitialDelay(
   shard: ShardState,
   group: ClassicGroup,
@@ -119,7 +122,7 @@ function scheduleInitialDelay(
 }
 
 function scheduleJoinTimeout(shard: ShardState, group: ClassicGroup): void {
-  // A client may ask for no time at all; a timer that is always due would never let the others run.
+  // A client can request a timeout of 0. A timer that is always due would starve the other timers.
   shard.timers.schedule(group.groupId, joinTimer, Math.max(group.rebalanceTimeoutMs, 1), () => {
     if (isCurrentGroup(shard, group)) completeJoinPhase(shard, group);
   });
@@ -142,7 +145,7 @@ function completeJoins(shard: ShardState, group: ClassicGroup): void {
   }
 }
 
-/** Members that joined and then were not heard of make way for a generation without them. */
+/** Removes the members that joined but did not send SyncGroup, and starts a new rebalance. */
 function expireSync(shard: ShardState, group: ClassicGroup): void {
   if (!isCurrentGroup(shard, group) || group.pendingSync.size === 0) return;
   if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return;

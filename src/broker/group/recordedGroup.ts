@@ -1,7 +1,7 @@
 /**
- * Groups whose state is what their records tell: all but the classic ones. A change is the next state and the
- * records that lead there. Until the records are in the log, the group that everybody sees is the one before:
- * a step that is refused halfway leaves nothing behind.
+ * Shared code for consumer, share and streams groups, whose state is derived entirely from their records. A
+ * change holds the next state and the records that produce it. Requests see the previous state until the
+ * records are in the log, so a change that fails halfway has no effect.
  */
 import type { CoordinatorLog, CoordinatorRecord } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
@@ -12,7 +12,7 @@ export interface ModernGroupState<Group, GroupRecord> {
   copy(): Group;
   apply(record: GroupRecord): void;
   encode(record: GroupRecord): CoordinatorRecord;
-  /** A fact that holds already: written, it changes nothing. */
+  /** A record with the current group epoch. Writing it does not change the state. */
   readonly epochRecord: GroupRecord;
 }
 
@@ -21,17 +21,20 @@ export class ModernGroupChange<Group extends ModernGroupState<Group, GroupRecord
   readonly before: Group;
   #group: Group;
   #isCopy = false;
-  /** Why another assignment is due, where the change itself does not show it. */
+  /** The cause of the rebalance, if it cannot be derived from the change. */
   reason: RebalanceReason | undefined;
 
-  /** @param before records that make room for the group: the end of an empty one of another kind */
+  /**
+   * @param initialRecords records to write first, such as the tombstones of an empty group that this group
+   * replaces
+   */
   constructor(group: Group, initialRecords: readonly CoordinatorRecord[] = []) {
     this.#group = group;
     this.before = group;
     this.records = [...initialRecords];
   }
 
-  /** As it is with the records written so far. */
+  /** The group with the records of this change applied. */
   get group(): Group {
     return this.#group;
   }
@@ -46,9 +49,9 @@ export class ModernGroupChange<Group extends ModernGroupState<Group, GroupRecord
 
 /**
  * Writes the records of a change.
- * @param apply puts the next state in place: called as soon as the records are in the log, so that the next
- * request goes on from there
- * @param done called when they are committed, or with the log's error
+ * @param apply installs the next state. It is called as soon as the records are in the log, so that the next
+ * request sees that state.
+ * @param done called when the records are committed or the write fails
  */
 export function writeChange<Group extends ModernGroupState<Group, GroupRecord>, GroupRecord>(
   log: CoordinatorLog,
@@ -57,7 +60,7 @@ export function writeChange<Group extends ModernGroupState<Group, GroupRecord>, 
   done: (error: number) => void,
 ): void {
   if (records.length === 0 && !log.hasUnconfirmedWrites) {
-    // The present state counts once it is committed, too.
+    // There is nothing to write, but the response must still wait until the current state is committed.
     log.whenSettled(done);
     return;
   }
@@ -66,9 +69,8 @@ export function writeChange<Group extends ModernGroupState<Group, GroupRecord>, 
 }
 
 /**
- * Applies one record of the log to the group that it is about.
- * @param decoded undefined: the record is about something else
- * @param isTombstone what the record's key says holds no longer
+ * Applies a record from the log to its group.
+ * @param decoded undefined if the record belongs to another group type
  */
 export function replayGroupRecord<
   Group extends ModernGroupState<Group, GroupRecord>,
@@ -88,10 +90,10 @@ export function replayGroupRecord<
   }
   let group = groups.get(groupId);
   if (group === undefined) {
-    // An end without a beginning: compaction has left it.
+    // Compaction can leave a tombstone without the records that preceded it.
     if (isTombstone) return;
     group = create(groupId);
-    // Offsets that were read before have made a group without members.
+    // Offsets that were replayed earlier may have created a simple group with this ID.
     shard.groups.delete(groupId);
     groups.set(groupId, group);
   }

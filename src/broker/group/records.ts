@@ -1,7 +1,7 @@
 /**
- * The records of `__consumer_offsets` that classic groups live in, in Kafka's own encoding: a committed
- * offset by (group, topic, partition), and a group with its members by group id. Written in the versions that
- * Kafka 4.4 writes.
+ * Encodes and decodes the `__consumer_offsets` records for committed offsets and classic groups. Offsets are
+ * keyed by group, topic and partition, and groups by their ID. Records are written in the same versions as in
+ * Kafka 4.4.
  */
 import { Reader } from '../../protocol/bytes.ts';
 import { groupMetadataKey, groupMetadataValue } from '../../protocol/messages/groupMetadataRecord.ts';
@@ -24,13 +24,13 @@ export type ClassicGroupRecord =
       readonly offset: CommittedOffset | null;
     }
   | { readonly type: 'group'; readonly groupId: string; readonly group: GroupMetadata | null }
-  /** Written by another kind of group, or by a later version: Kafka skips those too. */
+  /** A record of another group type or a newer version. Kafka also skips unknown records. */
   | { readonly type: 'other' };
 
 const offsetRecordType = 1;
 const groupRecordType = 2;
 const groupMetadataVersion = 3;
-/** The only version that can say when an offset expires by itself. */
+/** The only version that has an expiration timestamp. */
 const expiringOffsetVersion = 1;
 const offsetVersion = 4;
 
@@ -49,7 +49,10 @@ export function offsetTombstone(groupId: string, topic: string, partition: numbe
   return { key: offsetKey(groupId, topic, partition), value: null };
 }
 
-/** @param assignments by member id, for every member; it is written before the members are given it */
+/**
+ * @param assignments the assignment of every member by member ID. It is written before the members receive
+ * it.
+ */
 export function groupMetadataRecord(
   group: ClassicGroup,
   assignments: ReadonlyMap<string, Buffer>,
@@ -84,7 +87,7 @@ export function groupMetadataRecord(
   });
 }
 
-/** A group that was just created: it has no protocol yet, whoever is about to join. */
+/** Returns the record for a newly created group, which has no protocol or members yet. */
 export function emptyGroupRecord({ groupId, stateTimestamp }: ClassicGroup): CoordinatorRecord {
   return groupRecord(groupId, {
     protocolType: '',
@@ -100,7 +103,7 @@ export function groupTombstone(groupId: string): CoordinatorRecord {
   return { key: groupKey(groupId), value: null };
 }
 
-/** @throws ProtocolError when the bytes are not what their kind and version promise */
+/** @throws ProtocolError if the bytes do not match the record type and version */
 export function decodeClassicGroupRecord(key: Buffer, value: Buffer | null): ClassicGroupRecord {
   const keyReader = new Reader(key);
   const recordType = keyReader.int16();

@@ -1,6 +1,4 @@
-/**
- * JoinGroup of a member that the group knows: whether its return changes anything, and so needs a rebalance.
- */
+/** Handles a JoinGroup from an existing member and decides whether it requires a rebalance. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError } from './errorResponses.ts';
 import type { ClassicGroup } from './group.ts';
@@ -11,7 +9,7 @@ import type { ClassicMember } from './member.ts';
 import { rebalanceOrCompleteJoin } from './rebalance.ts';
 import type { ShardState } from './shardState.ts';
 
-/** Answers at once when the current generation still serves, else when the next one is there. */
+/** Responds immediately if the current generation is still valid, and otherwise after the rebalance. */
 export function rejoinGroup(shard: ShardState, group: ClassicGroup, join: JoinContext): void {
   const { request, terms, respond } = join;
   const error = group.memberError(request.memberId, request.groupInstanceId);
@@ -31,8 +29,8 @@ export function rejoinGroup(shard: ShardState, group: ClassicGroup, join: JoinCo
 }
 
 /**
- * Undefined when nothing changes: the client lost the answer to its former join. A leader that joins a stable
- * group wants to assign anew, even with the same subscription: it may have seen new partitions.
+ * Returns undefined if nothing changed, which means that the client missed the previous response. A leader
+ * that rejoins a stable group always triggers a rebalance, because it may have found new partitions.
  */
 function rebalanceReason(
   group: ClassicGroup,

@@ -1,4 +1,4 @@
-/** What is wrong with a heartbeat by itself, in whichever protocol the coordinator assigns. */
+/** Request validation shared by the heartbeats of consumer, share and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
 
@@ -11,7 +11,10 @@ interface HeartbeatIds {
   readonly rackId: string | null;
 }
 
-/** @param needsId false for one that has none yet. @throws Refusal with INVALID_REQUEST */
+/**
+ * @param needsId false if the member may not have an ID yet
+ * @throws INVALID_REQUEST
+ */
 export function checkHeartbeatIds(
   { memberId, groupId, instanceId, rackId }: HeartbeatIds,
   needsId = true,
@@ -23,8 +26,8 @@ export function checkHeartbeatIds(
 }
 
 /**
- * Members of share groups make up their ids themselves, as long as a UUID at most.
- * @throws Refusal with INVALID_REQUEST
+ * Checks an ID that a share group member generated. It cannot be longer than a UUID.
+ * @throws INVALID_REQUEST
  */
 export function checkShareMemberId(memberId: string | null): asserts memberId is string {
   throwInvalidRequestIf(
@@ -33,7 +36,6 @@ export function checkShareMemberId(memberId: string | null): asserts memberId is
   );
 }
 
-/** @throws Refusal with INVALID_REQUEST */
 export function throwInvalidRequestIf(condition: boolean, message: string): void {
   if (condition) throw new Refusal(errorCodes.INVALID_REQUEST, message);
 }

@@ -1,6 +1,6 @@
 /**
- * The clocks of members: when each is expected to be heard from again; and how a member is taken out of its
- * group. What a missed deadline means for the group is `sessionExpiry.ts`.
+ * Schedules the session timeouts of classic group members and removes members. `sessionExpiry.ts` handles an
+ * expired session.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { joinGroupError, noMemberId, syncGroupError } from './errorResponses.ts';
@@ -8,7 +8,7 @@ import type { ClassicGroup } from './group.ts';
 import type { ClassicMember } from './member.ts';
 import type { ShardState } from './shardState.ts';
 
-/** Expects the member within `timeoutMs` from now, its session timeout unless said otherwise. */
+/** Restarts the member's heartbeat timer. The default timeout is the member's session timeout. */
 export function rescheduleHeartbeat(
   shard: ShardState,
   group: ClassicGroup,
@@ -18,7 +18,10 @@ export function rescheduleHeartbeat(
   schedule(shard, group, member.id, timeoutMs);
 }
 
-/** Expects a member that was only given an id to join with it. */
+/**
+ * Registers a member ID that was issued with MEMBER_ID_REQUIRED. It expires unless the member joins within
+ * `timeoutMs`.
+ */
 export function addPendingMember(
   shard: ShardState,
   group: ClassicGroup,
@@ -34,8 +37,8 @@ export function cancelHeartbeat(shard: ShardState, group: ClassicGroup, memberId
 }
 
 /**
- * Takes a member out of the group. What it still waits for is answered with UNKNOWN_MEMBER_ID, so that a
- * client that lives starts anew. The caller goes on with the rebalance.
+ * Removes a member. Its pending requests fail with UNKNOWN_MEMBER_ID, so a live client joins again as a new
+ * member. The caller continues the rebalance.
  */
 export function removeMember(shard: ShardState, group: ClassicGroup, member: ClassicMember): void {
   cancelHeartbeat(shard, group, member.id);

@@ -1,14 +1,12 @@
-/**
- * A member that was not heard of within its session timeout leaves the group, and the others share its work.
- */
+/** Removes a classic group member whose session has expired, and rebalances the group. */
 import type { ClassicGroup } from './group.ts';
 import { completeJoinPhase, rebalanceOrCompleteJoin } from './rebalance.ts';
 import { removeMember } from './session.ts';
 import { isCurrentGroup, type ShardState } from './shardState.ts';
 
 /**
- * Runs when a member's clock has run out. One that waits for the coordinator is spared: the silence is not
- * its own.
+ * Handles an expired heartbeat timer. A member with a pending request stays, because it is waiting for the
+ * coordinator.
  */
 export function expireSession(shard: ShardState, group: ClassicGroup, memberId: string): void {
   if (!isCurrentGroup(shard, group)) return;

@@ -1,12 +1,11 @@
 /**
- * The group coordinator of one partition of `__consumer_offsets`: whoever leads the partition holds one of
- * these, feeds it the partition's log, and lets it answer for the groups that live there. Pure: records go
- * out through `append`, time comes in through the broker's timers, answers are callbacks.
+ * The group coordinator for one partition of `__consumer_offsets`. The partition's leader creates the shard,
+ * replays the log into it, and routes requests for its groups to it. The shard does no I/O: it writes through
+ * `append`, uses the broker's timers, and responds through callbacks.
  *
- * As in Kafka, what a member does changes the group at once, and is answered when the records it led to are
- * committed. Committed offsets are different: they change only once their record is committed, so that nobody
- * reads an offset that could still be lost. Shard and log say the same at any time: a new shard that replays
- * the log goes on from there.
+ * As in Kafka, a member's request changes the group immediately, and the response is sent when its records
+ * are committed. Offsets change only after their record is committed, so no client reads an offset that could
+ * still be lost. The state always matches the log, so a new shard can replay the log and continue.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { gather } from '../gather.ts';
@@ -75,14 +74,14 @@ interface GroupCoordinatorShardOptions {
   readonly configs: GroupConfigs;
   readonly timers: Timers;
   readonly append: AppendRecords;
-  /** Keeps how far share groups are. */
+  /** The client for the share coordinator, which stores the offsets of share groups. */
   readonly shareStates: ShareStateStarts;
   readonly topics: TopicDirectory;
-  /** A new member id: the prefix, a dash, and something never used before (Kafka: a random uuid). */
+  /** Generates a member ID from the prefix, a dash and a unique suffix. Kafka uses a random UUID. */
   readonly newMemberId: (prefix: string) => string;
-  /** Nothing is created without it. */
+  /** Creates the internal topics of streams groups. If omitted, no topics are created. */
   readonly createTopics?: CreateTopics;
-  /** Is told what happens to groups; not while the log is replayed. */
+  /** Receives group events. It is not called during replay. */
   readonly onEvent?: (event: GroupEvent) => void;
 }
 
@@ -116,27 +115,27 @@ export class GroupCoordinatorShard {
   }
 
   /**
-   * Applies a record of the log, from the first to the high watermark, before `onLoaded`; never the shard's
-   * own.
+   * Replays an existing record. Call it for each record up to the high watermark before `onLoaded`, and never
+   * for records that this shard wrote.
    */
   replay(key: Buffer, value: Buffer | null, producerId = -1): void {
     replayRecord(this.#state, key, value, producerId);
   }
 
-  /** A transaction has ended in the partition's log: the offsets written in it count, or are forgotten. */
+  /** Applies a transaction marker, which commits or discards the transaction's offsets. */
   replayMarker(producerId: number, isCommit: boolean): void {
     completeTransaction(this.#state, producerId, isCommit);
   }
 
-  /** The log is read to its end: sessions and the expiration of offsets begin to run. */
+  /** Starts the session timeouts and offset expiration after the log is replayed. */
   onLoaded(): void {
     startLoadedGroups(this.#state);
     this.#scheduleExpiration();
   }
 
   /**
-   * The partition's leadership is lost or moved: answers everybody who waits with NOT_COORDINATOR and stops
-   * all timers. The owner fails the appends under way, and uses the shard no more.
+   * Fails pending requests with NOT_COORDINATOR and cancels all timers after leadership is lost. The caller
+   * must fail the pending appends and discard the shard.
    */
   onUnloaded(): void {
     this.#expirationTimer?.cancel();
@@ -202,7 +201,7 @@ export class GroupCoordinatorShard {
     return describeShareGroup(this.#state, groupId, includeAuthorizedOperations);
   }
 
-  /** Where a share group has begun to read. */
+  /** Returns the partitions for which a share group has initialized state. */
   shareTopics(
     groupId: string,
   ): readonly { readonly topicName: string; readonly partitions: readonly number[] }[] {
@@ -231,7 +230,7 @@ export class GroupCoordinatorShard {
     else leaveConsumerGroup(this.#state, consumerGroup, request, context, respond);
   }
 
-  /** @param writer set when the offsets are to count with its transaction */
+  /** @param writer the producer, if the offsets are part of a transaction */
   commitOffsets(
     request: messages.OffsetCommitRequest,
     context: RequestContext,
@@ -241,7 +240,9 @@ export class GroupCoordinatorShard {
     commitOffsets(this.#state, request, context, respond, writer);
   }
 
-  /** One group of an OffsetFetch: see `offsetFetchGroups` and `offsetFetchResponse` for the whole. */
+  /**
+   * Fetches the offsets of one group. `offsetFetchGroups` and `offsetFetchResponse` handle the whole request.
+   */
   fetchOffsets(
     group: messages.OffsetFetchGroup,
     options: OffsetFetchOptions,
@@ -257,7 +258,7 @@ export class GroupCoordinatorShard {
     deleteOffsets(this.#state, request, respond);
   }
 
-  /** @param groupIds those of the request that live in this shard */
+  /** @param groupIds the requested groups that belong to this shard */
   describeGroups(groupIds: readonly string[], options: DescribeGroupsOptions): messages.DescribedGroup[] {
     return describeGroups(this.#state, groupIds, options);
   }
@@ -266,7 +267,7 @@ export class GroupCoordinatorShard {
     return listGroups(this.#state, filter);
   }
 
-  /** @param groupIds those of the request that live in this shard */
+  /** @param groupIds the requested groups that belong to this shard */
   deleteGroups(
     groupIds: readonly string[],
     respond: messages.Respond<readonly messages.DeletedGroup[]>,
@@ -282,7 +283,7 @@ export class GroupCoordinatorShard {
     );
   }
 
-  /** A topic is deleted: its offsets are of no use to anybody. */
+  /** Deletes the offsets and share group state of a deleted topic. */
   onTopicDeleted(name: string, topicId: string): void {
     deleteOffsetsOfTopic(this.#state, name, topicId);
     removeTopicFromShareGroups(this.#state, topicId);

@@ -1,6 +1,6 @@
 /**
- * What the parts of one coordinator shard share: its groups and offsets, its log, its timers, its settings.
- * One shard exists for each partition of `__consumer_offsets` that the broker leads.
+ * The state that the modules of a group coordinator shard share. A broker has one shard for each partition of
+ * `__consumer_offsets` that it leads.
  */
 
 import type { AutoCreatedTopic } from '../autoTopicCreation.ts';
@@ -17,7 +17,7 @@ import type { ShareGroup } from './share/group.ts';
 import type { StreamsGroup } from './streams/group.ts';
 import type { TransactionalOffsets } from './transactionalOffsets.ts';
 
-/** What the coordinator must know of topics; ids are in Kafka's printed form. */
+/** The topic metadata that the coordinator needs. Topic IDs are in Kafka's string form. */
 export interface TopicDirectory {
   topicName(topicId: string): string | undefined;
   topicId(name: string): string | undefined;
@@ -35,11 +35,11 @@ export type CreateTopics = (
 export interface ShardState {
   readonly configs: GroupConfigs;
   readonly groups: Map<string, ClassicGroup>;
-  /** Those of the new protocol, and those of Kafka Streams; no group is in two of these. */
+  /** A group ID is in at most one of the four group maps. */
   readonly consumerGroups: Map<string, ConsumerGroup>;
   readonly streamsGroups: Map<string, StreamsGroup>;
   readonly shareGroups: Map<string, ShareGroup>;
-  /** Who waits until it is known how far a share group is in new partitions, by group. */
+  /** The callbacks that wait for a share group's new partitions to be initialized, by group ID. */
   readonly shareInitWaiters: Map<string, (() => void)[]>;
   readonly shareStates: ShareStateStarts;
   readonly offsets: OffsetStore;
@@ -47,32 +47,29 @@ export interface ShardState {
   readonly log: CoordinatorLog;
   readonly timers: GroupTimers;
   readonly topics: TopicDirectory;
-  /** A new, unique member id that starts with the prefix (a client id or an instance id). */
+  /** Generates a unique member ID that starts with the prefix, which is a client ID or an instance ID. */
   readonly newMemberId: (prefix: string) => string;
   /**
-   * Has topics created that applications of Kafka Streams need.
-   * @returns why some were refused lately, by their names
+   * Requests the creation of internal topics for Kafka Streams.
+   * @returns the error messages of recent failed attempts by topic name
    */
   readonly createTopics: CreateTopics;
   readonly onEvent: (event: GroupEvent) => void;
-  /**
-   * What to do about a member that was not heard of in time: `sessionExpiry.ts`, which the timers do not
-   * know.
-   */
+  /** Handles an expired session. It is injected so that `session.ts` does not import `sessionExpiry.ts`. */
   readonly onSessionTimeout: (group: ClassicGroup, memberId: string) => void;
 }
 
-/** What the coordinator must know of who sent a request. */
+/** Information about the client that sent a request. */
 export interface RequestContext {
   readonly apiVersion: number;
   readonly clientId: string;
-  /** As DescribeGroups shall show it; Kafka writes `/127.0.0.1`. */
+  /** The host as DescribeGroups returns it. Kafka's format is `/127.0.0.1`. */
   readonly clientHost: string;
-  /** Which topics a regular expression may stand for hangs on it. */
+  /** The client's permissions, which limit the topics that a regular expression can match. */
   readonly rights: Rights;
 }
 
-/** Whether this very group object is still the group of its id. */
+/** Returns false if the group object has been removed or replaced. */
 export function isCurrentGroup(shard: ShardState, group: ClassicGroup): boolean {
   return shard.groups.get(group.groupId) === group;
 }

@@ -1,4 +1,6 @@
-/** What an assignor is: a function from who reads which topics to who shall have which partitions. */
+/**
+ * The interface of server-side assignors, which compute a target assignment from the members' subscriptions.
+ */
 
 export interface AssignableTopic {
   readonly id: string;
@@ -8,14 +10,20 @@ export interface AssignableTopic {
 export interface Subscriber {
   readonly memberId: string;
   readonly topics: readonly AssignableTopic[];
-  /** What it was to have before, by partition key: as much of it as possible stays. */
+  /**
+   * The keys of the partitions in the member's previous target assignment. Assignors move as few of them as
+   * possible.
+   */
   readonly previousTarget: ReadonlySet<string>;
 }
 
-/** By member id; every partition of a topic that somebody reads goes to one who reads it. */
+/**
+ * Returns the partition keys by member ID. Every partition of a subscribed topic is assigned to one of its
+ * subscribers.
+ */
 export type Assignor = (subscribers: readonly Subscriber[]) => ReadonlyMap<string, ReadonlySet<string>>;
 
-/** The topics that somebody reads, each with its readers. */
+/** Groups the subscribers by topic. */
 export function subscribersByTopic(
   subscribers: readonly Subscriber[],
 ): ReadonlyMap<AssignableTopic, readonly Subscriber[]> {

@@ -1,6 +1,6 @@
 /**
- * Members that speak the classic protocol in a group of the new one: the coordinator assigns, and they hear
- * of it through JoinGroup and SyncGroup. Nobody waits for the others.
+ * Handles classic protocol members of a consumer group (KIP-848). The coordinator computes the assignment and
+ * delivers it through JoinGroup and SyncGroup. Members do not wait for each other.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -39,10 +39,10 @@ import {
 import { toConsumerMemberMetadata } from './upgrade.ts';
 
 const protocolType = 'consumer';
-/** From this version on a dynamic member is first given an id, and joins with it (KIP-394). */
+/** From this JoinGroup version, a dynamic member first receives an ID and then joins with it (KIP-394). */
 const memberIdRequiredVersion = 4;
 
-/** Answers with the member's epoch as its generation; no member is the leader. */
+/** Handles JoinGroup. The response has the member epoch as its generation and names no leader. */
 export function joinConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,
@@ -91,7 +91,7 @@ export function joinConsumerGroup(
   }
 }
 
-/** Answers with what the member has in the generation that it names. */
+/** Handles SyncGroup. The response contains the member's assignment for the requested generation. */
 export function syncConsumerGroup(
   shard: ShardState,
   group: ConsumerGroup,
@@ -119,8 +119,8 @@ export function syncConsumerGroup(
 }
 
 /**
- * REBALANCE_IN_PROGRESS when there is something to hear by joining again: what to give up, or what has become
- * free.
+ * Handles Heartbeat. Returns REBALANCE_IN_PROGRESS if the member must rejoin to revoke partitions or to
+ * receive released ones.
  */
 export function classicHeartbeatToConsumerGroup(
   shard: ShardState,
@@ -139,8 +139,8 @@ export function classicHeartbeatToConsumerGroup(
 }
 
 /**
- * Members of the classic protocol leave like this. An administrator removes a static member of either by its
- * instance id alone.
+ * Handles LeaveGroup. An administrator can also remove a static member of either protocol by its instance ID
+ * alone.
  */
 export function leaveConsumerGroup(
   shard: ShardState,
@@ -205,7 +205,7 @@ function memberError(
   return member.epoch === generationId ? errorCodes.NONE : errorCodes.ILLEGAL_GENERATION;
 }
 
-/** Whether others still have something that the member shall have. */
+/** Returns true if another member still owns a partition of this member's target assignment. */
 function hasUnreleasedPartitions(group: ConsumerGroup, member: ConsumerMember): boolean {
   const missing = [...group.target(member.memberId)].filter((partition) => !member.assigned.has(partition));
   return missing.some((partition) => group.isOwnedByOtherMember(member, partition));

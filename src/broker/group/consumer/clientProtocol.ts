@@ -1,6 +1,6 @@
 /**
- * What members of the classic protocol put into JoinGroup and SyncGroup, which is opaque to a classic group
- * and read by this one.
+ * Encodes and decodes the consumer protocol data that classic members embed in JoinGroup and SyncGroup. A
+ * classic group treats this data as opaque, but a consumer group must read it.
  */
 import { ProtocolError, Reader } from '../../../protocol/bytes.ts';
 import {
@@ -18,21 +18,27 @@ interface NamedPartitions {
   readonly partitions: readonly number[];
 }
 
-/** Of a member's first protocol: all of them say the same. Undefined when it is not the consumers' own. */
+/**
+ * Decodes the subscription from a member's first protocol, because all its protocols have the same one.
+ * Returns undefined if the bytes are not in the consumer protocol format.
+ */
 export function readSubscription(
   protocols: readonly MemberProtocol[],
 ): Decoded<typeof consumerProtocolSubscription> | undefined {
   return tryDecode(consumerProtocolSubscription, protocols[0]?.metadata);
 }
 
-/** Undefined when it is not the consumers' own; without any bytes there is no assignment. */
+/**
+ * Decodes an assignment. Empty bytes are an empty assignment. Returns undefined if the bytes are not in the
+ * consumer protocol format.
+ */
 export function readAssignment(bytes: Buffer, topics: TopicDirectory): ReadonlySet<string> | undefined {
   if (bytes.length === 0) return new Set();
   const assignment = tryDecode(consumerProtocolAssignment, bytes);
   return assignment && toPartitionKeys(assignment.assignedPartitions, topics);
 }
 
-/** In version 0, which every client reads. */
+/** Encodes an assignment in version 0, which every client can read. */
 export function writeAssignment(partitions: Iterable<string>, topics: TopicDirectory): Buffer {
   const assignedPartitions = groupByNamedTopic(partitions, topics).map(
     ({ topicName: topic, partitions: indexes }) => ({
@@ -43,7 +49,7 @@ export function writeAssignment(partitions: Iterable<string>, topics: TopicDirec
   return encodePrefixed(0, consumerProtocolAssignment, 0, { assignedPartitions, userData: null });
 }
 
-/** Those of topics that are there. */
+/** Converts topic names and partitions to partition keys. Skips unknown topics. */
 export function toPartitionKeys(
   namedPartitions: readonly NamedPartitions[],
   topics: TopicDirectory,

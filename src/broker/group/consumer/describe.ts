@@ -1,4 +1,7 @@
-/** ConsumerGroupDescribe, versions 0 and 1: what each member has, and what it shall have. Reads only. */
+/**
+ * Handles ConsumerGroupDescribe, versions 0 and 1, which returns the current and the target assignment of
+ * each member.
+ */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { operationsNotTold } from '../../security/rights.ts';
 import { allGroupOperations } from '../describeGroups.ts';
@@ -11,7 +14,7 @@ import { groupByNamedTopic } from './partitions.ts';
 import { consumerGroupNotFound } from './subscribe.ts';
 import { preferredAssignorName } from './targets.ts';
 
-/** Which protocol a member speaks. */
+/** The values of `MemberType`, which identifies a member's protocol. */
 const memberTypes = { classic: 0, consumer: 1 };
 
 export function describeConsumerGroup(

@@ -1,6 +1,6 @@
 /**
- * The state of one consumer group of the new protocol (KIP-848), as its records tell it: who is in it, what
- * each member has and what each shall have. Only records change it.
+ * The state of a consumer group (KIP-848): its members and their current and target assignments. The state
+ * changes only by applying records.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
@@ -15,7 +15,7 @@ import {
 import { topicIdFromKey } from './partitions.ts';
 import { type ConsumerGroupRecord, encodeConsumerGroupRecord, type ResolvedPattern } from './records.ts';
 
-/** Kafka's names, as ConsumerGroupDescribe and ListGroups print them. */
+/** Kafka's state names, as returned by ConsumerGroupDescribe and ListGroups. */
 type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable';
 
 const noPartitions: ReadonlySet<string> = new Set();
@@ -24,20 +24,19 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
   readonly kind = 'consumer';
   readonly protocolType = 'consumer';
   readonly groupId: string;
-  /** It grows with every change that calls for another assignment. */
+  /** The group epoch. It increases with every change that requires a new assignment. */
   epoch = 0;
-  /** For which epoch the targets were made. */
+  /** The group epoch for which the target assignment was computed. */
   targetEpoch = 0;
-  /** 0 while there are none. */
+  /** The time at which the target assignment was computed, or 0 if there is none. */
   assignmentTimestamp = 0;
   readonly members: Map<string, ConsumerMember>;
-  /** What each member shall have, by member id. */
+  /** The target assignment by member ID. */
   readonly #targets: Map<string, ReadonlySet<string>>;
-  /** What the members' regular expressions stand for. */
+  /** The topics that match each subscribed regular expression. */
   readonly patterns: Map<string, ResolvedPattern>;
   /**
-   * How many partitions of each topic members shall have, by topic id; undefined when it must be counted
-   * again.
+   * The cached number of partitions in the target assignment by topic ID. Undefined if it must be recomputed.
    */
   #targetCounts: ReadonlyMap<string, number> | undefined;
 
@@ -80,7 +79,6 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
     return this.#targets.get(memberId) ?? noPartitions;
   }
 
-  /** Whether another member still has the partition. */
   isOwnedByOtherMember(member: ConsumerMember, partition: string): boolean {
     for (const other of this.members.values())
       if (other !== member && ownsPartition(other, partition)) return true;
@@ -91,7 +89,7 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
     return [...this.members.values()].find(({ metadata }) => metadata.instanceId === instanceId);
   }
 
-  /** By name, and by regular expression as far as it is resolved. */
+  /** Returns the topics that a member subscribes to by name or through a resolved regular expression. */
   subscribedTopics({ metadata }: ConsumerMember): ReadonlySet<string> {
     const matching = this.patterns.get(metadata.subscribedTopicRegex ?? '')?.topics ?? [];
     return new Set([...metadata.subscribedTopicNames, ...matching]);
@@ -126,7 +124,7 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
     return encodeConsumerGroupRecord(this.groupId, record);
   }
 
-  /** What ends it, once it has no members. */
+  /** The tombstones that delete the group once it is empty. */
   get tombstones(): readonly CoordinatorRecord[] {
     return [
       ...Array.from(this.patterns.keys(), (pattern) =>
@@ -137,7 +135,7 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
     ];
   }
 
-  /** All but the group's own end, which is for whoever keeps the groups. */
+  /** Applies a record. The caller handles the group's own tombstone by removing the group. */
   apply(record: ConsumerGroupRecord): void {
     switch (record.type) {
       case 'group':
@@ -158,7 +156,8 @@ export class ConsumerGroup implements ModernGroupState<ConsumerGroup, ConsumerGr
           this.members.set(record.memberId, { ...this.#member(record.memberId), metadata: record.metadata });
         break;
       case 'assignment':
-        // What a member has may be told after the member is gone, when the log was compacted.
+        // In a compacted log, the assignment tombstone can follow the member tombstone. It must not recreate
+        // the member.
         if (record.assignment !== null || this.members.has(record.memberId)) {
           const assignment = record.assignment ?? emptyAssignment;
           this.members.set(record.memberId, { ...this.#member(record.memberId), ...assignment });

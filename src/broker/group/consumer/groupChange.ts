@@ -1,7 +1,4 @@
-/**
- * One step of a consumer group of the new protocol, and what it means for the shard that the group has taken
- * it.
- */
+/** A pending change to a consumer group, and the function that writes it and applies it to the shard. */
 
 import { errorCodes } from '../../../protocol/errors.ts';
 import { joinGroupError, syncGroupError } from '../errorResponses.ts';
@@ -15,7 +12,7 @@ import { preferredAssignorName } from './targets.ts';
 
 export class ConsumerGroupChange extends ModernGroupChange<ConsumerGroup, ConsumerGroupRecord> {}
 
-/** Writes the records; `done` is called when they are committed, or with the log's error. */
+/** Writes the change's records. Calls `done` when they are committed or the write fails. */
 export function commitConsumerGroupChange(
   shard: ShardState,
   change: ConsumerGroupChange,
@@ -37,7 +34,10 @@ export function commitConsumerGroupChange(
   writeChange(shard.log, change, apply, done);
 }
 
-/** The group is no longer a classic one: who waits for its rebalance joins again. */
+/**
+ * Removes a classic group that a consumer group replaces. Members with a pending JoinGroup or SyncGroup must
+ * rejoin.
+ */
 function removeClassicGroup(shard: ShardState, { groupId, members }: ClassicGroup): void {
   shard.timers.cancelGroup(groupId);
   shard.groups.delete(groupId);

@@ -1,7 +1,7 @@
 /**
- * ConsumerGroupHeartbeat, versions 0 and 1: with it a member joins, tells what it reads and what it has, is
- * told what it shall have, and leaves. The coordinator makes the assignment, and members do not wait for each
- * other's answers (KIP-848).
+ * Handles ConsumerGroupHeartbeat, versions 0 and 1 (KIP-848). A member uses it to join, to report its
+ * subscription and owned partitions, to receive its assignment, and to leave. The coordinator computes the
+ * assignment, so members do not wait for each other.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { consumerGroupHeartbeatApi } from '../../../protocol/messages/consumerGroupHeartbeat.ts';
@@ -23,7 +23,7 @@ import { scheduleAllTimeouts, scheduleSessionTimeout, updateRevocationTimeout } 
 export type ConsumerHeartbeatRequest = Decoded<typeof consumerGroupHeartbeatApi.request>;
 export type ConsumerHeartbeatResponse = Encodable<typeof consumerGroupHeartbeatApi.response>;
 
-/** The answer to a heartbeat that is wrong by itself, whatever the group. */
+/** Returns an error response if the request is invalid regardless of the group's state. */
 export function validateConsumerHeartbeat(
   request: ConsumerHeartbeatRequest,
   apiVersion: number,
@@ -31,7 +31,7 @@ export function validateConsumerHeartbeat(
   return catchAsResponse(() => checkConsumerHeartbeat(request, apiVersion));
 }
 
-/** Answers when what the heartbeat has changed is committed. */
+/** Handles a heartbeat and responds after its changes are committed. */
 export function consumerHeartbeat(
   shard: ShardState,
   request: ConsumerHeartbeatRequest,
@@ -80,7 +80,7 @@ function joinOrUpdate(
         : consumerHeartbeatError(code),
     );
   });
-  // A member that the log did not take is none.
+  // If the write failed, the member was not added and needs no timers.
   const group = shard.consumerGroups.get(groupId);
   if (group?.members.has(memberId) !== true) return;
   if (replacesClassicGroup) scheduleAllTimeouts(shard, group);
@@ -90,7 +90,7 @@ function joinOrUpdate(
   if (hasRevocationChanged) updateRevocationTimeout(shard, groupId, member);
 }
 
-/** What the heartbeat leaves out is as it was. */
+/** Returns the member's updated metadata. Fields that the heartbeat omits keep their values. */
 function mergeMetadata(
   { metadata }: ConsumerMember,
   request: ConsumerHeartbeatRequest,
@@ -110,7 +110,10 @@ function mergeMetadata(
   };
 }
 
-/** The assignment is told to who may not know it: it has changed, or the client says everything anew. */
+/**
+ * Builds the response. It includes the assignment only if the member is joining, the request is a full
+ * request, or the assignment changed.
+ */
 function buildResponse(
   shard: ShardState,
   request: ConsumerHeartbeatRequest,

@@ -1,4 +1,4 @@
-/** What is wrong with a ConsumerGroupHeartbeat by itself, whatever the group. */
+/** Validates the fields of a ConsumerGroupHeartbeat request, independently of the group's state. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
@@ -6,10 +6,10 @@ import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConsumerHeartbeatRequest } from './heartbeat.ts';
 import { assignors } from './targets.ts';
 
-/** From this version on members make up their ids themselves (KIP-1082). */
+/** From this version, members generate their own IDs (KIP-1082). */
 const clientGeneratedIdVersion = 1;
 
-/** @throws Refusal with INVALID_REQUEST or UNSUPPORTED_ASSIGNOR */
+/** @throws INVALID_REQUEST or UNSUPPORTED_ASSIGNOR */
 export function checkConsumerHeartbeat(request: ConsumerHeartbeatRequest, apiVersion: number): void {
   const { instanceId, memberEpoch, serverAssignor } = request;
   const needsId = apiVersion >= clientGeneratedIdVersion || memberEpoch > 0 || memberEpoch === -1;
@@ -24,7 +24,10 @@ export function checkConsumerHeartbeat(request: ConsumerHeartbeatRequest, apiVer
   }
 }
 
-/** A client says everything when it joins, and when it does not know whether the coordinator has heard it. */
+/**
+ * Returns true if the request sets all fields. A client sends a full request when it joins, and when its last
+ * request may have been lost.
+ */
 export function isFullRequest(request: ConsumerHeartbeatRequest): boolean {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex, topicPartitions } = request;
   const hasSubscription = subscribedTopicNames !== null || subscribedTopicRegex !== null;

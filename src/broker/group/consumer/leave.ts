@@ -1,5 +1,6 @@
 /**
- * A member says that it goes: for good, or, as a static member, for a while; then its partitions wait for it.
+ * Handles a heartbeat with which a member leaves a consumer group. A static member can leave temporarily and
+ * keep its partitions.
  */
 import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
@@ -11,7 +12,7 @@ import { emptyAssignment } from './member.ts';
 import { consumerGroupNotFound } from './subscribe.ts';
 import { consumerTimers, removeConsumerMembers } from './timeouts.ts';
 
-/** @throws Refusal with GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
+/** @throws GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
 export function handleConsumerLeave(
   shard: ShardState,
   request: ConsumerHeartbeatRequest,

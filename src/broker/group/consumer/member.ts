@@ -1,28 +1,29 @@
 /**
- * A member of a consumer group of the new protocol. It is never changed: what changes is which one stands in
- * the group.
+ * A member of a consumer group (KIP-848). Members are immutable, so an update replaces the object in the
+ * group.
  */
 import type { consumerGroupMemberMetadataValue } from '../../../protocol/messages/consumerGroupRecords.ts';
 import type { Decoded } from '../../../protocol/schema.ts';
 
-/** What a member says of itself. */
+/** The subscription and client details that a member reports. */
 export type ConsumerMemberMetadata = Decoded<typeof consumerGroupMemberMetadataValue>;
 
-/** Partitions by their keys, each with the epoch in which the member was given it. */
+/** Maps a partition key to the epoch in which the partition was assigned to the member. */
 export type PartitionEpochs = ReadonlyMap<string, number>;
 
 export interface MemberAssignment {
-  /** The member's epoch: that of the assignment it has reached. */
+  /** The member epoch, which is the epoch of the assignment that the member has reached. */
   readonly epoch: number;
-  /** A member whose answer was lost still comes with this one. */
+  /** The previous member epoch. A member that missed a response still sends this epoch. */
   readonly previousEpoch: number;
   /**
-   * `stable`: it has what it shall have. `unrevoked`: it must give partitions up first. `unreleased`: others
-   * must give up what it waits for.
+   * - `stable`: the member has its target assignment.
+   * - `unrevoked`: the member must revoke partitions first.
+   * - `unreleased`: the member waits for other members to release partitions.
    */
   readonly state: 'stable' | 'unrevoked' | 'unreleased';
   readonly assigned: PartitionEpochs;
-  /** What it was told to give up, and has not yet. */
+  /** The partitions that the member must revoke but still owns. */
   readonly pendingRevocation: PartitionEpochs;
 }
 
@@ -56,7 +57,7 @@ export function newConsumerMember(memberId: string): ConsumerMember {
   return { memberId, metadata, ...emptyAssignment };
 }
 
-/** Whether it speaks the classic protocol. */
+/** Returns true if the member uses the classic protocol. */
 export function isClassicMember({ metadata }: ConsumerMember): boolean {
   return metadata.classicMemberMetadata !== null;
 }

@@ -1,5 +1,6 @@
 /**
- * What becomes of a group when a member says what it reads and what it has, in whichever protocol it says so.
+ * Updates a consumer group from the subscription and owned partitions that a member reports. Both group
+ * protocols use this code.
  */
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
@@ -10,19 +11,19 @@ import { checkPattern, refreshPatterns } from './patterns.ts';
 import { reconcileConsumerMember } from './reconcile.ts';
 import { isTargetAssignmentDue, targetMatchesTopics, updateTargetAssignment } from './targets.ts';
 
-/** What a member says. */
+/** The data that a member reports in a heartbeat or a JoinGroup request. */
 interface MemberUpdate {
   readonly metadata: ConsumerMemberMetadata;
-  /** The partitions that it has; null when it did not say. */
+  /** The partitions that the member owns, or null if the request omits them. */
   readonly owned: ReadonlySet<string> | null;
   readonly context: RequestContext;
 }
 
 /**
- * Takes down what a member says of itself, makes new targets when they are due, and brings the member nearer
- * to its own.
- * @returns the member as it is then
- * @throws Refusal with INVALID_REGULAR_EXPRESSION
+ * Stores the member's metadata, computes a new target assignment if one is due, and reconciles the member
+ * with its target.
+ * @returns the updated member
+ * @throws INVALID_REGULAR_EXPRESSION
  */
 export function updateConsumerMember(
   shard: ShardState,
@@ -48,7 +49,7 @@ export function updateConsumerMember(
   return next;
 }
 
-/** @returns whether the group needs another assignment */
+/** Stores the member's metadata and returns true if the group needs a new assignment. */
 function updateSubscription(
   shard: ShardState,
   change: ConsumerGroupChange,

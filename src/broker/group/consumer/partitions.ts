@@ -1,4 +1,7 @@
-/** Sets of partitions, each by its `partitionKey`; on the wire and in records they stand topic by topic. */
+/**
+ * Converts between sets of partition keys (see `partitionKey`) and the per-topic lists that requests and
+ * records use.
+ */
 import { partitionKey } from '../../partitionKey.ts';
 import type { TopicDirectory } from '../shardState.ts';
 
@@ -17,7 +20,7 @@ export function topicIdFromKey(key: string): string {
   return key.slice(0, key.lastIndexOf(':'));
 }
 
-/** In ascending order of the partitions. */
+/** Groups partition keys by topic ID, with the partitions in ascending order. */
 export function groupByTopic(keys: Iterable<string>): TopicPartitions[] {
   const topics = new Map<string, number[]>();
   for (const key of keys) {
@@ -33,7 +36,7 @@ export function groupByTopic(keys: Iterable<string>): TopicPartitions[] {
   }));
 }
 
-/** The same with the names of the topics, as far as they are still there. */
+/** Like `groupByTopic`, but adds the topic names and skips deleted topics. */
 export function groupByNamedTopic(
   keys: Iterable<string>,
   topics: TopicDirectory,
@@ -44,7 +47,7 @@ export function groupByNamedTopic(
   });
 }
 
-/** A set of keys, or a map by them. */
+/** A `Set` or a `Map` with string keys. */
 interface KeyedCollection {
   readonly size: number;
   has(key: string): boolean;

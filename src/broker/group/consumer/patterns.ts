@@ -1,6 +1,6 @@
 /**
- * Subscriptions by regular expression, which the coordinator matches with the names of topics (RE2, as in
- * Kafka). What an expression stands for is kept with the group, and looked at again now and then.
+ * Resolves regular expression subscriptions to topic names, with RE2 syntax as in Kafka. The result is stored
+ * in the group and refreshed periodically.
  */
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../../protocol/errors.ts';
@@ -8,10 +8,10 @@ import { Refusal } from '../../controller/refusal.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroupChange } from './groupChange.ts';
 
-/** As in Kafka: a new topic is found within this time and a heartbeat. */
+/** As in Kafka, a new topic is discovered within this interval plus one heartbeat interval. */
 const refreshIntervalMs = 10_000;
 
-/** @throws Refusal with INVALID_REGULAR_EXPRESSION */
+/** @throws INVALID_REGULAR_EXPRESSION */
 export function checkPattern(pattern: string): void {
   try {
     RE2JS.compile(pattern);
@@ -25,9 +25,9 @@ export function checkPattern(pattern: string): void {
 }
 
 /**
- * Finds the topics of new expressions at once, and those of known ones when it is time.
- * @param canDescribe whether the member that asks may know of a topic
- * @returns whether some expression stands for other topics than before
+ * Resolves new expressions immediately, and the others when the refresh interval has passed.
+ * @param canDescribe returns true if the requesting member has permission to describe the topic
+ * @returns true if the matching topics of any expression changed
  */
 export function refreshPatterns(
   { topics, timers }: ShardState,
@@ -49,7 +49,7 @@ export function refreshPatterns(
   return hasChanged;
 }
 
-/** Ends what is kept of expressions that no member has any more. */
+/** Writes tombstones for the expressions that no member subscribes to. */
 export function removeUnusedPatterns(change: ConsumerGroupChange): void {
   const subscribed = subscribedPatterns(change);
   for (const pattern of change.group.patterns.keys()) {

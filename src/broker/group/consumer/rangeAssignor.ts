@@ -1,6 +1,6 @@
 /**
- * Kafka's assignor `range`: the partitions of each topic are shared out for themselves, in ranges, so that
- * members who read several topics have partitions of the same numbers.
+ * Kafka's `range` assignor. It divides each topic separately into ranges, so members that subscribe to
+ * several topics get the same partition numbers in each.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type AssignableTopic, type Assignor, type Subscriber, subscribersByTopic } from './assignor.ts';
@@ -15,7 +15,10 @@ export const assignRanges: Assignor = (subscribers) => {
   return assigned;
 };
 
-/** Everybody gets the same number, some get one more: who had more before, then who stands first. */
+/**
+ * Divides a topic's partitions evenly. The remainder goes first to members that already had an extra
+ * partition, then to members in list order.
+ */
 function assignTopic(
   { id, partitions: count }: AssignableTopic,
   topicSubscribers: readonly Subscriber[],

@@ -1,19 +1,20 @@
 /**
- * How a member comes to what it shall have: it first gives up what is no longer its own, and is given what
- * others have given up. So a partition never has two owners, and who keeps its partitions is not disturbed.
+ * Moves a member toward its target assignment. The member first revokes the partitions that it loses, then
+ * receives those that other members have released. A partition therefore never has two owners, and members
+ * that keep their partitions are not interrupted.
  */
 import { type ConsumerMember, emptyAssignment, type PartitionEpochs } from './member.ts';
 
 export interface MemberTarget {
   readonly epoch: number;
   readonly partitions: ReadonlySet<string>;
-  /** Whether no other member has a partition. */
+  /** Returns true if no other member owns the partition. */
   isFree(partition: string): boolean;
 }
 
 /**
- * The member's next step, or the member itself when there is none.
- * @param owned what the member says it has; null when it did not say
+ * Returns the member with its next assignment, or the same object if nothing changes.
+ * @param owned the partitions that the member reports, or null if the request omits them
  */
 export function reconcileConsumerMember(
   member: ConsumerMember,

@@ -1,7 +1,4 @@
-/**
- * The records of `__consumer_offsets` that a consumer group of the new protocol lives in, in Kafka's own
- * encoding.
- */
+/** Encodes and decodes the `__consumer_offsets` records of a consumer group (KIP-848) in Kafka's format. */
 import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/consumerGroupRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
@@ -14,7 +11,7 @@ import { groupByTopic, partitionSet } from './partitions.ts';
 
 export type ResolvedPattern = Decoded<typeof records.consumerGroupRegularExpressionValue>;
 
-/** One fact about a group; null: it holds no longer. */
+/** A decoded record of a consumer group. A null value is a tombstone. */
 export type ConsumerGroupRecord =
   | { readonly type: 'group'; readonly epoch: number | null }
   | { readonly type: 'member'; readonly memberId: string; readonly metadata: ConsumerMemberMetadata | null }
@@ -24,7 +21,7 @@ export type ConsumerGroupRecord =
   | { readonly type: 'pattern'; readonly pattern: string; readonly resolved: ResolvedPattern | null };
 
 const version = 0;
-/** As Kafka numbers them. */
+/** The member states, indexed by Kafka's numeric value. */
 const states = ['stable', 'unrevoked', 'unreleased'] as const;
 
 export function encodeConsumerGroupRecord(groupId: string, record: ConsumerGroupRecord): CoordinatorRecord {
@@ -95,8 +92,8 @@ export function encodeConsumerGroupRecord(groupId: string, record: ConsumerGroup
 }
 
 /**
- * @returns undefined when the record is about something else
- * @throws ProtocolError when the bytes are not what their kind and version promise
+ * @returns undefined if the record does not belong to a consumer group
+ * @throws ProtocolError if the bytes do not match the record type and version
  */
 export function decodeConsumerGroupRecord(
   key: Buffer,
@@ -173,7 +170,7 @@ function fromAssignmentValue(value: AssignmentValue): MemberAssignment {
   const toPartitionEpochs = (topics: AssignmentValue['assignedPartitions']): PartitionEpochs =>
     new Map(
       topics.flatMap(({ topicId, partitions, assignmentEpochs }) =>
-        // Kafka before 4.3 did not say since when.
+        // Kafka versions before 4.3 do not store the assignment epochs.
         partitions.map(
           (index, position) => [partitionKey(topicId, index), assignmentEpochs?.[position] ?? 0] as const,
         ),

@@ -1,7 +1,4 @@
-/**
- * Whose heartbeat it is: the group, which a joining member may open, and the member, which may be new or
- * back.
- */
+/** Finds or creates the consumer group and the member that a request refers to. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
@@ -21,12 +18,16 @@ import { type ConsumerMember, isClassicMember, newConsumerMember } from './membe
 import { partitionSet } from './partitions.ts';
 import { upgradeClassicGroup } from './upgrade.ts';
 
-/** What both protocols say of who comes. */
+/** The request fields that identify a member in both group protocols. */
 interface ConsumerRequester extends MemberRequester, Pick<ConsumerHeartbeatRequest, 'topicPartitions'> {
   readonly isClassic?: boolean;
 }
 
-/** @throws Refusal with GROUP_ID_NOT_FOUND or GROUP_MAX_SIZE_REACHED */
+/**
+ * Starts a change to the group. A joining member creates the group, or upgrades a classic group with the same
+ * ID.
+ * @throws GROUP_ID_NOT_FOUND or GROUP_MAX_SIZE_REACHED
+ */
 export function getOrCreateConsumerGroup(
   shard: ShardState,
   { groupId, memberId, memberEpoch }: ConsumerHeartbeatRequest,
@@ -60,8 +61,8 @@ export function consumerGroupNotFound(shard: ShardState, groupId: string): Refus
 }
 
 /**
- * The member as it was before the heartbeat; one that joins is made.
- * @throws Refusal with UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
+ * Returns the member as it was before the request, or a new member if it is joining.
+ * @throws UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
  */
 export function getOrCreateConsumerMember(
   change: ConsumerGroupChange,
@@ -91,8 +92,8 @@ function ownsOnlyAssignedPartitions(
 }
 
 /**
- * A process that comes back under its instance id has the place of the one before, once that has said that it
- * goes.
+ * Replaces a static member with a new process that has the same instance ID. The previous process must have
+ * left.
  */
 function replaceStaticMember(
   change: ConsumerGroupChange,
@@ -100,7 +101,7 @@ function replaceStaticMember(
   request: ConsumerRequester,
 ): ConsumerMember {
   const { memberId, isClassic: joinsAsClassic = false } = request;
-  // A process of the classic protocol never says that it goes for a while.
+  // The classic protocol has no temporary leave, so the check applies only to the consumer protocol.
   if (existing.epoch !== staticLeaveEpoch && !isClassicMember(existing) && !joinsAsClassic) {
     throw unreleasedInstanceError(existing, request);
   }
@@ -113,7 +114,6 @@ function replaceStaticMember(
   return member;
 }
 
-/** Ends all that the log says of a member. */
 export function writeMemberTombstones(change: ConsumerGroupChange, memberId: string): void {
   change.write({ type: 'assignment', memberId, assignment: null });
   change.write({ type: 'target', memberId, partitions: null });

@@ -1,4 +1,4 @@
-/** What the members of a group shall have: whether that must be made anew, and by which assignor. */
+/** Decides when a consumer group needs a new target assignment, selects the assignor, and runs it. */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { AssignableTopic, Assignor } from './assignor.ts';
@@ -8,13 +8,13 @@ import { haveSameKeys } from './partitions.ts';
 import { assignRanges } from './rangeAssignor.ts';
 import { assignUniformly } from './uniformAssignor.ts';
 
-/** By the names that clients ask for; the first is the one of groups that ask for none. */
+/** The assignors by the name that clients request. The first one is the default. */
 export const assignors: ReadonlyMap<string, Assignor> = new Map([
   ['uniform', assignUniformly],
   ['range', assignRanges],
 ]);
 
-/** What most of the members ask for. */
+/** Returns the assignor that most members request. */
 export function preferredAssignorName({ members }: ConsumerGroup): string {
   const votes = new Map([...assignors.keys()].map((name) => [name, 0]));
   for (const { metadata } of members.values()) {
@@ -26,8 +26,8 @@ export function preferredAssignorName({ members }: ConsumerGroup): string {
 }
 
 /**
- * Whether the targets are all of the partitions that the members read, and no others: not so when partitions
- * were added, or a topic came or went.
+ * Returns true if the target assignment covers exactly the subscribed partitions. This becomes false when
+ * partitions are added or a topic is created or deleted.
  */
 export function targetMatchesTopics(group: ConsumerGroup, topics: TopicDirectory): boolean {
   const names = new Set([...group.members.values()].flatMap((member) => [...group.subscribedTopics(member)]));
@@ -40,8 +40,8 @@ export function targetMatchesTopics(group: ConsumerGroup, topics: TopicDirectory
 }
 
 /**
- * Whether targets are out of date, and may be made anew: `consumer.assignment.interval.ms` has passed since
- * the last ones.
+ * Returns true if the target assignment is out of date and `consumer.assignment.interval.ms` has passed since
+ * it was computed.
  */
 export function isTargetAssignmentDue({ configs, timers }: ShardState, group: ConsumerGroup): boolean {
   const { epoch, targetEpoch, assignmentTimestamp, groupId } = group;
@@ -49,7 +49,7 @@ export function isTargetAssignmentDue({ configs, timers }: ShardState, group: Co
   return epoch > targetEpoch && (assignmentTimestamp === 0 || timers.now >= assignmentTimestamp + intervalMs);
 }
 
-/** Makes the targets for the group's present epoch. */
+/** Computes the target assignment for the current group epoch. */
 export function updateTargetAssignment({ topics, timers }: ShardState, change: ConsumerGroupChange): void {
   const { group } = change;
   const { epoch, members, targets } = group;

@@ -1,6 +1,4 @@
-/**
- * By when members of a consumer group are expected to be heard of, to give up partitions, and to join again.
- */
+/** Schedules the session, revocation and rejoin timeouts of consumer group members. */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
@@ -16,7 +14,7 @@ export const consumerTimers: MemberTimers<ConsumerGroup, ConsumerGroupChange> = 
   commit: commitConsumerGroupChange,
 });
 
-/** Expects the next heartbeat within the session timeout. */
+/** Restarts the member's session timeout. */
 export function scheduleSessionTimeout(
   shard: ShardState,
   groupId: string,
@@ -28,7 +26,7 @@ export function scheduleSessionTimeout(
   consumerTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
 
-/** All at once: another coordinator, or another kind of group, has expected them so far. */
+/** Starts the timeouts of all members after the group is loaded or upgraded from a classic group. */
 export function scheduleAllTimeouts(shard: ShardState, { groupId, members }: ConsumerGroup): void {
   for (const member of members.values()) {
     scheduleSessionTimeout(shard, groupId, member);
@@ -36,15 +34,12 @@ export function scheduleAllTimeouts(shard: ShardState, { groupId, members }: Con
   }
 }
 
-/** The log is read: members are expected to be heard of from now on. */
+/** Starts the timeouts of all consumer groups after the log is loaded. */
 export function startConsumerGroups(shard: ShardState): void {
   for (const group of shard.consumerGroups.values()) scheduleAllTimeouts(shard, group);
 }
 
-/**
- * Expects a member of the classic protocol, which was told to join again, to do so within its rebalance
- * timeout.
- */
+/** Fences a classic member unless it rejoins within its rebalance timeout. */
 export function scheduleRejoinTimeout(
   shard: ShardState,
   groupId: string,
@@ -57,7 +52,7 @@ export function scheduleRejoinTimeout(
   );
 }
 
-/** Expects a member that was told to give up partitions to do so within its own rebalance timeout. */
+/** Starts the rebalance timeout of a member that must revoke partitions. Cancels it for any other member. */
 export function updateRevocationTimeout(shard: ShardState, groupId: string, member: ConsumerMember): void {
   const { memberId, state, metadata } = member;
   if (state !== 'unrevoked' || isClassicMember(member))
@@ -66,7 +61,8 @@ export function updateRevocationTimeout(shard: ShardState, groupId: string, memb
 }
 
 /**
- * The group without some members, in a new epoch: the others share their partitions with the next heartbeats.
+ * Returns a change that removes members and bumps the group epoch. Later heartbeats reassign their
+ * partitions.
  */
 export function removeConsumerMembers(
   group: ConsumerGroup,

@@ -1,18 +1,18 @@
 /**
- * Kafka's assignor `uniform`, the default: everybody has about as many partitions as the others, whatever the
- * topics, and as few as possible move.
+ * Kafka's default assignor, `uniform`. It balances the number of partitions per member across all topics and
+ * moves as few partitions as possible.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type Assignor, type Subscriber, subscribersByTopic } from './assignor.ts';
 import { topicIdFromKey } from './partitions.ts';
 
-/** Member id → its partitions. */
+/** The partition keys by member ID. */
 type Assignments = ReadonlyMap<string, Set<string>>;
 
 export const assignUniformly: Assignor = (subscribers) => {
   const topicsById = new Map(
     [...subscribersByTopic(subscribers)]
-      // Who can go to few goes first: the others even it out.
+      // Assign the topics with the fewest subscribers first, so that the other topics can even out the load.
       .toSorted(([, a], [, b]) => a.length - b.length)
       .map(([topic, members]) => [topic.id, { count: topic.partitions, members }] as const),
   );
@@ -35,7 +35,7 @@ export const assignUniformly: Assignor = (subscribers) => {
     }
   }
   while (moveOnePartition(assignments, (topicId) => topicsById.get(topicId)?.members ?? [])) {
-    // Each move makes the shares more alike, so that it comes to an end.
+    // Every move reduces the imbalance, so the loop terminates.
   }
   return assignments;
 };
@@ -52,7 +52,10 @@ function findLeastLoaded(assignments: Assignments, members: readonly Subscriber[
   return best;
 }
 
-/** Takes a partition from whoever has the most and can give to one who has at least two fewer. */
+/**
+ * Moves one partition from the most loaded member possible to a subscriber with at least two fewer. Returns
+ * false if there is no such move.
+ */
 function moveOnePartition(
   assignments: Assignments,
   getSubscribers: (topicId: string) => readonly Subscriber[],

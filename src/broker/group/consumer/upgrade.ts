@@ -1,6 +1,7 @@
 /**
- * A classic group whose first member comes with the new protocol: the group goes over with all its members,
- * who keep their partitions and go on in the classic protocol. So an application changes process by process.
+ * Converts a classic group to a consumer group when the first member joins with the consumer protocol.
+ * Existing members keep their partitions and continue to use the classic protocol, which allows a rolling
+ * upgrade.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -13,7 +14,7 @@ import { ConsumerGroup } from './group.ts';
 import { ConsumerGroupChange } from './groupChange.ts';
 import { type ConsumerMemberMetadata, emptyAssignment } from './member.ts';
 
-/** @throws Refusal with GROUP_ID_NOT_FOUND when its members are no consumers, or too many */
+/** @throws GROUP_ID_NOT_FOUND if the members are not consumers or the group is too large */
 export function upgradeClassicGroup(shard: ShardState, classic: ClassicGroup): ConsumerGroupChange {
   const { groupId, generation, members } = classic;
   throwIf(!classic.usesConsumerProtocol, groupId, 'the group does not use the consumer embedded protocol');
@@ -38,7 +39,10 @@ export function upgradeClassicGroup(shard: ShardState, classic: ClassicGroup): C
   return new ConsumerGroupChange(change.group, change.records);
 }
 
-/** What a member of the classic protocol says of itself; undefined when it is no consumer. */
+/**
+ * Converts a classic member's details to consumer group metadata. Returns undefined if the member is not a
+ * consumer.
+ */
 export function toConsumerMemberMetadata({
   identity,
   terms,

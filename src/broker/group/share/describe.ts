@@ -1,4 +1,4 @@
-/** ShareGroupDescribe, version 1: who is in a share group, and what each reads. Reads only. */
+/** Handles ShareGroupDescribe, version 1, which returns a share group's members and their assignments. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { operationsNotTold } from '../../security/rights.ts';

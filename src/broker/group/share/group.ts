@@ -1,5 +1,5 @@
 /**
- * The state of one share group (KIP-932), as its records tell it. Several members may read the same
+ * The state of a share group (KIP-932), derived from its records. Several members can consume the same
  * partition.
  */
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
@@ -31,12 +31,12 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
   readonly kind = 'share';
   readonly protocolType = 'share';
   readonly groupId: string;
-  /** It grows with every change that calls for another assignment. */
+  /** The group epoch. It increases with every change that requires a new assignment. */
   epoch: number;
-  /** For which epoch the targets were made. */
+  /** The group epoch for which the target assignment was computed. */
   targetEpoch: number;
   readonly members: Map<string, ShareMember>;
-  /** What each member shall have, by member id. */
+  /** The target assignment by member ID. */
   readonly targets: Map<string, ReadonlySet<string>>;
   states: KeptStates;
 
@@ -49,7 +49,7 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
     this.states = source?.states ?? noStates;
   }
 
-  /** Kafka's names: members need not wait for each other, so that there is nothing in between. */
+  /** Kafka's state name. There are no intermediate states, because members never wait for each other. */
   get state(): 'Empty' | 'Stable' {
     return this.members.size === 0 ? 'Empty' : 'Stable';
   }
@@ -58,7 +58,7 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
     return { type: 'group', epoch: this.epoch };
   }
 
-  /** What ends it, once it has no members. */
+  /** The tombstones that delete the group once it is empty. */
   get tombstones(): readonly CoordinatorRecord[] {
     return [
       this.encode({ type: 'targets', epoch: null, at: 0 }),
@@ -67,7 +67,7 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
     ];
   }
 
-  /** The names of all topics that members read. */
+  /** The names of all subscribed topics. */
   get topics(): ReadonlySet<string> {
     return new Set([...this.members.values()].flatMap(({ metadata }) => metadata.subscribedTopicNames));
   }
@@ -88,7 +88,7 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
     return this.topics.has(topic);
   }
 
-  /** All but the group's own end, which is for whoever keeps the groups. */
+  /** Applies a record. The caller handles the group's own tombstone by removing the group. */
   apply(record: ShareGroupRecord): void {
     switch (record.type) {
       case 'group':
@@ -106,7 +106,8 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
         else this.#updateMember(record.memberId, { metadata: record.metadata });
         break;
       case 'assignment':
-        // What a member has may be told after the member is gone, when the log was compacted.
+        // In a compacted log, the assignment tombstone can follow the member tombstone. It must not recreate
+        // the member.
         if (record.assignment !== null || this.members.has(record.memberId)) {
           this.#updateMember(record.memberId, record.assignment ?? emptyAssignment);
         }

@@ -1,4 +1,4 @@
-/** One step of a share group, carried out. */
+/** A pending change to a share group, and the function that writes it and applies it to the shard. */
 import { ModernGroupChange, writeChange } from '../recordedGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { tellStep } from '../stepEvents.ts';
@@ -8,7 +8,7 @@ import { simpleAssignorName as assignorName } from './simpleAssignor.ts';
 
 export class ShareGroupChange extends ModernGroupChange<ShareGroup, ShareGroupRecord> {}
 
-/** Writes the records; `done` is called when they are committed, or with the log's error. */
+/** Writes the change's records. Calls `done` when they are committed or the write fails. */
 export function commitShareGroupChange(
   shard: ShardState,
   change: ShareGroupChange,

@@ -1,6 +1,6 @@
 /**
- * ShareGroupHeartbeat, version 1: with it a member joins, tells what it reads, is told which partitions it
- * shall read, and leaves (KIP-932). Members share partitions, so that nobody has to give one up first.
+ * Handles ShareGroupHeartbeat, version 1 (KIP-932). A member uses it to join, to report its subscription, to
+ * receive its assignment, and to leave. Members share partitions, so there is no revocation.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { shareGroupHeartbeatApi } from '../../../protocol/messages/shareGroupHeartbeat.ts';
@@ -23,7 +23,7 @@ export type ShareHeartbeatResponse = Encodable<typeof shareGroupHeartbeatApi.res
 
 const leaveEpoch = -1;
 
-/** Answers when what the heartbeat has changed is committed. */
+/** Handles a heartbeat and responds after its changes are committed. */
 export function shareHeartbeat(
   shard: ShardState,
   request: ShareHeartbeatRequest,
@@ -49,7 +49,7 @@ function respondOnError(respond: Respond<ShareHeartbeatResponse>, run: () => voi
   if (error !== undefined) respond(shareHeartbeatError(error.code, error.message));
 }
 
-/** @throws Refusal with INVALID_REQUEST */
+/** @throws INVALID_REQUEST */
 function checkHeartbeat(request: ShareHeartbeatRequest): void {
   const { memberEpoch, subscribedTopicNames } = request;
   checkShareMemberId(request.memberId);
@@ -76,7 +76,10 @@ function leave(
   shareTimers.onMemberLeft(shard, groupId, memberId);
 }
 
-/** @param originalMember what the client knows of itself, when the coordinator goes on by itself after a first step */
+/**
+ * @param originalMember the member as the client last saw it. It is set only on the second pass, after share
+ * state was initialized.
+ */
 function joinOrUpdate(
   shard: ShardState,
   request: ShareHeartbeatRequest,
@@ -102,8 +105,8 @@ function joinOrUpdate(
   const clientView = originalMember ?? oldMember;
   commitShareGroupChange(shard, change, (error) => {
     const code = toCoordinatorError(error);
-    // A partition is assigned once it is known how far the group is there. The member need not ask again to
-    // hear of it.
+    // A partition is assigned only after its share state is initialized. A second pass then assigns it
+    // without waiting for the next heartbeat.
     const resume = (): void =>
       respondOnError(respond, () => {
         const groupExists = shard.shareGroups.has(groupId);
@@ -116,11 +119,14 @@ function joinOrUpdate(
       respond(buildResponse(shard, request, clientView, member));
     }
   });
-  // A member that the log did not take is none.
+  // If the write failed, the member was not added and needs no timer.
   if (shard.shareGroups.get(groupId)?.members.has(memberId)) expectShareMember(shard, groupId, memberId);
 }
 
-/** The assignment is told to who may not know it: it has changed, or the client says everything anew. */
+/**
+ * Builds the response. It includes the assignment only if the request contains the subscription or the
+ * assignment changed.
+ */
 function buildResponse(
   shard: ShardState,
   { groupId, subscribedTopicNames }: ShareHeartbeatRequest,

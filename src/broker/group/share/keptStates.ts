@@ -1,6 +1,6 @@
 /**
- * Where a share group has a state of how far it is: each partition has one at a coordinator of its own
- * (`broker/share/state/`), and the group's coordinator knows which there are.
+ * Initializes and deletes the share state of a group's partitions. The share coordinator
+ * (`broker/share/state/`) stores that state, and the group coordinator tracks which partitions have it.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { gather } from '../../gather.ts';
@@ -12,17 +12,17 @@ import { commitShareGroupChange, ShareGroupChange } from './groupChange.ts';
 import type { KeptStates } from './records.ts';
 
 interface PartitionStart extends SharePartitionId {
-  /** -1 leaves it to the partition's leader. */
+  /** -1 lets the partition leader choose the start offset. */
   readonly startOffset: number;
 }
 
-/** NONE, or why not, for each partition. */
+/** The error code for each partition. */
 export type ShareStateResults = readonly { readonly id: SharePartitionId; readonly errorCode: number }[];
 
 /**
- * Begins wherever members read and the group has no state yet.
- * @param done is called once, also when some partitions could not be begun
- * @returns false when there is nothing to do, and `done` is not called
+ * Initializes the state of the subscribed partitions that have none.
+ * @param done called once, even if some partitions fail
+ * @returns false if there is nothing to initialize, in which case `done` is not called
  */
 export function initializeMissingShareStates(shard: ShardState, groupId: string, done: () => void): boolean {
   const waiting = shard.shareInitWaiters.get(groupId);
@@ -43,7 +43,8 @@ export function initializeMissingShareStates(shard: ShardState, groupId: string,
 }
 
 /**
- * The group reads from some offsets on. `done` is called once that is written down, for what could be begun.
+ * Sets the start offsets of partitions. Calls `done` after the successful partitions are recorded in the
+ * group.
  */
 export function initializeShareStates(
   shard: ShardState,
@@ -74,8 +75,8 @@ export function initializeShareStates(
 }
 
 /**
- * The group forgets how far it was in topics, which are marked until all of it is gone: a coordinator that
- * dies meanwhile leaves none behind.
+ * Deletes a group's share state for topics. The topics are marked as deleting until all their state is
+ * deleted, so a coordinator failure leaves no orphaned state.
  */
 export function deleteShareStates(
   shard: ShardState,
@@ -120,7 +121,7 @@ export function deleteShareStates(
   });
 }
 
-/** A topic is deleted, and with it how far groups were in it. */
+/** Removes a deleted topic from the state metadata of all share groups. */
 export function removeTopicFromShareGroups(shard: ShardState, topicId: string): void {
   const removedIds = new Set([topicId]);
   for (const group of [...shard.shareGroups.values()]) {
@@ -140,7 +141,10 @@ export function removeTopicFromShareGroups(shard: ShardState, topicId: string): 
   }
 }
 
-/** The group may have changed while others were asked. */
+/**
+ * Updates the state metadata of the latest version of the group, which may have changed during requests to
+ * the share coordinator.
+ */
 function updateStates(
   shard: ShardState,
   groupId: string,
@@ -153,7 +157,10 @@ function updateStates(
   commitShareGroupChange(shard, groupChange, done);
 }
 
-/** A topic that the group knows has new partitions: nothing of them is to be missed (KIP-932). */
+/**
+ * Returns the subscribed partitions that have no state. New partitions of an initialized topic start at
+ * offset 0, so that no record is missed (KIP-932).
+ */
 function findUninitialized(
   { topics }: ShardState,
   { groupId, states, topics: names }: ShareGroup,
