@@ -1,10 +1,11 @@
 /** Functions that find, remove and restore a group of any type. */
-import type { ConsumerGroup } from './consumer/group.ts';
+
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ConsumerGroup } from './consumer/consumerGroup.ts';
 import { type CoordinatorRecord, isWritten } from './coordinatorLog.ts';
-import type { ClassicGroup } from './group.ts';
 import { groupTombstone } from './records.ts';
 import type { ShardState } from './shardState.ts';
-import type { ShareGroup } from './share/group.ts';
+import type { ShareGroup } from './share/shareGroup.ts';
 import type { StreamsGroup } from './streams/group.ts';
 
 export type AnyGroup = ClassicGroup | ModernGroup;

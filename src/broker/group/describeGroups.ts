@@ -2,9 +2,9 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { authorizedOperations, everyRight, operationsNotTold } from '../security/rights.ts';
 import { allGroups, findGroup } from './anyGroup.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ClassicMember } from './classicMember.ts';
 import { describedGroupError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
-import type { ClassicMember } from './member.ts';
 import type { DescribedGroup, ListedGroup } from './messageTypes.ts';
 import type { ShardState } from './shardState.ts';
 

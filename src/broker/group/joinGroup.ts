@@ -9,12 +9,12 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { removeEmptyModernGroup } from './anyGroup.ts';
+import { type ClassicGroup, newClassicGroup } from './classicGroup.ts';
+import { ClassicMember, type JoinParameters } from './classicMember.ts';
 import { joinConsumerGroup } from './consumer/classicMembers.ts';
 import { isWritten } from './coordinatorLog.ts';
 import { joinGroupError, noMemberId, toCoordinatorError } from './errorResponses.ts';
-import { type ClassicGroup, newClassicGroup } from './group.ts';
 import { newMemberJoinTimeoutMs } from './groupConfigs.ts';
-import { ClassicMember, type JoinParameters } from './member.ts';
 import type { JoinGroupRequest, JoinGroupResponse, Respond } from './messageTypes.ts';
 import { rebalanceOrCompleteJoin } from './rebalance.ts';
 import { emptyGroupRecord } from './records.ts';

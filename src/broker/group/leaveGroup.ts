@@ -3,8 +3,8 @@
  * by `group.instance.id`. Versions up to 2 name one member, and later versions name a batch (KIP-345).
  */
 import { errorCodes } from '../../protocol/errors.ts';
+import type { ClassicGroup } from './classicGroup.ts';
 import { leaveGroupError, noMemberId } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
 import type { LeaveGroupRequest, LeaveGroupResponse } from './messageTypes.ts';
 import { completeJoinPhaseWhenReady, rebalanceOrCompleteJoin } from './rebalance.ts';
 import { cancelHeartbeat, removeMember } from './session.ts';

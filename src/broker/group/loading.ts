@@ -4,20 +4,20 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { findGroup } from './anyGroup.ts';
-import { ConsumerGroup } from './consumer/group.ts';
+import { ClassicGroup, newClassicGroup } from './classicGroup.ts';
+import { ClassicMember } from './classicMember.ts';
+import { ConsumerGroup } from './consumer/consumerGroup.ts';
 import { decodeConsumerGroupRecord } from './consumer/records.ts';
 import { startConsumerGroups } from './consumer/timeouts.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
-import { ClassicGroup, newClassicGroup } from './group.ts';
-import { ClassicMember } from './member.ts';
+import { replayGroupRecord } from './modernGroup.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 import { prepareRebalance } from './rebalance.ts';
-import { replayGroupRecord } from './recordedGroup.ts';
 import { decodeClassicGroupRecord, type GroupMetadata } from './records.ts';
 import { rescheduleHeartbeat } from './session.ts';
 import type { ShardState } from './shardState.ts';
-import { ShareGroup } from './share/group.ts';
 import { decodeShareGroupRecord } from './share/records.ts';
+import { ShareGroup } from './share/shareGroup.ts';
 import { startShareGroups } from './share/timeouts.ts';
 import { StreamsGroup } from './streams/group.ts';
 import { decodeStreamsGroupRecord } from './streams/records.ts';

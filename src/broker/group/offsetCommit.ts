@@ -3,9 +3,9 @@
  * is committed to the log. From v10, topics are identified by ID.
  */
 import { errorCodes } from '../../protocol/errors.ts';
+import type { ClassicGroup } from './classicGroup.ts';
 import { isWritten, type TransactionalWriter } from './coordinatorLog.ts';
 import { toCoordinatorError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
 import { applyOffset } from './loading.ts';
 import type { OffsetCommitRequest, OffsetCommitResponse, Respond } from './messageTypes.ts';
 import { type CommitValidator, createCommitValidator } from './offsetChecks.ts';

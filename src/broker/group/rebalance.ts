@@ -4,11 +4,11 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import { type ClassicMember, noAssignment } from './classicMember.ts';
 import { syncGroupError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
 import type { RebalanceReason } from './groupEvents.ts';
-import { buildJoinResponse } from './joinedResponse.ts';
-import { type ClassicMember, noAssignment } from './member.ts';
+import { buildJoinResponse } from './joinResponse.ts';
 import { groupMetadataRecord } from './records.ts';
 import { removeMember, rescheduleHeartbeat } from './session.ts';
 import { isCurrentGroup, type ShardState } from './shardState.ts';

@@ -9,8 +9,8 @@ import { offsetCommitKey, offsetCommitValue } from '../../protocol/messages/offs
 import { decodeVersioned, encodePrefixed } from '../../protocol/prefixedMessage.ts';
 import { type Decoded, decodeMessage } from '../../protocol/schema.ts';
 import { assert } from '../assert.ts';
+import type { ClassicGroup } from './classicGroup.ts';
 import type { CoordinatorRecord } from './coordinatorLog.ts';
-import type { ClassicGroup } from './group.ts';
 import type { CommittedOffset } from './offsetStore.ts';
 
 export type GroupMetadata = Decoded<typeof groupMetadataValue>;

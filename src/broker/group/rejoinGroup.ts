@@ -1,11 +1,11 @@
 /** Handles a JoinGroup from an existing member and decides whether it requires a rebalance. */
 import { errorCodes } from '../../protocol/errors.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ClassicMember } from './classicMember.ts';
 import { joinGroupError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
 import type { RebalanceReason } from './groupEvents.ts';
-import { buildJoinResponse } from './joinedResponse.ts';
 import type { JoinContext } from './joinGroup.ts';
-import type { ClassicMember } from './member.ts';
+import { buildJoinResponse } from './joinResponse.ts';
 import { rebalanceOrCompleteJoin } from './rebalance.ts';
 import type { ShardState } from './shardState.ts';
 

@@ -3,9 +3,9 @@
  * expired session.
  */
 import { errorCodes } from '../../protocol/errors.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ClassicMember } from './classicMember.ts';
 import { joinGroupError, noMemberId, syncGroupError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
-import type { ClassicMember } from './member.ts';
 import type { ShardState } from './shardState.ts';
 
 /** Restarts the member's heartbeat timer. The default timeout is the member's session timeout. */

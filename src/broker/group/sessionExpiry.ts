@@ -1,5 +1,5 @@
 /** Removes a classic group member whose session has expired, and rebalances the group. */
-import type { ClassicGroup } from './group.ts';
+import type { ClassicGroup } from './classicGroup.ts';
 import { completeJoinPhase, rebalanceOrCompleteJoin } from './rebalance.ts';
 import { removeMember } from './session.ts';
 import { isCurrentGroup, type ShardState } from './shardState.ts';

@@ -47,7 +47,6 @@ import {
   type ShareHeartbeatResponse,
   shareHeartbeat,
 } from './share/heartbeat.ts';
-import { removeTopicFromShareGroups } from './share/keptStates.ts';
 import {
   type AlterShareOffsets,
   type AlterShareOffsetsResponse,
@@ -57,6 +56,7 @@ import {
   deleteShareOffsets,
   forgetShareGroup,
 } from './share/offsets.ts';
+import { removeTopicFromShareGroups } from './share/shareStates.ts';
 import {
   type DescribedStreamsGroup,
   type DescribeStreamsOptions,

@@ -6,14 +6,14 @@
 import type { AutoCreatedTopic } from '../autoTopicCreation.ts';
 import type { Rights } from '../security/rights.ts';
 import type { ShareStateStarts } from '../share/shareStateClient.ts';
-import type { ConsumerGroup } from './consumer/group.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ConsumerGroup } from './consumer/consumerGroup.ts';
 import type { CoordinatorLog } from './coordinatorLog.ts';
-import type { ClassicGroup } from './group.ts';
 import type { GroupConfigs } from './groupConfigs.ts';
 import type { GroupEvent } from './groupEvents.ts';
 import type { GroupTimers } from './groupTimers.ts';
 import type { OffsetStore } from './offsetStore.ts';
-import type { ShareGroup } from './share/group.ts';
+import type { ShareGroup } from './share/shareGroup.ts';
 import type { StreamsGroup } from './streams/group.ts';
 import type { TransactionalOffsets } from './transactionalOffsets.ts';
 

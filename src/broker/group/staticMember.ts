@@ -2,13 +2,14 @@
  * A static member that is back without its member id (KIP-345): its process restarted within the session
  * timeout. It takes over its old place, without a rebalance when nothing else changes.
  */
+
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ClassicMember, JoinParameters } from './classicMember.ts';
 import { isWritten } from './coordinatorLog.ts';
 import { joinGroupError, noMemberId, toCoordinatorError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
 import type { RebalanceReason } from './groupEvents.ts';
-import { buildJoinResponse } from './joinedResponse.ts';
 import type { JoinContext } from './joinGroup.ts';
-import type { ClassicMember, JoinParameters } from './member.ts';
+import { buildJoinResponse } from './joinResponse.ts';
 import { completeJoinPhaseWhenReady, prepareRebalance } from './rebalance.ts';
 import { groupMetadataRecord } from './records.ts';
 import { cancelHeartbeat, rescheduleHeartbeat } from './session.ts';

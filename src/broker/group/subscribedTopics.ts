@@ -6,7 +6,7 @@
 import { ProtocolError, Reader } from '../../protocol/bytes.ts';
 import { consumerProtocolSubscription } from '../../protocol/messages/consumerProtocol.ts';
 import { decodeMessage } from '../../protocol/schema.ts';
-import type { ClassicMember } from './member.ts';
+import type { ClassicMember } from './classicMember.ts';
 
 /**
  * @param protocolName the group's protocol, null when there is none

@@ -3,10 +3,10 @@
  * assignment counts once it is committed to the log; until then all wait.
  */
 import { errorCodes } from '../../protocol/errors.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import { type ClassicMember, noAssignment } from './classicMember.ts';
 import { syncConsumerGroup } from './consumer/classicMembers.ts';
 import { syncGroupError, toCoordinatorError } from './errorResponses.ts';
-import type { ClassicGroup } from './group.ts';
-import { type ClassicMember, noAssignment } from './member.ts';
 import type { Respond, SyncGroupRequest, SyncGroupResponse } from './messageTypes.ts';
 import { markSynced, rebalanceOrCompleteJoin, resetAssignments } from './rebalance.ts';
 import { groupMetadataRecord } from './records.ts';

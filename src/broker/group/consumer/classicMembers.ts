@@ -4,6 +4,7 @@
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
+import type { JoinParameters } from '../classicMember.ts';
 import {
   joinGroupError,
   leaveGroupError,
@@ -11,7 +12,6 @@ import {
   syncGroupError,
   toCoordinatorError,
 } from '../errorResponses.ts';
-import type { JoinParameters } from '../member.ts';
 import { cancelMemberTimers } from '../memberTimers.ts';
 import type {
   HeartbeatRequest,
@@ -24,18 +24,18 @@ import type {
   SyncGroupResponse,
 } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import { readSubscription, toPartitionKeys, writeAssignment } from './clientProtocol.ts';
-import type { ConsumerGroup } from './group.ts';
-import { ConsumerGroupChange, commitConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerGroup } from './consumerGroup.ts';
+import { ConsumerGroupChange, commitConsumerGroupChange } from './consumerGroupChange.ts';
+import { readSubscription, toPartitionKeys, writeAssignment } from './consumerProtocol.ts';
 import { type ConsumerMember, isClassicMember } from './member.ts';
-import { updateConsumerMember } from './memberStep.ts';
-import { getOrCreateConsumerMember } from './subscribe.ts';
+import { getOrCreateConsumerMember } from './membership.ts';
 import {
   consumerTimers,
   removeConsumerMembers,
   scheduleRejoinTimeout,
   scheduleSessionTimeout,
 } from './timeouts.ts';
+import { updateConsumerMember } from './updateMember.ts';
 import { toConsumerMemberMetadata } from './upgrade.ts';
 
 const protocolType = 'consumer';

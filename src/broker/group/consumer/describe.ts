@@ -8,11 +8,11 @@ import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedConsumerGroup } from '../messageTypes.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
-import type { ConsumerGroup } from './group.ts';
+import type { ConsumerGroup } from './consumerGroup.ts';
 import { type ConsumerMember, isClassicMember } from './member.ts';
+import { consumerGroupNotFound } from './membership.ts';
 import { groupByNamedTopic } from './partitions.ts';
-import { consumerGroupNotFound } from './subscribe.ts';
-import { preferredAssignorName } from './targets.ts';
+import { preferredAssignorName } from './targetAssignment.ts';
 
 /** The values of `MemberType`, which identifies a member's protocol. */
 const memberTypes = { classic: 0, consumer: 1 };

@@ -11,14 +11,14 @@ import { toCoordinatorError } from '../errorResponses.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import { commitConsumerGroupChange } from './groupChange.ts';
+import { commitConsumerGroupChange } from './consumerGroupChange.ts';
 import { checkConsumerHeartbeat, isFullRequest } from './heartbeatChecks.ts';
 import { handleConsumerLeave } from './leave.ts';
 import type { ConsumerMember, ConsumerMemberMetadata } from './member.ts';
-import { updateConsumerMember } from './memberStep.ts';
+import { getOrCreateConsumerGroup, getOrCreateConsumerMember } from './membership.ts';
 import { groupByTopic, haveSameKeys, partitionSet } from './partitions.ts';
-import { getOrCreateConsumerGroup, getOrCreateConsumerMember } from './subscribe.ts';
 import { scheduleAllTimeouts, scheduleSessionTimeout, updateRevocationTimeout } from './timeouts.ts';
+import { updateConsumerMember } from './updateMember.ts';
 
 export type ConsumerHeartbeatRequest = Decoded<typeof consumerGroupHeartbeatApi.request>;
 export type ConsumerHeartbeatResponse = Encodable<typeof consumerGroupHeartbeatApi.response>;

@@ -4,7 +4,7 @@ import { Refusal } from '../../controller/refusal.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
 import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConsumerHeartbeatRequest } from './heartbeat.ts';
-import { assignors } from './targets.ts';
+import { assignors } from './targetAssignment.ts';
 
 /** From this version, members generate their own IDs (KIP-1082). */
 const clientGeneratedIdVersion = 1;

@@ -6,10 +6,10 @@ import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
-import { ConsumerGroupChange, commitConsumerGroupChange } from './groupChange.ts';
+import { ConsumerGroupChange, commitConsumerGroupChange } from './consumerGroupChange.ts';
 import type { ConsumerHeartbeatRequest, ConsumerHeartbeatResponse } from './heartbeat.ts';
 import { emptyAssignment } from './member.ts';
-import { consumerGroupNotFound } from './subscribe.ts';
+import { consumerGroupNotFound } from './membership.ts';
 import { consumerTimers, removeConsumerMembers } from './timeouts.ts';
 
 /** @throws GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */

@@ -6,7 +6,7 @@ import { RE2JS } from 're2js';
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import type { ShardState } from '../shardState.ts';
-import type { ConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 
 /** As in Kafka, a new topic is discovered within this interval plus one heartbeat interval. */
 const refreshIntervalMs = 10_000;

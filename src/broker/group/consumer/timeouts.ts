@@ -2,11 +2,11 @@
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
-import type { ConsumerGroup } from './group.ts';
-import { ConsumerGroupChange, commitConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerGroup } from './consumerGroup.ts';
+import { ConsumerGroupChange, commitConsumerGroupChange } from './consumerGroupChange.ts';
 import { type ConsumerMember, isClassicMember } from './member.ts';
+import { writeMemberTombstones } from './membership.ts';
 import { removeUnusedPatterns } from './patterns.ts';
-import { writeMemberTombstones } from './subscribe.ts';
 
 export const consumerTimers: MemberTimers<ConsumerGroup, ConsumerGroupChange> = new MemberTimers({
   getGroups: ({ consumerGroups }) => consumerGroups,

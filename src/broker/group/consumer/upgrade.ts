@@ -5,13 +5,13 @@
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
-import type { ClassicGroup } from '../group.ts';
-import type { ClassicMember } from '../member.ts';
+import type { ClassicGroup } from '../classicGroup.ts';
+import type { ClassicMember } from '../classicMember.ts';
 import { groupTombstone } from '../records.ts';
 import type { ShardState } from '../shardState.ts';
-import { readAssignment, readSubscription } from './clientProtocol.ts';
-import { ConsumerGroup } from './group.ts';
-import { ConsumerGroupChange } from './groupChange.ts';
+import { ConsumerGroup } from './consumerGroup.ts';
+import { ConsumerGroupChange } from './consumerGroupChange.ts';
+import { readAssignment, readSubscription } from './consumerProtocol.ts';
 import { type ConsumerMemberMetadata, emptyAssignment } from './member.ts';
 
 /** @throws GROUP_ID_NOT_FOUND if the members are not consumers or the group is too large */

@@ -7,7 +7,7 @@ import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedShareGroup } from '../messageTypes.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
-import type { ShareMember } from './group.ts';
+import type { ShareMember } from './shareGroup.ts';
 import { simpleAssignorName } from './simpleAssignor.ts';
 import { findShareGroup } from './subscribe.ts';
 

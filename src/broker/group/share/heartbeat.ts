@@ -12,9 +12,9 @@ import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { Respond } from '../messageTypes.ts';
 import { checkHeartbeatIds, checkShareMemberId, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import type { ShareMember } from './group.ts';
-import { commitShareGroupChange, ShareGroupChange } from './groupChange.ts';
-import { initializeMissingShareStates } from './keptStates.ts';
+import type { ShareMember } from './shareGroup.ts';
+import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts';
+import { initializeMissingShareStates } from './shareStates.ts';
 import { findShareGroup, findShareMember, takeStep } from './subscribe.ts';
 import { expectShareMember, shareTimers, withoutMember } from './timeouts.ts';
 

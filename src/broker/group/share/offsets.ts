@@ -10,8 +10,8 @@ import { Refusal } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
-import type { ShareGroup } from './group.ts';
-import { deleteShareStates, initializeShareStates, type ShareStateResults } from './keptStates.ts';
+import type { ShareGroup } from './shareGroup.ts';
+import { deleteShareStates, initializeShareStates, type ShareStateResults } from './shareStates.ts';
 import { findShareGroup } from './subscribe.ts';
 
 export type AlterShareOffsets = Decoded<typeof alterShareGroupOffsetsApi.request>;

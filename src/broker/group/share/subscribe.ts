@@ -9,9 +9,9 @@ import type { AssignableTopic } from '../consumer/assignor.ts';
 import { haveSameKeys, partitionSet } from '../consumer/partitions.ts';
 import { checkMemberEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
-import { newShareMember, ShareGroup, type ShareMember } from './group.ts';
-import type { ShareGroupChange } from './groupChange.ts';
 import type { ShareMemberMetadata } from './records.ts';
+import { newShareMember, ShareGroup, type ShareMember } from './shareGroup.ts';
+import type { ShareGroupChange } from './shareGroupChange.ts';
 import { assignSimply } from './simpleAssignor.ts';
 
 /**

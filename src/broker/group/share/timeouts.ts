@@ -5,8 +5,8 @@
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
-import type { ShareGroup } from './group.ts';
-import { commitShareGroupChange, ShareGroupChange } from './groupChange.ts';
+import type { ShareGroup } from './shareGroup.ts';
+import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts';
 
 export const shareTimers: MemberTimers<ShareGroup, ShareGroupChange> = new MemberTimers({
   getGroups: ({ shareGroups }) => shareGroups,

@@ -5,7 +5,7 @@
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import type { ModernGroupState } from '../recordedGroup.ts';
+import type { ModernGroupState } from '../modernGroup.ts';
 import { newMember, nothingAssigned, type StreamsMember } from './member.ts';
 import { encodeRecord, type GroupFacts, type StreamsGroupRecord, type Topology } from './records.ts';
 import type { TaskOffsets } from './taskOffsets.ts';

@@ -1,5 +1,5 @@
 /** One step of a streams group, and what it means for the shard that the group has taken it. */
-import { ModernGroupChange, writeChange } from '../recordedGroup.ts';
+import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { tellStep } from '../stepEvents.ts';
 import type { StreamsGroup } from './group.ts';

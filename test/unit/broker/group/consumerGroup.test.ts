@@ -1,6 +1,6 @@
 /** Groups of the new protocol (KIP-848): members that join, share, give up, are fenced, and come back. */
 import assert from 'node:assert/strict';
-import { readAssignment, writeAssignment } from '../../../../src/broker/group/consumer/clientProtocol.ts';
+import { readAssignment, writeAssignment } from '../../../../src/broker/group/consumer/consumerProtocol.ts';
 import { partitionKey } from '../../../../src/broker/partitionKey.ts';
 import { errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
 import { MemberOnDesk } from './memberOnDesk.ts';

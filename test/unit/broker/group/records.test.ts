@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { ClassicGroup } from '../../../../src/broker/group/group.ts';
-import { ClassicMember } from '../../../../src/broker/group/member.ts';
+import { ClassicGroup } from '../../../../src/broker/group/classicGroup.ts';
+import { ClassicMember } from '../../../../src/broker/group/classicMember.ts';
 import {
   decodeClassicGroupRecord,
   groupMetadataRecord,

@@ -9,7 +9,7 @@ import {
 } from '../../../protocol/messages/consumerProtocol.ts';
 import { encodePrefixed } from '../../../protocol/prefixedMessage.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Message } from '../../../protocol/schema.ts';
-import type { MemberProtocol } from '../member.ts';
+import type { MemberProtocol } from '../classicMember.ts';
 import type { TopicDirectory } from '../shardState.ts';
 import { groupByNamedTopic, partitionSet } from './partitions.ts';
 

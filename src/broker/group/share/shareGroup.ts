@@ -3,7 +3,7 @@
  * partition.
  */
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import type { ModernGroupState } from '../recordedGroup.ts';
+import type { ModernGroupState } from '../modernGroup.ts';
 import {
   encodeShareGroupRecord,
   type KeptStates,

@@ -11,8 +11,8 @@ import {
   unreleasedInstanceError,
 } from '../memberChecks.ts';
 import type { ShardState } from '../shardState.ts';
-import { ConsumerGroup } from './group.ts';
-import { ConsumerGroupChange } from './groupChange.ts';
+import { ConsumerGroup } from './consumerGroup.ts';
+import { ConsumerGroupChange } from './consumerGroupChange.ts';
 import type { ConsumerHeartbeatRequest } from './heartbeat.ts';
 import { type ConsumerMember, isClassicMember, newConsumerMember } from './member.ts';
 import { partitionSet } from './partitions.ts';

@@ -4,8 +4,8 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
-import type { ClassicGroup } from './group.ts';
-import type { ClassicMember } from './member.ts';
+import type { ClassicGroup } from './classicGroup.ts';
+import type { ClassicMember } from './classicMember.ts';
 import type { JoinGroupResponse } from './messageTypes.ts';
 
 /** Overrides for a static member that rejoins without a rebalance. */

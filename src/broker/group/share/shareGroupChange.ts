@@ -1,9 +1,9 @@
 /** A pending change to a share group, and the function that writes it and applies it to the shard. */
-import { ModernGroupChange, writeChange } from '../recordedGroup.ts';
+import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { tellStep } from '../stepEvents.ts';
-import type { ShareGroup, ShareMember } from './group.ts';
 import type { ShareGroupRecord } from './records.ts';
+import type { ShareGroup, ShareMember } from './shareGroup.ts';
 import { simpleAssignorName as assignorName } from './simpleAssignor.ts';
 
 export class ShareGroupChange extends ModernGroupChange<ShareGroup, ShareGroupRecord> {}

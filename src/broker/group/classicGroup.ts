@@ -4,8 +4,8 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
+import { ClassicMember, type MemberProtocol } from './classicMember.ts';
 import { joinGroupError, syncGroupError } from './errorResponses.ts';
-import { ClassicMember, type MemberProtocol } from './member.ts';
 import { subscribedTopics } from './subscribedTopics.ts';
 
 /**

@@ -4,7 +4,7 @@
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
-import type { ModernGroupState } from '../recordedGroup.ts';
+import type { ModernGroupState } from '../modernGroup.ts';
 import {
   type ConsumerMember,
   emptyAssignment,

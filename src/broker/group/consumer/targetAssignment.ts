@@ -2,8 +2,8 @@
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import type { AssignableTopic, Assignor } from './assignor.ts';
-import type { ConsumerGroup } from './group.ts';
-import type { ConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerGroup } from './consumerGroup.ts';
+import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 import { haveSameKeys } from './partitions.ts';
 import { assignRanges } from './rangeAssignor.ts';
 import { assignUniformly } from './uniformAssignor.ts';

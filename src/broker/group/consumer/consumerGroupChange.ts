@@ -1,14 +1,14 @@
 /** A pending change to a consumer group, and the function that writes it and applies it to the shard. */
 
 import { errorCodes } from '../../../protocol/errors.ts';
+import type { ClassicGroup } from '../classicGroup.ts';
 import { joinGroupError, syncGroupError } from '../errorResponses.ts';
-import type { ClassicGroup } from '../group.ts';
-import { ModernGroupChange, writeChange } from '../recordedGroup.ts';
+import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { tellStep } from '../stepEvents.ts';
-import type { ConsumerGroup } from './group.ts';
+import type { ConsumerGroup } from './consumerGroup.ts';
 import type { ConsumerGroupRecord } from './records.ts';
-import { preferredAssignorName } from './targets.ts';
+import { preferredAssignorName } from './targetAssignment.ts';
 
 export class ConsumerGroupChange extends ModernGroupChange<ConsumerGroup, ConsumerGroupRecord> {}
 

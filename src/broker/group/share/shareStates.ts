@@ -7,9 +7,9 @@ import { gather } from '../../gather.ts';
 import type { SharePartitionId } from '../../share/state/records.ts';
 import { isWritten } from '../coordinatorLog.ts';
 import type { ShardState } from '../shardState.ts';
-import type { ShareGroup } from './group.ts';
-import { commitShareGroupChange, ShareGroupChange } from './groupChange.ts';
 import type { KeptStates } from './records.ts';
+import type { ShareGroup } from './shareGroup.ts';
+import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts';
 
 interface PartitionStart extends SharePartitionId {
   /** -1 lets the partition leader choose the start offset. */

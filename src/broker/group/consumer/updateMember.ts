@@ -4,12 +4,12 @@
  */
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import type { ConsumerGroupChange } from './groupChange.ts';
+import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 import type { ConsumerMember, ConsumerMemberMetadata } from './member.ts';
 import { haveSameKeys } from './partitions.ts';
 import { checkPattern, refreshPatterns } from './patterns.ts';
 import { reconcileConsumerMember } from './reconcile.ts';
-import { isTargetAssignmentDue, targetMatchesTopics, updateTargetAssignment } from './targets.ts';
+import { isTargetAssignmentDue, targetMatchesTopics, updateTargetAssignment } from './targetAssignment.ts';
 
 /** The data that a member reports in a heartbeat or a JoinGroup request. */
 interface MemberUpdate {
