@@ -193,9 +193,9 @@ function ownersOf(
 
 function partitionsOf(member: GroupMember, topic: string): readonly number[] {
   return member.assignment
-    .filter((one) => one.topic === topic)
-    .flatMap((one) => one.partitions)
-    .sort((one, other) => one - other);
+    .filter((entry) => entry.topic === topic)
+    .flatMap((entry) => entry.partitions)
+    .sort((a, b) => a - b);
 }
 
 function partitionRow(
