@@ -13,7 +13,7 @@ import { LiveCluster } from './clusters/live/liveCluster.ts';
 import { StoppedActivities } from './clusters/live/stoppedActivities.ts';
 import { Example } from './dashboard/example/example.ts';
 import { PracticePool } from './dashboard/groups/practicePool.ts';
-import { ShownInPanel } from './dashboard/shownInPanel.ts';
+import { DashboardViewState } from './dashboard/shownInPanel.ts';
 import { LintThread } from './host/lintThread.ts';
 import { Templates } from './run/templates.ts';
 import { registerActivities } from './ui/activities/activityCommands.ts';
@@ -77,11 +77,11 @@ export function activate(context: vscode.ExtensionContext): void {
     practice,
     activities,
     templates,
-    memory: workspaceState,
+    workspaceState,
     every,
     topicsChanged,
   });
-  const dashboardState = new ShownInPanel();
+  const dashboardState = new DashboardViewState();
   running = { clusters, remembered: new StoppedActivities(activities, workspaceState) };
   const { subscriptions } = context;
   subscriptions.push(

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterSummary, PanelStrings, Trouble } from '../src/dashboard/panelProtocol.ts';
+import type { ClusterSummary, DashboardError, PanelStrings } from '../src/dashboard/panelProtocol.ts';
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
 import { button, dropdown, iconButton } from './controls.ts';
@@ -24,7 +24,7 @@ export function app(announcer: Announcer): TemplateResult | typeof nothing {
     return nothing;
   }
   const cluster = state.cluster.value;
-  return html`<main class="panel ${state.trouble.value?.of === 'poll' ? 'old' : ''}">
+  return html`<main class="panel ${state.trouble.value?.source === 'poll' ? 'old' : ''}">
     <h1 class="vh">${view.label(strings)}</h1>
     ${strip(view, cluster, strings)}${exampleStrip(strings)}${body(view, cluster, strings)}
     ${band(state.trouble.value, strings)}
@@ -113,7 +113,7 @@ function clusterChoice({ name }: ClusterSummary, strings: PanelStrings): Templat
   })}${lock}`;
 }
 
-function band(trouble: Trouble | null, strings: PanelStrings): TemplateResult | typeof nothing {
+function band(trouble: DashboardError | null, strings: PanelStrings): TemplateResult | typeof nothing {
   if (trouble === null) {
     return nothing;
   }
@@ -122,7 +122,7 @@ function band(trouble: Trouble | null, strings: PanelStrings): TemplateResult | 
     <span class="cut grow" title=${trouble.message}><b>${trouble.name}</b> ${trouble.message}
       <span class="muted">${fillPlaceholders(strings.since, clock(trouble.since))}</span></span>
     ${
-      trouble.of === 'poll'
+      trouble.source === 'poll'
         ? button({ label: strings.tryAgain, onPress: retry })
         : iconButton({ icon: 'close', label: strings.dismiss, onPress: retry })
     }

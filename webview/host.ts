@@ -2,7 +2,7 @@
  * The one place that speaks to the extension: typed posting, checked arrival, and the state that is kept
  * while the webview is hidden or closed. It must not know what the messages are for.
  */
-import type { PanelNews, PanelRequest } from '../src/dashboard/panelProtocol.ts';
+import type { DashboardRequest, DashboardUpdate } from '../src/dashboard/panelProtocol.ts';
 
 interface VsCodeApi {
   postMessage(message: unknown): void;
@@ -19,7 +19,7 @@ function vscodeApi(): VsCodeApi {
   return api;
 }
 
-export function post(message: PanelRequest): void {
+export function post(message: DashboardRequest): void {
   vscodeApi().postMessage(message);
 }
 
@@ -33,7 +33,7 @@ export function writeState(state: Readonly<Record<string, unknown>>): void {
   post({ type: 'keepPage', page: state });
 }
 
-export function listen(receive: (message: PanelNews) => void): void {
+export function listen(receive: (message: DashboardUpdate) => void): void {
   window.addEventListener('message', (event: MessageEvent<unknown>) => {
     const message = parseHostMessage(event.data);
     if (message !== undefined) {
@@ -48,7 +48,7 @@ export function onEnd(leave: () => void): void {
 }
 
 /** What each message must carry; anything else on the page's message channel is not for us. */
-const payloads: Readonly<Record<PanelNews['type'], readonly [field: string, kind: string]>> = {
+const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string, kind: string]>> = {
   init: ['strings', 'object'],
   timeZone: ['utc', 'boolean'],
   show: ['view', 'string'],
@@ -86,7 +86,7 @@ const payloads: Readonly<Record<PanelNews['type'], readonly [field: string, kind
  * The message if it has a known type and its payload. The host is the same build as this, so its inside is
  * taken as typed.
  */
-export function parseHostMessage(value: unknown): PanelNews | undefined {
+export function parseHostMessage(value: unknown): DashboardUpdate | undefined {
   if (typeof value !== 'object' || value === null) {
     return undefined;
   }
@@ -95,6 +95,6 @@ export function parseHostMessage(value: unknown): PanelNews | undefined {
   if (typeof type !== 'string' || !Object.hasOwn(payloads, type)) {
     return undefined;
   }
-  const [field, kind] = payloads[type as PanelNews['type']];
-  return typeof message[field] === kind ? (value as PanelNews) : undefined;
+  const [field, kind] = payloads[type as DashboardUpdate['type']];
+  return typeof message[field] === kind ? (value as DashboardUpdate) : undefined;
 }

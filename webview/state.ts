@@ -6,10 +6,10 @@ import { computed, signal } from '@preact/signals-core';
 import type {
   ClusterChoices,
   ClusterSummary,
-  PanelNews,
+  DashboardError,
+  DashboardUpdate,
   PanelStrings,
   PanelView,
-  Trouble,
 } from '../src/dashboard/panelProtocol.ts';
 import { isUtc } from './timeZone.ts';
 import { Numbers } from './words.ts';
@@ -25,19 +25,19 @@ export const cluster = signal<ClusterSummary>({
   withoutMajority: false,
   topics: [],
   groups: [],
-  silentGroups: [],
+  staleGroups: [],
 });
 export const clusters = signal<ClusterChoices>({ selected: 'embedded', all: [] });
 /** Nothing can be changed on the cluster that is worked with. */
 export const isReadOnly = computed(() =>
   clusters.value.all.some(({ id, readOnly }) => readOnly && id === clusters.value.selected),
 );
-export const trouble = signal<Trouble | null>(null);
+export const trouble = signal<DashboardError | null>(null);
 /** Grows when the theme changes: what reads colours into a canvas depends on it. */
 export const theme = signal(0);
 
 /** Takes one message of the host. */
-export function receive(message: PanelNews): void {
+export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'init':
       strings.value = message.strings;

@@ -1,13 +1,13 @@
 /** What each of the panel's views is to the frame around it. */
 import type { ReadonlySignal } from '@preact/signals-core';
 import type { TemplateResult } from 'lit-html';
-import type { PanelNews, PanelStrings, PanelView } from '../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, PanelStrings, PanelView } from '../src/dashboard/panelProtocol.ts';
 
 /** A view without what it looks like. */
 export interface ViewModel {
   readonly id: PanelView;
   /** Every message of the host, after the frame has taken it. */
-  receive(message: PanelNews): void;
+  receive(message: DashboardUpdate): void;
   /** The page has been restored and is about to greet the host: what the view wants to know may be asked. */
   begin?(): void;
   /** What is kept while the page is hidden or VS Code restarts. */

@@ -3,14 +3,14 @@ import type { ClusterInfo, TopicInfo } from '../client/model.ts';
 import type { KnownGroup } from '../clusters/live/clusterReading.ts';
 import type { ClusterSummary } from './panelProtocol.ts';
 
-interface KnownCluster {
+interface SummaryInput {
   readonly name: string;
   readonly cluster: ClusterInfo;
   readonly groups: readonly KnownGroup[];
   readonly withoutMajority: boolean;
 }
 
-const nothing: ClusterSummary = {
+const stoppedSummary: ClusterSummary = {
   status: 'stopped',
   name: '',
   brokers: 0,
@@ -18,24 +18,29 @@ const nothing: ClusterSummary = {
   withoutMajority: false,
   topics: [],
   groups: [],
-  silentGroups: [],
+  staleGroups: [],
 };
 
 /** undefined = no cluster runs. */
-export function summaryOf(known: KnownCluster | undefined): ClusterSummary {
-  if (known === undefined) return nothing;
-  const { cluster, groups } = known;
+export function summarizeCluster(input: SummaryInput | undefined): ClusterSummary {
+  if (input === undefined) return stoppedSummary;
+  const { cluster, groups } = input;
   const alive = cluster.brokers.filter(({ unreachable }) => unreachable !== true).map(({ id }) => id);
-  const replicas = cluster.topics.flatMap((topic) => topic.partitions.flatMap((one) => one.replicas));
+  const replicas = cluster.topics.flatMap((topic) =>
+    topic.partitions.flatMap((partition) => partition.replicas),
+  );
   return {
     status: 'running',
-    name: known.name,
+    name: input.name,
     brokers: alive.length,
     expectedBrokers: new Set([...replicas, ...cluster.brokers.map((broker) => broker.id)]).size,
-    withoutMajority: known.withoutMajority,
-    topics: visibleTopics(cluster).map((one) => ({ name: one.name, partitions: one.partitions.length })),
+    withoutMajority: input.withoutMajority,
+    topics: visibleTopics(cluster).map((topic) => ({
+      name: topic.name,
+      partitions: topic.partitions.length,
+    })),
     groups: groups.map((group) => group.groupId).sort(),
-    silentGroups: groups
+    staleGroups: groups
       .filter(({ lastKnown, coordinator }) => lastKnown === true || !alive.includes(coordinator))
       .map((group) => group.groupId),
   };
@@ -45,5 +50,5 @@ export function summaryOf(known: KnownCluster | undefined): ClusterSummary {
 function visibleTopics(cluster: ClusterInfo): readonly TopicInfo[] {
   return cluster.topics
     .filter((topic) => !topic.internal && !topic.name.startsWith('__'))
-    .sort((one, other) => (one.name < other.name ? -1 : 1));
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
 }

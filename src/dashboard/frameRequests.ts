@@ -4,14 +4,14 @@
 import * as z from 'zod/mini';
 import { anyObject, type Infer, request, resourceName } from './requestSchema.ts';
 
-export type PanelView = Infer<typeof panelView>;
-export const panelView = z.enum(['messages', 'publish', 'groups', 'cluster']);
+export type DashboardViewId = Infer<typeof dashboardViewId>;
+export const dashboardViewId = z.enum(['messages', 'publish', 'groups', 'cluster']);
 
 export type FrameRequest = Infer<typeof frameRequest>;
 export const frameRequest = z.discriminatedUnion('type', [
   // A new page has loaded. The host sends its complete state again.
-  request('ready', { view: panelView }),
-  request('openView', { view: panelView }),
+  request('ready', { view: dashboardViewId }),
+  request('openView', { view: dashboardViewId }),
   // Stores the state that the next page starts with. The host does not interpret it.
   request('keepPage', { page: anyObject }),
   // The ID is `embedded`, or the ID of a cluster that the user added.

@@ -9,20 +9,26 @@ import type { ClusterInfo } from '../client/model.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import { withPatience } from '../clusters/live/patience.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
-import { summaryOf } from './clusterSummary.ts';
+import { summarizeCluster } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';
 import { ExampleSession, type ExampleSessionDependencies } from './example/exampleSession.ts';
 import { type FrameRequest, frameRequest } from './frameRequests.ts';
 import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
 import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
-import { type RecordsDependencies, RecordsSession } from './messages/recordsSession.ts';
-import type { ClusterChoices, PanelNews, PanelStrings, PanelView, Trouble } from './panelProtocol.ts';
+import { type MessagesDependencies, MessagesSession } from './messages/recordsSession.ts';
+import type {
+  ClusterChoices,
+  DashboardError,
+  DashboardUpdate,
+  PanelStrings,
+  PanelView,
+} from './panelProtocol.ts';
 import { type PublishDependencies, PublishSession } from './publish/publishSession.ts';
-import type { PanelFrame, SessionConnection, ViewSession } from './viewSession.ts';
+import type { DashboardFrame, SessionConnection, ViewSession } from './viewSession.ts';
 
 interface SessionDependencies
   extends PublishDependencies,
-    RecordsDependencies,
+    MessagesDependencies,
     FiltersDependencies,
     GroupsDependencies,
     ClusterDependencies,
@@ -37,34 +43,34 @@ interface SessionDependencies
   readonly live: LiveCluster;
   /** undefined while no cluster runs. */
   connection(): SessionConnection | undefined;
-  post(message: PanelNews): void;
-  keepPage(page: unknown): Promise<void>;
+  post(message: DashboardUpdate): void;
+  savePageState(page: unknown): Promise<void>;
   clusters(): ClusterChoices;
   selectCluster(id: string): Promise<unknown>;
   startCluster(): Promise<unknown>;
   /** The tree shows other topics or groups after this. */
-  changed(): void;
+  refreshExplorer(): void;
   now(): number;
 }
 
-export class PanelSession implements PanelFrame {
-  readonly #to: SessionDependencies;
+export class DashboardSession implements DashboardFrame {
+  readonly #deps: SessionDependencies;
   readonly #views: readonly ViewSession[];
-  readonly #listening: Disposable;
+  readonly #subscription: Disposable;
   /** While the panel is visible. */
-  #watching: Disposable | undefined;
+  #liveWatch: Disposable | undefined;
   #connection: SessionConnection | undefined;
   #view: PanelView = 'publish';
   #visible = true;
-  #posted = new Map<string, string>();
-  #troubles: { poll?: Trouble; action?: Trouble } = {};
+  #lastPosted = new Map<string, string>();
+  #errors: { poll?: DashboardError; action?: DashboardError } = {};
   #polling: Promise<void> | undefined;
   #pollAgain = false;
 
   constructor(dependencies: SessionDependencies) {
-    this.#to = dependencies;
+    this.#deps = dependencies;
     this.#views = [
-      new RecordsSession(this, dependencies),
+      new MessagesSession(this, dependencies),
       new FiltersSession(this, dependencies),
       new PublishSession(this, dependencies),
       new GroupsSession(this, dependencies),
@@ -72,7 +78,7 @@ export class PanelSession implements PanelFrame {
       new ComparisonSession(this, dependencies),
       new ExampleSession(this, dependencies),
     ];
-    this.#listening = dependencies.live.onDidChange(() => this.#tellCluster());
+    this.#subscription = dependencies.live.onDidChange(() => this.#postClusterSummary());
   }
 
   get connection(): SessionConnection | undefined {
@@ -80,7 +86,7 @@ export class PanelSession implements PanelFrame {
   }
 
   get cluster(): ClusterInfo | undefined {
-    return this.#isCurrent ? this.#to.live.cluster : undefined;
+    return this.#isCurrent ? this.#deps.live.cluster : undefined;
   }
 
   get view(): PanelView {
@@ -88,24 +94,24 @@ export class PanelSession implements PanelFrame {
   }
 
   now(): number {
-    return this.#to.now();
+    return this.#deps.now();
   }
 
   /** Takes one message of the webview; what is not a message of ours is dropped. */
-  async receive(arrived: unknown): Promise<void> {
+  async receive(message: unknown): Promise<void> {
     try {
-      const request = frameRequest.safeParse(arrived).data;
+      const request = frameRequest.safeParse(message).data;
       if (request !== undefined) {
         return await this.#handle(request);
       }
       for (const view of this.#views) {
-        const handling = view.receive(arrived);
+        const handling = view.receive(message);
         if (handling !== undefined) {
           return await handling;
         }
       }
     } catch (error) {
-      this.#trouble('action', error);
+      this.#setError('action', error);
     }
   }
 
@@ -115,19 +121,19 @@ export class PanelSession implements PanelFrame {
    */
   poll(): Promise<void> {
     this.#pollAgain = this.#polling !== undefined;
-    this.#polling ??= this.#pollUntilQuiet().finally(() => {
+    this.#polling ??= this.#pollWhileRequested().finally(() => {
       this.#polling = undefined;
     });
     return this.#polling;
   }
 
   /** Posts what is known without asking the cluster: during an election it may not answer for seconds. */
-  async glance(): Promise<void> {
+  async pollLocal(): Promise<void> {
     await Promise.all(this.#views.map((view) => view.glance?.()));
   }
 
   /** Opens a view, e.g. because a command asked for it. */
-  show(message: Extract<PanelNews, { readonly type: 'show' }>): void {
+  show(message: Extract<DashboardUpdate, { readonly type: 'show' }>): void {
     this.#open(message.view);
     this.post(message);
   }
@@ -135,57 +141,57 @@ export class PanelSession implements PanelFrame {
   /** The panel is hidden or closed, or is seen again. */
   setVisible(visible: boolean): void {
     this.#visible = visible;
-    this.#attend();
+    this.#updateActiveView();
   }
 
   /** Another cluster may be worked with: what goes on without a panel ends with its cluster, too. */
-  async follow(): Promise<void> {
+  async syncConnection(): Promise<void> {
     await this.#polling;
     await this.#reconnect();
   }
 
   /** Ends it: nothing that a view has started goes on. */
   async close(): Promise<void> {
-    this.#listening.dispose();
-    this.#watching?.dispose();
-    this.#to.shown.view = undefined;
+    this.#subscription.dispose();
+    this.#liveWatch?.dispose();
+    this.#deps.shown.view = undefined;
     await Promise.all(this.#views.map((view) => view.close?.()));
   }
 
-  post(message: PanelNews): void {
-    this.#posted.delete(message.type);
-    this.#to.post(message);
+  post(message: DashboardUpdate): void {
+    this.#lastPosted.delete(message.type);
+    this.#deps.post(message);
   }
 
-  postChanges(message: PanelNews): void {
-    const said = JSON.stringify(message);
-    if (this.#posted.get(message.type) !== said) {
-      this.#to.post(message);
-      this.#posted.set(message.type, said);
+  postIfChanged(message: DashboardUpdate): void {
+    const json = JSON.stringify(message);
+    if (this.#lastPosted.get(message.type) !== json) {
+      this.#deps.post(message);
+      this.#lastPosted.set(message.type, json);
     }
   }
 
-  forgetTrouble(): void {
-    this.#trouble('action', undefined);
+  clearActionError(): void {
+    this.#setError('action', undefined);
   }
 
-  touched(): void {
+  notifyActivity(): void {
     // Whoever else shows the cluster looks at it again and again by himself.
-    if (this.#visible) this.#to.changed();
+    if (this.#visible) this.#deps.refreshExplorer();
   }
 
-  async changed(): Promise<void> {
-    this.#to.changed();
-    await this.#to.live.now();
+  async refreshMetadata(): Promise<void> {
+    this.#deps.refreshExplorer();
+    await this.#deps.live.now();
     await this.poll();
   }
 
   /** The connection that the views know is still the one. */
   get #isCurrent(): boolean {
-    return this.#connection !== undefined && this.#connection === this.#to.connection();
+    return this.#connection !== undefined && this.#connection === this.#deps.connection();
   }
 
-  async #pollUntilQuiet(): Promise<void> {
+  async #pollWhileRequested(): Promise<void> {
     do {
       this.#pollAgain = false;
       await this.#pollOnce();
@@ -195,106 +201,106 @@ export class PanelSession implements PanelFrame {
   async #pollOnce(): Promise<void> {
     await this.#reconnect();
     const connection = this.#connection;
-    this.#tellZone();
-    this.postChanges({ type: 'clusters', clusters: this.#to.clusters() });
+    this.#postTimeZone();
+    this.postIfChanged({ type: 'clusters', clusters: this.#deps.clusters() });
     if (connection === undefined) {
-      this.postChanges({ type: 'cluster', cluster: summaryOf(undefined) });
-      this.#trouble('poll', undefined);
+      this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(undefined) });
+      this.#setError('poll', undefined);
       return;
     }
     try {
-      await withPatience(this.#read(), (silence) => this.#trouble('poll', silence));
-      this.#trouble('poll', this.#to.live.failure);
+      await withPatience(this.#refreshViews(), (timeoutError) => this.#setError('poll', timeoutError));
+      this.#setError('poll', this.#deps.live.failure);
     } catch (error) {
-      this.#trouble('poll', error);
+      this.#setError('poll', error);
     }
   }
 
-  async #read(): Promise<void> {
-    const { live } = this.#to;
+  async #refreshViews(): Promise<void> {
+    const { live } = this.#deps;
     // Somebody looks at a failure: he is not to wait longer for its end than it takes.
     if (live.reading === undefined || live.failure !== undefined) await live.now();
-    this.#tellCluster();
+    this.#postClusterSummary();
     await Promise.all(this.#views.map((view) => view.poll?.()));
   }
 
   async #handle(request: FrameRequest): Promise<void> {
     switch (request.type) {
       case 'ready':
-        return this.#greet(request.view);
+        return this.#sendInitialState(request.view);
       case 'openView':
         this.#open(request.view);
         return this.poll();
       case 'keepPage':
-        return await this.#to.keepPage(request.page);
+        return await this.#deps.savePageState(request.page);
       case 'selectCluster':
-        await this.#to.selectCluster(request.id);
+        await this.#deps.selectCluster(request.id);
         return this.poll();
       case 'startCluster':
-        await this.#to.startCluster();
+        await this.#deps.startCluster();
         return this.poll();
       case 'retry':
-        this.forgetTrouble();
+        this.clearActionError();
         return this.poll();
     }
   }
 
   /** A new webview knows nothing: everything is posted again. */
-  #greet(view: PanelView): Promise<void> {
-    this.#posted.clear();
+  #sendInitialState(view: PanelView): Promise<void> {
+    this.#lastPosted.clear();
     this.#open(view);
-    this.post({ type: 'init', strings: this.#to.strings, language: this.#to.language });
-    this.#tellZone();
-    for (const one of this.#views) {
-      one.greet?.();
+    this.post({ type: 'init', strings: this.#deps.strings, language: this.#deps.language });
+    this.#postTimeZone();
+    for (const session of this.#views) {
+      session.sendInitialState?.();
     }
     return this.poll();
   }
 
-  #tellZone(): void {
-    this.postChanges({ type: 'timeZone', utc: this.#to.showsUtc() });
+  #postTimeZone(): void {
+    this.postIfChanged({ type: 'timeZone', utc: this.#deps.showsUtc() });
   }
 
   #open(view: PanelView): void {
     this.#view = view;
-    this.#attend();
+    this.#updateActiveView();
   }
 
-  #attend(): void {
-    if (!this.#visible) this.#watching?.dispose();
-    this.#watching = this.#visible ? (this.#watching ?? this.#to.live.watch()) : undefined;
-    this.#to.shown.view = this.#visible ? this.#view : undefined;
+  #updateActiveView(): void {
+    if (!this.#visible) this.#liveWatch?.dispose();
+    this.#liveWatch = this.#visible ? (this.#liveWatch ?? this.#deps.live.watch()) : undefined;
+    this.#deps.shown.view = this.#visible ? this.#view : undefined;
     for (const view of this.#views) {
-      view.attend?.(this.#visible ? this.#view : null);
+      view.setActiveView?.(this.#visible ? this.#view : null);
     }
   }
 
   async #reconnect(): Promise<void> {
-    const connection = this.#to.connection();
+    const connection = this.#deps.connection();
     if (connection === this.#connection) return;
     this.#connection = connection;
     await Promise.all(this.#views.map((view) => view.reconnect?.()));
   }
 
-  #tellCluster(): void {
-    const { reading } = this.#to.live;
+  #postClusterSummary(): void {
+    const { reading } = this.#deps.live;
     if (reading === undefined || this.#connection === undefined || !this.#isCurrent) return;
-    const known = { name: this.#connection.service.profile.name, ...reading };
-    this.postChanges({ type: 'cluster', cluster: summaryOf(known) });
+    const input = { name: this.#connection.service.profile.name, ...reading };
+    this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(input) });
     for (const view of this.#views) {
       view.listed?.();
     }
   }
 
   /** Polling and actions fail apart: a poll that works must not hide that a topic could not be created. */
-  #trouble(of: 'poll' | 'action', thrown: unknown): void {
-    if (thrown === undefined) {
-      delete this.#troubles[of];
+  #setError(source: 'poll' | 'action', error: unknown): void {
+    if (error === undefined) {
+      delete this.#errors[source];
     } else {
-      const { name, message } = toKafkaError(thrown);
-      const since = this.#troubles[of]?.since ?? this.now();
-      this.#troubles[of] = { of, name, message, since };
+      const { name, message } = toKafkaError(error);
+      const since = this.#errors[source]?.since ?? this.now();
+      this.#errors[source] = { source, name, message, since };
     }
-    this.postChanges({ type: 'trouble', trouble: this.#troubles.poll ?? this.#troubles.action ?? null });
+    this.postIfChanged({ type: 'trouble', trouble: this.#errors.poll ?? this.#errors.action ?? null });
   }
 }

@@ -1,7 +1,7 @@
 /** What the panel shows, for whoever leads a person there, such as a lesson. Its views keep it up to date. */
 import type { PanelView } from './panelProtocol.ts';
 
-export class ShownInPanel {
+export class DashboardViewState {
   /** undefined while the panel is closed or hidden. */
   view: PanelView | undefined;
   /** Of the Messages view. */

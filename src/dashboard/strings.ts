@@ -7,17 +7,17 @@ import { clusterStrings } from './cluster/clusterStrings.ts';
 import { comparisonStrings } from './comparison/comparisonStrings.ts';
 import { exampleStrings } from './example/exampleStrings.ts';
 import { groupsStrings } from './groups/groupsStrings.ts';
-import { recordsStrings } from './messages/recordsStrings.ts';
+import { messagesStrings } from './messages/recordsStrings.ts';
 import { publishStrings } from './publish/publishStrings.ts';
 
-export type PanelStrings = ReturnType<typeof panelStrings>;
+export type DashboardStrings = ReturnType<typeof dashboardStrings>;
 
-export function panelStrings(l10n: Localizer) {
+export function dashboardStrings(l10n: Localizer) {
   return {
     ...frame(l10n),
     ...publishStrings(l10n),
     ...groupsStrings(l10n),
-    ...recordsStrings(l10n),
+    ...messagesStrings(l10n),
     ...clusterStrings(l10n),
     ...comparisonStrings(l10n),
     ...exampleStrings(l10n),

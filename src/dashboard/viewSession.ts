@@ -7,7 +7,7 @@ import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import type { PanelNews, PanelView } from './panelProtocol.ts';
+import type { DashboardUpdate, PanelView } from './panelProtocol.ts';
 
 export interface SessionConnection {
   readonly service: Pick<
@@ -27,24 +27,24 @@ export interface SessionConnection {
 }
 
 /** What a view may know and do outside itself. */
-export interface PanelFrame {
+export interface DashboardFrame {
   /** undefined while no cluster runs. */
   readonly connection: SessionConnection | undefined;
   /** As of the last look; undefined before the first. */
   readonly cluster: ClusterInfo | undefined;
   /** The view that is in front of the user. */
   readonly view: PanelView;
-  post(message: PanelNews): void;
+  post(message: DashboardUpdate): void;
   /** Posts unless the last message of its type said the same. */
-  postChanges(message: PanelNews): void;
+  postIfChanged(message: DashboardUpdate): void;
   /** An action has worked: what failed before is out of date. */
-  forgetTrouble(): void;
+  clearActionError(): void;
   /** Polls every view at once. */
   poll(): Promise<void>;
   /** Something was sent or begun: the tree may look again. */
-  touched(): void;
+  notifyActivity(): void;
   /** The lists of topics and groups are other ones: reads them anew, and polls. */
-  changed(): Promise<void>;
+  refreshMetadata(): Promise<void>;
   now(): number;
 }
 
@@ -53,14 +53,14 @@ export interface ViewSession {
    * Takes a message of the webview: undefined when it is not one of this view's, or not what it should be.
    * What it rejects with is shown as the failure of an action.
    */
-  receive(arrived: unknown): Promise<void> | undefined;
+  receive(message: unknown): Promise<void> | undefined;
   /**
    * Which view is in front of the user; null while the panel is hidden. What only somebody who looks needs
    * rests meanwhile.
    */
-  attend?(view: PanelView | null): void;
+  setActiveView?(view: PanelView | null): void;
   /** The page is new: posts all there is. */
-  greet?(): void;
+  sendInitialState?(): void;
   /** The connection is another one, or there is none. */
   reconnect?(): Promise<void> | void;
   /** The lists of topics and groups were read. */

@@ -1,6 +1,6 @@
 /** What lessons ask of the facts: offsets, members and leaders of their own topic and group. Pure. */
 import type { GroupDetail, GroupMember, PartitionInfo } from '../client/model.ts';
-import type { ConsumerReading } from '../dashboard/groups/practicePool.ts';
+import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
 import type { ClusterEvent, NodeRequest } from '../server/control.ts';
 import { type Facts, learnGroup, learnTopic, type Run } from './lesson.ts';
 
@@ -84,7 +84,10 @@ export function isRunning({ nodes }: Facts, nodeId: number): boolean {
 }
 
 /** The practice consumer that was killed first since the step was opened, as it was then, and when. */
-export function killedSince({ before, looks }: Run): (ConsumerReading & { readonly at: number }) | undefined {
+export function killedSince({
+  before,
+  looks,
+}: Run): (ConsumerProgress & { readonly at: number }) | undefined {
   const earlier = new Set(before.consumers.filter(({ isKilled }) => isKilled).map(({ name }) => name));
   for (const { at, consumers } of looks) {
     const killed = consumers.find(({ name, isKilled }) => isKilled && !earlier.has(name));

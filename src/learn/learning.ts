@@ -9,8 +9,8 @@ import type { Localizer } from '../base/localizer.ts';
 import { isPracticeName } from '../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
-import type { Memory } from '../dashboard/messages/savedFilters.ts';
-import type { ShownInPanel } from '../dashboard/shownInPanel.ts';
+import type { WorkspaceState } from '../dashboard/messages/savedFilters.ts';
+import type { DashboardViewState } from '../dashboard/shownInPanel.ts';
 import type { LearnRequest } from './learnProtocol.ts';
 import { type Act, type Facts, type Lesson, learnGroup, learnTopic } from './lesson.ts';
 import { LessonRun } from './lessonRun.ts';
@@ -22,11 +22,11 @@ export interface LearningDependencies extends ToolDependencies {
   readonly live: Pick<LiveCluster, 'cluster' | 'reading' | 'now' | 'watch' | 'onDidChange'>;
   readonly lessons: readonly Lesson[];
   /** Of the person: which lessons are done. */
-  readonly memory: Memory;
+  readonly memory: WorkspaceState;
   /** Of the workspace: the topics that lessons have made on its cluster. */
-  readonly workspace: Memory;
+  readonly workspace: WorkspaceState;
   readonly l10n: Localizer;
-  readonly shown: Readonly<ShownInPanel>;
+  readonly shown: Readonly<DashboardViewState>;
   now(): number;
 }
 
@@ -83,7 +83,7 @@ export class Learning {
       at: this.#to.now(),
       reading,
       nodes: own.nodes,
-      consumers: this.#to.practice.consumersOf(learnGroup),
+      consumers: this.#to.practice.listConsumers(learnGroup),
       clients: own.clients.filter((id) => !isOwnClient(id)),
       written: this.#written.all,
       shown: { ...this.#to.shown },
@@ -248,7 +248,7 @@ export class Learning {
     this.#tell();
   }
 
-  #remember(memory: Memory, key: string, item: string): void {
+  #remember(memory: WorkspaceState, key: string, item: string): void {
     void memory.update(key, [...new Set([...listIn(memory, key), item])]);
   }
 
@@ -262,7 +262,7 @@ function isOwnClient(id: string): boolean {
   return id === 'eddy' || id.startsWith('eddy-') || isPracticeName(id);
 }
 
-function listIn(memory: Memory, key: string): readonly string[] {
+function listIn(memory: WorkspaceState, key: string): readonly string[] {
   const stored = memory.get(key);
   return Array.isArray(stored) ? stored.filter((one) => typeof one === 'string') : [];
 }

@@ -5,9 +5,9 @@
 
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import type { CommandId } from '../commands/table.ts';
-import type { ConsumerReading } from '../dashboard/groups/practicePool.ts';
+import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
 import type { PanelView } from '../dashboard/panelProtocol.ts';
-import type { ShownInPanel } from '../dashboard/shownInPanel.ts';
+import type { DashboardViewState } from '../dashboard/shownInPanel.ts';
 import type { ClusterEvent, NodeStatus } from '../server/control.ts';
 
 /** The lessons' own: they write to no other topic, and read with no other group. */
@@ -21,12 +21,12 @@ export interface Facts {
   readonly reading: ClusterReading;
   readonly nodes: readonly NodeStatus[];
   /** The practice consumers of `learnGroup`, killed ones too. */
-  readonly consumers: readonly ConsumerReading[];
+  readonly consumers: readonly ConsumerProgress[];
   /** The client ids of the applications that are connected. */
   readonly clients: readonly string[];
   /** What was written to `learnTopic` since the lesson began, where the lesson asks for it. */
   readonly written: readonly WrittenMessage[];
-  readonly shown: Readonly<Partial<ShownInPanel>>;
+  readonly shown: Readonly<Partial<DashboardViewState>>;
 }
 
 export interface WrittenMessage {

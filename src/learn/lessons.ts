@@ -1,6 +1,6 @@
 /** All lessons, in the order in which they build on each other. */
 import type { Localizer } from '../base/localizer.ts';
-import type { NameRules } from '../dashboard/publish/draftFacts.ts';
+import type { TopicNameRules } from '../dashboard/publish/draftFacts.ts';
 import type { Lesson } from './lesson.ts';
 import { controller } from './lessons/controller.ts';
 import { coordinator } from './lessons/coordinator.ts';
@@ -13,7 +13,7 @@ import { resuming } from './lessons/resuming.ts';
 import { sharing } from './lessons/sharing.ts';
 import { zookeeper } from './lessons/zookeeper.ts';
 
-export function allLessons(l10n: Localizer, rules: NameRules): readonly Lesson[] {
+export function allLessons(l10n: Localizer, rules: TopicNameRules): readonly Lesson[] {
   return [
     partitions(l10n),
     keys(l10n),

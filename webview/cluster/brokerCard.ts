@@ -64,12 +64,12 @@ function stateWord(card: BrokerCard, strings: PanelStrings): TemplateResult {
   if (card.state !== 'running') {
     return html`<span class="fact bad">${icon('error')}${words[card.state]}</span>`;
   }
-  return card.drill?.kind === 'isolated'
+  return card.networkFault?.kind === 'isolated'
     ? html`<span class="fact warn">${icon('warning')}${strings.isolatedTag}</span>`
     : html`<span class="fact ok">${icon('pass')}${words.running}</span>`;
 }
 
-function drillTags({ drill: active, faults }: BrokerCard, strings: PanelStrings): TemplateResult {
+function drillTags({ networkFault: active, faults }: BrokerCard, strings: PanelStrings): TemplateResult {
   const tag = (words: string, title: string): TemplateResult =>
     html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${words}</span></span>`;
   const network =
@@ -88,7 +88,7 @@ function drillTags({ drill: active, faults }: BrokerCard, strings: PanelStrings)
 }
 
 /** Whether anything is done to it that can be ended. */
-export function isDrilled({ drill: active, faults }: BrokerCard): boolean {
+export function isDrilled({ networkFault: active, faults }: BrokerCard): boolean {
   return active !== null || faults.length > 0;
 }
 

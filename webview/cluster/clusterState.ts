@@ -3,7 +3,7 @@ import { computed, signal } from '@preact/signals-core';
 import type {
   ClusterEvent,
   ClusterView,
-  PanelNews,
+  DashboardUpdate,
   RequestTrace,
   TransactionList,
 } from '../../src/dashboard/panelProtocol.ts';
@@ -12,7 +12,7 @@ const mostEvents = 2_000;
 const mostRequests = 5_000;
 
 export const view = signal<ClusterView | null>(null);
-export const transactions = signal<TransactionList>({ rows: [], refusal: null });
+export const transactions = signal<TransactionList>({ rows: [], unavailableReason: null });
 /** Oldest first. */
 export const events = signal<readonly ClusterEvent[]>([]);
 export const requests = signal<readonly RequestTrace[]>([]);
@@ -31,7 +31,7 @@ export const shownEvents = computed(() => held.value?.events ?? events.value);
 export const shownRequests = computed(() => held.value?.requests ?? requests.value);
 
 /** Takes one message of the host. */
-export function receive(message: PanelNews): void {
+export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'clusterView':
       view.value = message.view;

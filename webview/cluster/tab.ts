@@ -69,8 +69,8 @@ function toolbar(view: ClusterView, strings: PanelStrings): TemplateResult {
 }
 
 /** A controller may be a node of its own, which is no broker. */
-function quorumLeader({ leader, leaderRefused, brokers }: ClusterView, strings: PanelStrings): string {
-  if (leaderRefused) return strings.quorumRefused;
+function quorumLeader({ leader, isLeaderForbidden, brokers }: ClusterView, strings: PanelStrings): string {
+  if (isLeaderForbidden) return strings.quorumRefused;
   if (leader < 0) return '–';
   return fillPlaceholders(
     brokers.some(({ id }) => id === leader) ? strings.broker : strings.quorumNode,
@@ -78,8 +78,8 @@ function quorumLeader({ leader, leaderRefused, brokers }: ClusterView, strings: 
   );
 }
 
-function majority({ voters, silentVoters }: ClusterView, strings: PanelStrings): TemplateResult {
-  const alive = voters.length - silentVoters.length;
+function majority({ voters, unresponsiveVoters }: ClusterView, strings: PanelStrings): TemplateResult {
+  const alive = voters.length - unresponsiveVoters.length;
   const needed = Math.floor(voters.length / 2) + 1;
   if (alive < needed) {
     return html`<span class="fact bad">${icon('error')}${fillPlaceholders(strings.majorityLost, alive, voters.length)}</span>`;
@@ -174,7 +174,7 @@ function health(view: ClusterView, strings: PanelStrings): TemplateResult | type
   const majority = frame.cluster.value.withoutMajority
     ? html`<span class="bad">${icon('error')}${strings.noMajority}</span>`
     : nothing;
-  if (trouble?.of === 'poll') {
+  if (trouble?.source === 'poll') {
     return html`${majority}<span>${icon('history')}${fillPlaceholders(strings.asOf, clock(trouble.since))}</span>`;
   }
   if (majority !== nothing) return majority;

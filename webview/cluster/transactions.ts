@@ -8,10 +8,10 @@ import { abortTransaction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 
 export function transactions(strings: PanelStrings): TemplateResult | typeof nothing {
-  const { rows, refusal } = state.transactions.value;
-  if (refusal !== null) {
+  const { rows, unavailableReason } = state.transactions.value;
+  if (unavailableReason !== null) {
     const words = { unsupported: strings.transactionsUnsupported, forbidden: strings.transactionsForbidden };
-    return html`<p class="transactions muted">${words[refusal]}</p>`;
+    return html`<p class="transactions muted">${words[unavailableReason]}</p>`;
   }
   if (rows.length === 0) return nothing;
   return html`<section class="transactions" aria-label=${strings.openTransactions} data-region>

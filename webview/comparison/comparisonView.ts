@@ -10,8 +10,8 @@ import type {
   ClusterView,
   ComparedFault,
   Comparison,
+  FaultComparison,
   PanelStrings,
-  PlayedFault,
 } from '../../src/dashboard/panelProtocol.ts';
 import { dropdown } from '../controls.ts';
 import { emptyState } from '../emptyState.ts';
@@ -30,17 +30,17 @@ export function comparisonView(
 ): TemplateResult {
   const comparison = state.comparison.value;
   if (comparison === null) return html`<p class="muted nothing">${strings.loading}</p>`;
-  const { played, sessionMs } = comparison;
-  if (played === null) return noFault(cluster, strings, drill);
+  const { scenario, sessionMs } = comparison;
+  if (scenario === null) return noFault(cluster, strings, drill);
   const numbers = frame.numbers.value;
-  const rows = played.kind === 'fault' ? faultRows(played, strings, numbers) : outageRows(strings);
+  const rows = scenario.kind === 'fault' ? faultRows(scenario, strings, numbers) : outageRows(strings);
   return html`<div class="comparison" tabindex="0" role="group" aria-label=${strings.zookeeper}>
-    ${axis(played.endMs, numbers)}
-    ${played.kind === 'fault' ? lane(strings.kraft, strings.tagMeasured, played.kraft, played.endMs, strings) : nothing}
-    ${lane(strings.zookeeper, strings.tagModel, played.kind === 'fault' ? played.zookeeper : played, played.endMs, strings)}
-    ${played.kind === 'fault' ? legend(strings) : nothing}
+    ${axis(scenario.endMs, numbers)}
+    ${scenario.kind === 'fault' ? lane(strings.kraft, strings.tagMeasured, scenario.kraft, scenario.endMs, strings) : nothing}
+    ${lane(strings.zookeeper, strings.tagModel, scenario.kind === 'fault' ? scenario.zookeeper : scenario, scenario.endMs, strings)}
+    ${scenario.kind === 'fault' ? legend(strings) : nothing}
     ${table(rows, strings)}
-    <p class="muted">${strings.notMeasured} ${played.kind === 'fault' ? fillPlaceholders(strings.modelAssumes, numbers.elapsed(sessionMs)) : nothing}</p>
+    <p class="muted">${strings.notMeasured} ${scenario.kind === 'fault' ? fillPlaceholders(strings.modelAssumes, numbers.elapsed(sessionMs)) : nothing}</p>
     <p class="muted">${strings.whyNoZookeeper}</p>
   </div>`;
 }
@@ -58,12 +58,12 @@ function noFault(
 
 /** Which fault is compared: the latest, until somebody chooses another one. */
 export function faultChoice(strings: PanelStrings): TemplateResult {
-  const { faults = [], played = null } = state.comparison.value ?? {};
+  const { faults = [], scenario = null } = state.comparison.value ?? {};
   const [latest, ...earlier] = faults;
   const newest = { value: 'latest', label: latest ? faultWords(latest, strings) : strings.noFault };
   const choice = dropdown({
     label: strings.comparedFault,
-    value: chosen(faults, played),
+    value: chosen(faults, scenario),
     options: [
       newest,
       ...earlier.map((fault) => ({ value: `${fault.at}`, label: faultWords(fault, strings) })),
@@ -76,7 +76,7 @@ export function faultChoice(strings: PanelStrings): TemplateResult {
   return html`${keyed(latest?.at, choice)}`;
 }
 
-function chosen(faults: Comparison['faults'], played: Comparison['played']): string {
+function chosen(faults: Comparison['faults'], played: Comparison['scenario']): string {
   if (played?.kind === 'outage') return 'zookeeper';
   return played === null || played.fault.at === faults[0]?.at ? 'latest' : `${played.fault.at}`;
 }
@@ -100,7 +100,7 @@ function table(rows: readonly Row[], strings: PanelStrings): TemplateResult {
 }
 
 function partitionChoice(
-  chosenCount: PlayedFault['large']['partitions'],
+  chosenCount: FaultComparison['largeCluster']['partitions'],
   strings: PanelStrings,
 ): TemplateResult {
   return dropdown({

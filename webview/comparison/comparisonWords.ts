@@ -1,7 +1,7 @@
 /** What the table says of a fault: a row for each question, with KRaft's answer and ZooKeeper's. Pure. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, PlayedFault } from '../../src/dashboard/panelProtocol.ts';
+import type { FaultComparison, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import type { Numbers } from '../words.ts';
 
 export interface Row {
@@ -12,8 +12,8 @@ export interface Row {
   readonly large?: number;
 }
 
-export function faultRows(played: PlayedFault, strings: PanelStrings, numbers: Numbers): readonly Row[] {
-  const { fault, kraft, zookeeper, large, withoutLeader } = played;
+export function faultRows(played: FaultComparison, strings: PanelStrings, numbers: Numbers): readonly Row[] {
+  const { fault, kraft, zookeeper, largeCluster, withoutLeader } = played;
   const { broker, wasController } = fault;
   const pending = kraft.isOver ? fillPlaceholders(strings.notBefore, broker) : strings.notYet;
   const after = (template: string, ms: number | null, ...values: readonly (string | number)[]): string =>
@@ -35,7 +35,7 @@ export function faultRows(played: PlayedFault, strings: PanelStrings, numbers: N
     {
       name: strings.rowReads,
       kraft: strings.kraftReads,
-      zookeeper: fillPlaceholders(reads, numbers.count(zookeeper.readsFirst), broker),
+      zookeeper: fillPlaceholders(reads, numbers.count(zookeeper.initialReads), broker),
     },
     {
       name: strings.rowChanges,
@@ -56,10 +56,10 @@ export function faultRows(played: PlayedFault, strings: PanelStrings, numbers: N
       kraft: strings.kraftLarge,
       zookeeper: fillPlaceholders(
         strings.zookeeperLarge,
-        numbers.count(large.reads),
-        about(large.ms, numbers),
+        numbers.count(largeCluster.reads),
+        about(largeCluster.ms, numbers),
       ),
-      large: large.partitions,
+      large: largeCluster.partitions,
     },
   ];
 }

@@ -1,7 +1,7 @@
 /** A time axis, and lanes on it: where a cluster waits, where it works, and from when on all is led again. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Lane, PanelStrings, Stretch } from '../../src/dashboard/panelProtocol.ts';
+import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import * as frame from '../state.ts';
 import type { Numbers } from '../words.ts';
 
@@ -15,7 +15,7 @@ export function axis(endMs: number, numbers: Numbers): TemplateResult {
 export function lane(
   name: string,
   tag: string,
-  { stretches, controllerMs = null, leadersMs = null }: Pick<Lane, 'stretches'> & Partial<Lane>,
+  { segments, controllerMs = null, leadersMs = null }: Pick<Lane, 'stretches'> & Partial<Lane>,
   endMs: number,
   strings: PanelStrings,
 ): TemplateResult {
@@ -27,7 +27,7 @@ export function lane(
   return html`<div class="lane">
     <h2>${name} <span class="tag">${tag}</span></h2>
     <div class="track">
-      ${stretches.map(
+      ${segments.map(
         ({ kind, fromMs, toMs }) => html`<span
           class="stretch ${kind}"
           .style=${`left: ${share(fromMs)}; width: ${share(toMs - fromMs)}`}
@@ -41,7 +41,7 @@ export function lane(
   </div>`;
 }
 
-function stretchWords(kind: Stretch['kind'], strings: PanelStrings): string {
+function stretchWords(kind: LaneSegment['kind'], strings: PanelStrings): string {
   const words = {
     election: strings.waitsElection,
     session: strings.waitsSession,

@@ -1,10 +1,10 @@
 /** What the example does, as the host told it last. */
 import { signal } from '@preact/signals-core';
-import type { ExampleView, PanelNews } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, ExampleView } from '../../src/dashboard/panelProtocol.ts';
 
 /** null = there is none. */
 export const example = signal<ExampleView | null>(null);
 
-export function receive(message: PanelNews): void {
+export function receive(message: DashboardUpdate): void {
   if (message.type === 'example') example.value = message.example;
 }

@@ -130,7 +130,7 @@ export function wholeWords(event: GroupEvent, strings: PanelStrings): string {
   if (event.kind !== 'rebalance') return words;
   const joined =
     event.joined.length === 0 ? [] : [fillPlaceholders(strings.alsoJoined, event.joined.join(', '))];
-  const gone = event.gone.length === 0 ? [] : [fillPlaceholders(strings.alsoGone, event.gone.join(', '))];
+  const gone = event.left.length === 0 ? [] : [fillPlaceholders(strings.alsoGone, event.left.join(', '))];
   return [words, ...joined, ...gone].join('; ');
 }
 

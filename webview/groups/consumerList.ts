@@ -152,12 +152,12 @@ function taskWords({ active, standby, warmup }: StreamsTasks, strings: PanelStri
 }
 
 function partitionWords(consumer: ConsumerRow, strings: PanelStrings): string {
-  const { partitions, elsewhere } = consumer;
+  const { partitions, otherTopicPartitions } = consumer;
   if (partitions.length === 1) {
     return fillPlaceholders(strings.partitionNumber, partitions[0] ?? 0);
   }
   if (partitions.length > 1) {
     return fillPlaceholders(strings.partitionNumbers, partitions.join(', '));
   }
-  return elsewhere > 0 ? strings.otherTopics : strings.hasNoPartition;
+  return otherTopicPartitions > 0 ? strings.otherTopics : strings.hasNoPartition;
 }

@@ -1,6 +1,6 @@
 /** The user's actions in the Groups view. Each function updates the state and notifies the host. */
 import { computed } from '@preact/signals-core';
-import type { GroupAction, PanelNews, Watch } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, GroupAction, WatchTarget } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 import { practice, protocol } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';
@@ -49,7 +49,7 @@ export function togglePause(): void {
 }
 
 /** Takes one message of the host, and watches what it asks for, or what there is to watch. */
-function take(message: PanelNews): void {
+function take(message: DashboardUpdate): void {
   state.receive(message);
   if (message.type === 'show' && message.view === 'groups') {
     const { group, topic } = message;
@@ -77,7 +77,7 @@ function chooseFirst(): void {
 }
 
 /** True when neither the group nor the topic exists: the cluster was started anew since they were chosen. */
-function isStale({ group, topic }: Watch): boolean {
+function isStale({ group, topic }: WatchTarget): boolean {
   const { status, groups, topics } = frame.cluster.value;
   // A group is not listed while its coordinator is gone.
   const read = topic === '' ? watched.live.value?.snapshot.topic : topic;

@@ -1,6 +1,6 @@
 /** The display options of the Groups view, and the handler of the host's messages about groups. */
 import { computed, signal } from '@preact/signals-core';
-import type { GroupSnapshot, PanelNews } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, GroupSnapshot } from '../../src/dashboard/panelProtocol.ts';
 import { practice, support, wantedPractice } from '../practice/practiceState.ts';
 import { failure, held, live, watch } from '../practice/watchedGroup.ts';
 
@@ -15,11 +15,11 @@ export const span = signal<Span>('auto');
 export const shown = computed(() => held.value ?? live.value ?? undefined);
 
 /** Takes one message of the host. */
-export function receive(message: PanelNews): void {
+export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'practice':
       practice.value = message.practice;
-      if (message.refused || message.practice.consumers.length === wantedPractice.value?.count) {
+      if (message.rejected || message.practice.consumers.length === wantedPractice.value?.count) {
         wantedPractice.value = null;
       }
       break;

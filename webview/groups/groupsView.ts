@@ -9,10 +9,10 @@ import type {
   GroupFailure,
   GroupSnapshot,
   PanelStrings,
-  Practice,
   PracticeProtocol,
+  PracticeStatus,
   ProtocolSupport,
-  Watch,
+  WatchTarget,
 } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
@@ -52,8 +52,8 @@ export interface GroupsInput {
   readonly strings: PanelStrings;
   readonly numbers: Numbers;
   readonly cluster: ClusterSummary;
-  readonly watch: Watch;
-  readonly practice: Practice;
+  readonly watch: WatchTarget;
+  readonly practice: PracticeStatus;
   /** null = the group reads no topic that can be shown; undefined = not known yet. */
   readonly group: LiveGroup | null | undefined;
   readonly protocol: PracticeProtocol;

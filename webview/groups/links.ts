@@ -21,9 +21,9 @@ export function splitConsumers(consumers: readonly ConsumerRow[]): {
 }
 
 /** Standby tasks are work, too. */
-export function isIdle({ partitions, elsewhere, tasks }: ConsumerRow): boolean {
+export function isIdle({ partitions, otherTopicPartitions, tasks }: ConsumerRow): boolean {
   const waiting = tasks === null ? 0 : tasks.standby.length + tasks.warmup.length;
-  return partitions.length + elsewhere + waiting === 0;
+  return partitions.length + otherTopicPartitions + waiting === 0;
 }
 
 /** Height of one row: less when there are many, so that a dozen still fits. */

@@ -4,7 +4,12 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { GroupSnapshot, PanelStrings, PartitionRow, Trend } from '../../src/dashboard/panelProtocol.ts';
+import type {
+  GroupSnapshot,
+  LagTrend,
+  PanelStrings,
+  PartitionRow,
+} from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { lookClass, mark } from '../marks.ts';
 import { openMessage } from '../messages/openMessage.ts';
@@ -52,7 +57,7 @@ function partitionRow(row: PartitionRow, { group, strings, numbers }: TableInput
     <span class="num mono" role="cell">${wayTo(row, row.end, offset(row.end, strings), group, strings)}</span>
     <span class="num mono ${position === null ? 'muted' : ''}" role="cell">${wayTo(row, position, positionWords(row, strings), group, strings)}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell">${row.lag === null ? '–' : numbers.count(row.lag)}</span>
-    <span class="num" role="cell">${behindText(row.behind, strings, numbers)}</span>
+    <span class="num" role="cell">${behindText(row.timeLag, strings, numbers)}</span>
     <span class="trend" role="cell">${spark(values, group.snapshot.at, lookClass(row.partition))}${trendWord(row.trend, strings, numbers)}</span>
     <span class="owner cut ${row.consumer === null ? 'muted' : ''}" role="cell"><span class="vh">${strings.isReadBy}</span><span class="only-narrow" aria-hidden="true">→ </span>${owner}</span>
   </div>`;
@@ -76,8 +81,8 @@ function wayTo(
 
 function totalRow({ group, strings, numbers }: TableInput): TemplateResult {
   const { snapshot, points } = group;
-  const known = snapshot.partitions.map((row) => row.behind).filter((behind) => behind !== null);
-  const longest = known.reduce<PartitionRow['behind']>(
+  const known = snapshot.partitions.map((row) => row.timeLag).filter((behind) => behind !== null);
+  const longest = known.reduce<PartitionRow['timeLag']>(
     (most, one) => (most === null || one.milliseconds > most.milliseconds ? one : most),
     null,
   );
@@ -105,7 +110,7 @@ function spark(
   </svg>`;
 }
 
-function trendWord(trend: Trend, strings: PanelStrings, numbers: Numbers): TemplateResult {
+function trendWord(trend: LagTrend, strings: PanelStrings, numbers: Numbers): TemplateResult {
   switch (trend.kind) {
     case 'unknown':
       return html`<span class="dir muted">–</span>`;
@@ -118,7 +123,7 @@ function trendWord(trend: Trend, strings: PanelStrings, numbers: Numbers): Templ
   }
 }
 
-function behindText(behind: PartitionRow['behind'], strings: PanelStrings, numbers: Numbers): string {
+function behindText(behind: PartitionRow['timeLag'], strings: PanelStrings, numbers: Numbers): string {
   if (behind === null) {
     return '–';
   }

@@ -5,11 +5,11 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  GroupDiagnosis,
   GroupEvent,
   GroupSnapshot,
   PanelStrings,
   PartitionRow,
-  Reading,
 } from '../../src/dashboard/panelProtocol.ts';
 import { reasonWords } from '../reasonWords.ts';
 import type { Numbers } from '../words.ts';
@@ -21,17 +21,17 @@ export interface Sentence {
 }
 
 export function sentenceOf(
-  { reading, events, kind }: Pick<GroupSnapshot, 'reading' | 'events' | 'kind'>,
+  { diagnosis, events, kind }: Pick<GroupSnapshot, 'reading' | 'events' | 'kind'>,
   strings: PanelStrings,
   numbers: Numbers,
 ): Sentence {
-  const ofQueue = kind === 'share' ? queueSentence(reading, strings, numbers) : undefined;
+  const ofQueue = kind === 'share' ? queueSentence(diagnosis, strings, numbers) : undefined;
   if (ofQueue !== undefined) return ofQueue;
-  switch (reading.kind) {
+  switch (diagnosis.kind) {
     case 'missingTopics':
       return {
         lead: strings.missingTopicsLead,
-        rest: fillPlaceholders(strings.missingTopics, reading.topics.join(', ')),
+        rest: fillPlaceholders(strings.missingTopics, diagnosis.topics.join(', ')),
       };
     case 'unknown':
       return { lead: '', rest: strings.readingUnknown };
@@ -39,8 +39,8 @@ export function sentenceOf(
       return { lead: rebalancingLead(events, strings), rest: strings.readingRebalancing };
     case 'killed':
       return {
-        lead: fillPlaceholders(strings.readingKilledLead, reading.consumer),
-        rest: fillPlaceholders(strings.readingKilled, reading.seconds),
+        lead: fillPlaceholders(strings.readingKilledLead, diagnosis.consumer),
+        rest: fillPlaceholders(strings.readingKilled, diagnosis.seconds),
       };
     case 'idle':
       return { lead: strings.readingIdleLead, rest: strings.readingIdle };
@@ -48,18 +48,23 @@ export function sentenceOf(
       return { lead: strings.readingNeverCommittedLead, rest: strings.readingNeverCommitted };
     case 'beyondEnd':
       return {
-        lead: fillPlaceholders(strings.readingBeyond, reading.partition, reading.committed, reading.end),
+        lead: fillPlaceholders(
+          strings.readingBeyond,
+          diagnosis.partition,
+          diagnosis.committed,
+          diagnosis.end,
+        ),
         rest: strings.resetDecides,
       };
     case 'nobodyReads':
       return {
         lead: strings.readingNobodyLead,
-        rest: waitingWords(reading.waiting, strings, numbers),
+        rest: waitingWords(diagnosis.waiting, strings, numbers),
       };
     case 'fallsBehind':
-      return fallsBehind(reading, strings, numbers);
+      return fallsBehind(diagnosis, strings, numbers);
     case 'waits': {
-      const { partition, transactionalId, seconds } = reading;
+      const { partition, transactionalId, seconds } = diagnosis;
       return {
         lead: fillPlaceholders(
           strings.readingWaitsLead,
@@ -72,28 +77,28 @@ export function sentenceOf(
     }
     case 'standsStill':
       return {
-        lead: fillPlaceholders(strings.readingStillLead, reading.partition),
-        rest: fillPlaceholders(strings.readingStill, numbers.count(reading.waiting), reading.consumer),
+        lead: fillPlaceholders(strings.readingStillLead, diagnosis.partition),
+        rest: fillPlaceholders(strings.readingStill, numbers.count(diagnosis.waiting), diagnosis.consumer),
       };
     case 'catchesUp':
       return {
         lead: fillPlaceholders(
           strings.readingCatchesUpLead,
-          numbers.seconds(roundedSeconds(reading.seconds)),
+          numbers.seconds(roundedSeconds(diagnosis.seconds)),
         ),
         rest:
-          reading.arriving === 0
-            ? fillPlaceholders(strings.readingCatchesUpQuiet, numbers.rate(reading.handled))
+          diagnosis.producedPerSecond === 0
+            ? fillPlaceholders(strings.readingCatchesUpQuiet, numbers.rate(diagnosis.consumedPerSecond))
             : fillPlaceholders(
                 strings.readingCatchesUp,
-                numbers.rate(reading.handled),
-                numbers.rate(reading.arriving),
+                numbers.rate(diagnosis.consumedPerSecond),
+                numbers.rate(diagnosis.producedPerSecond),
               ),
       };
     case 'keepsUp':
       return {
         lead: strings.readingKeepsUpLead,
-        rest: fillPlaceholders(strings.readingKeepsUp, numbers.rate(reading.arriving)),
+        rest: fillPlaceholders(strings.readingKeepsUp, numbers.rate(diagnosis.producedPerSecond)),
       };
   }
 }
@@ -102,7 +107,11 @@ export function sentenceOf(
  * A share group commits nothing, and all of its consumers may read a partition. undefined where that makes no
  * difference.
  */
-function queueSentence(reading: Reading, strings: PanelStrings, numbers: Numbers): Sentence | undefined {
+function queueSentence(
+  reading: GroupDiagnosis,
+  strings: PanelStrings,
+  numbers: Numbers,
+): Sentence | undefined {
   switch (reading.kind) {
     case 'neverCommitted':
       return { lead: strings.queueUnreadLead, rest: strings.queueUnread };
@@ -120,8 +129,8 @@ function queueSentence(reading: Reading, strings: PanelStrings, numbers: Numbers
         lead: fillPlaceholders(strings.readingBehindLead, reading.partition),
         rest: fillPlaceholders(
           strings.queueBehind,
-          numbers.rate(reading.handled),
-          numbers.rate(reading.arriving),
+          numbers.rate(reading.consumedPerSecond),
+          numbers.rate(reading.producedPerSecond),
         ),
       };
     default:
@@ -157,7 +166,7 @@ export function removedWords(
 }
 
 function fallsBehind(
-  reading: Extract<Reading, { readonly kind: 'fallsBehind' }>,
+  reading: Extract<GroupDiagnosis, { readonly kind: 'fallsBehind' }>,
   strings: PanelStrings,
   numbers: Numbers,
 ): Sentence {
@@ -165,12 +174,12 @@ function fallsBehind(
   if (reading.consumer === null) {
     return { lead, rest: strings.readingBehindNobody };
   }
-  const { handled, arriving, consumer, ownedByConsumer, idleConsumers } = reading;
+  const { consumedPerSecond, producedPerSecond, consumer, ownedByConsumer, idleConsumers } = reading;
   const what = fillPlaceholders(
     strings.readingBehind,
     consumer,
-    numbers.rate(handled),
-    numbers.rate(arriving),
+    numbers.rate(consumedPerSecond),
+    numbers.rate(producedPerSecond),
   );
   return { lead, rest: `${what} ${nextStep()}` };
 

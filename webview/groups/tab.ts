@@ -17,7 +17,7 @@ export const groupsTab: View = {
   ...groupsModel,
   label: (strings) => strings.tabGroups,
   template(strings) {
-    const { topics, silentGroups } = frame.cluster.value;
+    const { topics, staleGroups } = frame.cluster.value;
     const firstTopic = topics.find((topic) => topic.name === draft.value.topic) ?? topics[0];
     return groupsView({
       strings,
@@ -33,7 +33,7 @@ export const groupsTab: View = {
       theme: frame.theme.value,
       unit: state.unit.value,
       span: state.span.value,
-      isSilent: silentGroups.includes(watched.watch.value.group) || frame.trouble.value?.of === 'poll',
+      isSilent: staleGroups.includes(watched.watch.value.group) || frame.trouble.value?.source === 'poll',
       firstTopic: firstTopic?.name ?? '',
     });
   },

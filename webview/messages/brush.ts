@@ -10,14 +10,14 @@ export interface Brush {
 }
 
 /** The brush over a stretch of time; undefined when it lies outside. Every bucket it touches is in it. */
-export function brushOf({ from, step, counts }: Histogram, range: TimeRange): Brush | undefined {
-  const first = Math.max(0, Math.floor((range.from - from) / step));
-  const last = Math.min(counts.length, Math.floor((range.until - from) / step) + 1);
+export function brushOf({ from, stepMs, counts }: Histogram, range: TimeRange): Brush | undefined {
+  const first = Math.max(0, Math.floor((range.from - from) / stepMs));
+  const last = Math.min(counts.length, Math.floor((range.until - from) / stepMs) + 1);
   return first < last ? { from: first, until: last } : undefined;
 }
 
-export function rangeOf({ from, step }: Histogram, brush: Brush): TimeRange {
-  return { from: from + brush.from * step, until: from + brush.until * step };
+export function rangeOf({ from, stepMs }: Histogram, brush: Brush): TimeRange {
+  return { from: from + brush.from * stepMs, until: from + brush.until * stepMs };
 }
 
 /** The brush between two places of the pointer, each a share (0 to 1) of the width. */

@@ -1,7 +1,7 @@
 /** The table's header: names of the columns, and between them what makes them wider. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, RecordsOrder } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesOrder, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resize, sortBy } from './recordsActions.ts';
@@ -51,7 +51,7 @@ export function columnStyles(
 
 export function header(
   strings: PanelStrings,
-  order: RecordsOrder,
+  order: MessagesOrder,
   columns: readonly string[],
 ): TemplateResult {
   const sizes = defaults(false);
@@ -71,7 +71,7 @@ export function header(
     ></i>`;
   const cell = (name: string, classes = '', column?: ColumnName, title?: string): TemplateResult =>
     html`<span role="columnheader" class=${classes} title=${title ?? nothing}>${name}${column === undefined ? nothing : grip(column, title ?? name)}</span>`;
-  const sorting = (column: RecordsOrder, name: string, classes: string, title: string): TemplateResult =>
+  const sorting = (column: MessagesOrder, name: string, classes: string, title: string): TemplateResult =>
     html`<span role="columnheader" class=${classes} aria-sort=${column === order ? 'descending' : 'none'}><button
       type="button"
       class="sort"

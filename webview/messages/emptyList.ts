@@ -1,7 +1,7 @@
 /** The Messages view without a message: what hides them all, and one button that shows them again. */
 import type { TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, RecordsState } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesState, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyOptions, emptyState } from '../emptyState.ts';
 import { changeDraft } from '../publish/publishActions.ts';
@@ -9,7 +9,7 @@ import type { Numbers } from '../words.ts';
 import { changeFilter, read, startFrom } from './recordsActions.ts';
 import { showUnjudged, unjudgedWords } from './unjudged.ts';
 
-export function emptyList(records: RecordsState, strings: PanelStrings, numbers: Numbers): TemplateResult {
+export function emptyList(records: MessagesState, strings: PanelStrings, numbers: Numbers): TemplateResult {
   return emptyState(
     filtered(records, strings, numbers) ?? notRead(records, strings) ?? none(records, strings),
   );
@@ -17,28 +17,28 @@ export function emptyList(records: RecordsState, strings: PanelStrings, numbers:
 
 /** By the filter: messages have been read. */
 function filtered(
-  { unjudged, kept }: RecordsState,
+  { unevaluated, retained }: MessagesState,
   strings: PanelStrings,
   numbers: Numbers,
 ): EmptyOptions | undefined {
-  if (unjudged !== null && !unjudged.only) {
+  if (unevaluated !== null && !unevaluated.only) {
     return {
       sentence: strings.recordsFiltered,
-      why: unjudgedWords(unjudged, strings, numbers),
+      why: unjudgedWords(unevaluated, strings, numbers),
       action: { label: strings.showUnjudged, icon: 'filter', onPress: () => showUnjudged(true) },
     };
   }
-  return kept === 0
+  return retained === 0
     ? undefined
     : {
         sentence: strings.recordsFiltered,
-        why: fillPlaceholders(strings.recordsFilteredWhy, numbers.count(kept)),
+        why: fillPlaceholders(strings.recordsFilteredWhy, numbers.count(retained)),
         action: { label: strings.clearFilter, icon: 'close', onPress: () => changeFilter({ text: '' }) },
       };
 }
 
 /** By what was chosen to be read. */
-function notRead({ query }: RecordsState, strings: PanelStrings): EmptyOptions | undefined {
+function notRead({ query }: MessagesState, strings: PanelStrings): EmptyOptions | undefined {
   const { from, partitions } = query;
   const close = (label: string, onPress: () => void): Required<EmptyOptions>['action'] => ({
     label,
@@ -57,7 +57,7 @@ function notRead({ query }: RecordsState, strings: PanelStrings): EmptyOptions |
     : undefined;
 }
 
-function none({ phase, query }: RecordsState, strings: PanelStrings): EmptyOptions {
+function none({ phase, query }: MessagesState, strings: PanelStrings): EmptyOptions {
   const publish = (): void => {
     changeDraft({ topic: query.topic });
     openView('publish');

@@ -6,9 +6,9 @@ import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   Histogram,
+  MessagesQuery,
+  MessagesState,
   PanelStrings,
-  RecordsQuery,
-  RecordsState,
   TimeRange,
 } from '../../src/dashboard/panelProtocol.ts';
 import { iconButton } from '../controls.ts';
@@ -23,8 +23,8 @@ export interface HistogramInput {
   readonly strings: PanelStrings;
   readonly numbers: Numbers;
   readonly histogram: Histogram;
-  readonly records: RecordsState;
-  readonly query: RecordsQuery;
+  readonly records: MessagesState;
+  readonly query: MessagesQuery;
   /** The stretch of time that is being chosen. */
   readonly moving: TimeRange | null;
 }
@@ -36,26 +36,26 @@ let keyTimer: ReturnType<typeof setTimeout> | undefined;
 
 export function histogramView(input: HistogramInput): TemplateResult {
   const { strings, numbers, histogram, records, moving } = input;
-  const { counts, step } = histogram;
+  const { counts, stepMs } = histogram;
   const brush = shownBrush(input);
   const top = niceTop(counts.reduce((most, count) => Math.max(most, count), 0));
   const words = timeWords(histogram);
   const range = brush && rangeOf(histogram, brush);
   const label = fillPlaceholders(
     strings.histogram,
-    stepText(step),
+    stepText(stepMs),
     range === undefined ? '–' : words(range.from),
     range === undefined ? '–' : words(range.until),
   );
   const inBrush = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
-      <b>${fillPlaceholders(strings.recordsPer, stepText(step))}</b>
+      <b>${fillPlaceholders(strings.recordsPer, stepText(stepMs))}</b>
       ${
         brush === undefined
           ? nothing
           : html`<span>${brushWords(input, brush)}</span>
-        <span>${moving === null ? fillPlaceholders(strings.brushRecords, numbers.count(records.kept)) : fillPlaceholders(strings.brushAbout, numbers.count(inBrush))}</span>`
+        <span>${moving === null ? fillPlaceholders(strings.brushRecords, numbers.count(records.retained)) : fillPlaceholders(strings.brushAbout, numbers.count(inBrush))}</span>`
       }
     </div>
     <div class="plot" @pointerdown=${(event: PointerEvent) => drag(event, histogram)}>
@@ -65,7 +65,7 @@ export function histogramView(input: HistogramInput): TemplateResult {
       </svg>
       ${brush === undefined ? nothing : brushTemplate(input, brush, words)}
       <span class="lb top">${numbers.count(top)}</span>
-      ${histogram.outside > 0 ? html`<span class="lb outside" title=${strings.outsideWhy}>${fillPlaceholders(strings.outsideChart, numbers.count(histogram.outside))}</span>` : nothing}
+      ${histogram.outliers > 0 ? html`<span class="lb outside" title=${strings.outsideWhy}>${fillPlaceholders(strings.outsideChart, numbers.count(histogram.outliers))}</span>` : nothing}
       ${axis(histogram, words)}
     </div>
     <div class="zoom">${zoom(input, brush)}</div>
@@ -85,14 +85,16 @@ function shownBrush({ histogram, records, moving, query }: HistogramInput): Brus
   if (records.query.topic !== query.topic || records.span === null) {
     return undefined;
   }
-  const isToNow = histogram.live && records.phase === 'live' && !records.held;
-  const until = isToNow ? histogram.from + histogram.counts.length * histogram.step - 1 : records.span.until;
+  const isToNow = histogram.live && records.phase === 'live' && !records.isPaused;
+  const until = isToNow
+    ? histogram.from + histogram.counts.length * histogram.stepMs - 1
+    : records.span.until;
   return brushOf(histogram, { from: records.span.from, until });
 }
 
 function brushWords({ strings, histogram, moving, records }: HistogramInput, brush: Brush): string {
   const { from, until } = moving ?? records.span ?? rangeOf(histogram, brush);
-  const end = histogram.from + histogram.counts.length * histogram.step;
+  const end = histogram.from + histogram.counts.length * histogram.stepMs;
   const length = lengthText(Math.min(until, end) - Math.max(from, histogram.from));
   return fillPlaceholders(
     brush.until === histogram.counts.length && histogram.live ? strings.brushLast : strings.brushLength,
@@ -122,8 +124,8 @@ function brushTemplate(input: HistogramInput, brush: Brush, words: (at: number) 
   >${edge('from', strings.brushStart, range.from)}${edge('until', strings.brushEnd, range.until)}</div>`;
 }
 
-function axis({ from, step, counts }: Histogram, words: (at: number) => string): TemplateResult {
-  const at = (share: number): number => from + Math.round(share * counts.length) * step;
+function axis({ from, stepMs, counts }: Histogram, words: (at: number) => string): TemplateResult {
+  const at = (share: number): number => from + Math.round(share * counts.length) * stepMs;
   return html`<span class="lb x first">${words(at(0))}</span
     ><span class="lb x third">${words(at(1 / 3))}</span
     ><span class="lb x two-thirds">${words(at(2 / 3))}</span
@@ -213,13 +215,13 @@ function onEdgeKey(event: KeyboardEvent, edge: keyof Brush, brush: Brush, histog
 
 /** A brush that reaches to now goes on with what comes. */
 function readBrush(histogram: Histogram, range: TimeRange): void {
-  const end = histogram.from + histogram.counts.length * histogram.step;
+  const end = histogram.from + histogram.counts.length * histogram.stepMs;
   readTime(range.from, range.until >= end ? null : range.until);
 }
 
 /** Times of day, or dates when it is about more than one. */
-function timeWords({ from, step, counts }: Histogram): (at: number) => string {
-  return isSameDay(from, from + step * counts.length) ? clock : shortDate;
+function timeWords({ from, stepMs, counts }: Histogram): (at: number) => string {
+  return isSameDay(from, from + stepMs * counts.length) ? clock : shortDate;
 }
 
 function sum(counts: readonly number[]): number {

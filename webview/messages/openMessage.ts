@@ -1,17 +1,17 @@
 /** Opens one message by its place, such as the next that a group will read, in the Messages view. */
 import { effect } from '@preact/signals-core';
-import type { RecordPlace, RecordsPhase, SelectedRecord } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { read } from './recordsActions.ts';
 import { query, records, rowHeight } from './recordsState.ts';
 
-const isRead: ReadonlySet<RecordsPhase> = new Set(['live', 'ended', 'full']);
+const isRead: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
 
 let stopWaiting = (): void => {};
 
 /** Reads its partition from there on, and selects it as soon as it has been read. */
-export function openMessage(topic: string, place: RecordPlace): void {
+export function openMessage(topic: string, place: RecordPosition): void {
   stopWaiting();
   read({ topic, from: { kind: 'offset', offset: place.offset }, partitions: [place.partition] });
   openView('messages');
@@ -34,7 +34,7 @@ export function openMessage(topic: string, place: RecordPlace): void {
 
 function isAt(
   selected: SelectedRecord | null,
-  { partition, offset }: RecordPlace,
+  { partition, offset }: RecordPosition,
 ): selected is SelectedRecord {
   return selected?.partition === partition && selected.offset === offset;
 }

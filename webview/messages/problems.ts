@@ -1,13 +1,13 @@
 /** What could not be read as asked, at the foot of the view; what works goes on above it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, RecordsProblem, RecordsState } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesProblem, MessagesState, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { readAgain } from './recordsActions.ts';
 
 /** The reading as a whole; partitions that are read from elsewhere are a word in the status line. */
-export function problemBand(records: RecordsState, strings: PanelStrings): TemplateResult | typeof nothing {
+export function problemBand(records: MessagesState, strings: PanelStrings): TemplateResult | typeof nothing {
   const problem = records.problems.find(({ partition }) => partition === null);
   if (problem === undefined) {
     return nothing;
@@ -24,8 +24,8 @@ export function problemBand(records: RecordsState, strings: PanelStrings): Templ
 }
 
 export function problemWords(
-  problem: RecordsProblem,
-  { query }: RecordsState,
+  problem: MessagesProblem,
+  { query }: MessagesState,
   strings: PanelStrings,
 ): string {
   const { partition, message, offset } = problem;

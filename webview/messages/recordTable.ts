@@ -6,10 +6,10 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
 import type {
+  MessagesState,
   PanelStrings,
   RecordRow,
-  RecordsState,
-  Uncommitted,
+  UncommittedStatus,
 } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { place } from '../place.ts';
@@ -22,7 +22,7 @@ import { isSameDay, shortDate, timeOfDay } from './timeText.ts';
 export interface TableInput {
   readonly strings: PanelStrings;
   readonly numbers: Numbers;
-  readonly records: RecordsState;
+  readonly records: MessagesState;
   readonly loading: boolean;
 }
 
@@ -142,7 +142,7 @@ export function rowTime(
 
 /** Nothing for a record that is committed. */
 export function uncommittedTag(
-  uncommitted: Uncommitted | null,
+  uncommitted: UncommittedStatus | null,
   strings: PanelStrings,
 ): TemplateResult | typeof nothing {
   return uncommitted === null
@@ -191,7 +191,7 @@ function watch(element: Element | undefined): void {
   }
 }
 
-function spansDays({ span }: RecordsState): boolean {
+function spansDays({ span }: MessagesState): boolean {
   return span !== null && !(isSameDay(span.from, span.until) && isSameDay(span.until, Date.now()));
 }
 

@@ -4,15 +4,15 @@
  */
 import { computed, effect } from '@preact/signals-core';
 import type {
+  DashboardUpdate,
+  MessagesFrom,
+  MessagesOrder,
+  MessagesQuery,
   MessagesStart,
-  PanelNews,
+  MessagesState,
   RecordPart,
-  RecordPlace,
+  RecordPosition,
   RecordsFilter,
-  RecordsFrom,
-  RecordsOrder,
-  RecordsQuery,
-  RecordsState,
   TimeRange,
 } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
@@ -49,11 +49,11 @@ export const recordsModel: ViewModel = {
 /**
  * Reads something else; what is left out stays, but partitions, an offset and a time end with their topic.
  */
-export function read(change: Partial<RecordsQuery>): void {
+export function read(change: Partial<MessagesQuery>): void {
   const before = state.query.value;
   const isOther = change.topic !== undefined && change.topic !== before.topic;
   const isPlace = before.from.kind === 'offset' || before.from.kind === 'time';
-  const from: RecordsFrom = isPlace ? { kind: 'tail' } : before.from;
+  const from: MessagesFrom = isPlace ? { kind: 'tail' } : before.from;
   const query = { ...before, ...(isOther ? { partitions: null, from } : {}), ...change };
   if (isOther) {
     state.brushing.value = null;
@@ -83,12 +83,12 @@ export function readAgain(): void {
 }
 
 /** An offset or a time before one is typed: nothing is read yet. */
-function isKnown(from: RecordsFrom): boolean {
+function isKnown(from: MessagesFrom): boolean {
   return !((from.kind === 'offset' && from.offset < 0) || (from.kind === 'time' && from.at < 0));
 }
 
 /** Starts somewhere else; an offset or a time is asked for in the field beside. */
-export function startFrom(kind: RecordsFrom['kind']): void {
+export function startFrom(kind: MessagesFrom['kind']): void {
   if (kind === 'offset') {
     read({ from: { kind, offset: -1 } });
   } else if (kind === 'time') {
@@ -127,7 +127,7 @@ export function changeFilter(change: Partial<RecordsFilter>): void {
 }
 
 /** Sorts the list, the latest or the highest offset at the top. */
-export function sortBy(order: RecordsOrder): void {
+export function sortBy(order: MessagesOrder): void {
   state.order.value = order;
 }
 
@@ -157,12 +157,12 @@ export function select(index: number): void {
   placed = { ...place, index, uncommitted: row.uncommitted };
   const before = state.records.value;
   if (before !== null) {
-    state.records.value = { ...before, held: true, selected: placed };
+    state.records.value = { ...before, isPaused: true, selected: placed };
   }
   post({ type: 'selectRecord', place, all: false });
 }
 
-export function showAll(place: RecordPlace): void {
+export function showAll(place: RecordPosition): void {
   post({ type: 'selectRecord', place: { partition: place.partition, offset: place.offset }, all: true });
 }
 
@@ -188,13 +188,13 @@ export function follow(): void {
   state.firstVisible.value = 0;
   const before = state.records.value;
   if (before !== null) {
-    state.records.value = { ...before, held: false, selected: null };
+    state.records.value = { ...before, isPaused: false, selected: null };
   }
   post({ type: 'holdRecords', held: false });
 }
 
 export function togglePause(): void {
-  if (state.records.value?.held === true) {
+  if (state.records.value?.isPaused === true) {
     follow();
   } else {
     state.holdReason.value = 'pause';
@@ -206,7 +206,7 @@ export function togglePause(): void {
 export function scrolled(first: number, count: number): void {
   state.firstVisible.value = first;
   state.visibleCount.value = count;
-  const isHeld = state.records.value?.held === true;
+  const isHeld = state.records.value?.isPaused === true;
   if (first > 0 && !isHeld && state.holdReason.value === null) {
     state.holdReason.value = 'scroll';
     post({ type: 'holdRecords', held: true });
@@ -287,13 +287,13 @@ export function resize(column: state.ColumnName, width: number): void {
   state.widths.value = { ...state.widths.value, [column]: Math.min(800, Math.max(24, Math.round(width))) };
 }
 
-function selectedPlace(): RecordPlace | undefined {
+function selectedPlace(): RecordPosition | undefined {
   const selected = state.records.value?.selected;
   return selected ? { partition: selected.partition, offset: selected.offset } : undefined;
 }
 
 /** Takes one message of the host, and reads the topic that it asks for, or the only one there is. */
-function take(message: PanelNews): void {
+function take(message: DashboardUpdate): void {
   state.receive(message);
   keepInPlace();
   switch (message.type) {
@@ -321,7 +321,7 @@ function take(message: PanelNews): void {
 }
 
 /** Where the selected record stood last; messages from before the selection know nothing of it. */
-let placed: RecordsState['selected'] = null;
+let placed: MessagesState['selected'] = null;
 
 /**
  * Rows that came at the moment of the selection, or that another filter shows, move the list and not the

@@ -1,16 +1,16 @@
 /** What the Messages view shows, as signals, and how the host's messages change them. */
 import { computed, signal } from '@preact/signals-core';
 import type {
+  DashboardUpdate,
   Histogram,
-  PanelNews,
+  MessagesActionResult,
+  MessagesOrder,
+  MessagesQuery,
+  MessagesState,
   RecordDetail,
   RecordRow,
   RecordRows,
   RecordsFilter,
-  RecordsOrder,
-  RecordsQuery,
-  RecordsResult,
-  RecordsState,
   TimeRange,
 } from '../../src/dashboard/panelProtocol.ts';
 
@@ -27,21 +27,21 @@ export const rowHeight = 22;
 const around = 100;
 
 /** What is chosen to be read. */
-export const query = signal<RecordsQuery>({
+export const query = signal<MessagesQuery>({
   topic: '',
   from: { kind: 'tail' },
   partitions: null,
   uncommitted: false,
 });
 export const filter = signal<RecordsFilter>({ text: '', mode: 'text', matchCase: false });
-export const order = signal<RecordsOrder>('time');
+export const order = signal<MessagesOrder>('time');
 /** The host's word on it; null before the first. */
-export const records = signal<RecordsState | null>(null);
+export const records = signal<MessagesState | null>(null);
 export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
 export const detail = signal<RecordDetail | null>(null);
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
-export const result = signal<RecordsResult | null>(null);
+export const result = signal<MessagesActionResult | null>(null);
 export const holdReason = signal<HoldReason>(null);
 /** Where the selection goes as soon as its row is known. */
 export const wantedIndex = signal<number | null>(null);
@@ -76,7 +76,7 @@ export function rowAt(index: number): RecordRow | undefined {
 }
 
 /** Takes one message of the host. */
-export function receive(message: PanelNews): void {
+export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'records':
       records.value = message.records;

@@ -4,11 +4,11 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   Histogram,
+  MessagesQuery,
+  MessagesState,
   PanelStrings,
   RecordDetail,
   RecordsFilter,
-  RecordsQuery,
-  RecordsState,
   TimeRange,
 } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
@@ -30,11 +30,11 @@ export interface RecordsInput {
   readonly strings: PanelStrings;
   readonly numbers: Numbers;
   readonly cluster: ClusterSummary;
-  readonly query: RecordsQuery;
+  readonly query: MessagesQuery;
   readonly filter: RecordsFilter;
   readonly mistake: 'offset' | 'time' | null;
   readonly editsTime: boolean;
-  readonly records: RecordsState | null;
+  readonly records: MessagesState | null;
   readonly total: number;
   readonly detail: RecordDetail | null;
   readonly histogram: Histogram | null;

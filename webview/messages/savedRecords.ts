@@ -1,17 +1,17 @@
 /** The choices of the Messages view as they come back after the page was hidden or VS Code restarted. */
 import type {
+  MessagesFrom,
+  MessagesOrder,
+  MessagesQuery,
   RecordsFilter,
-  RecordsFrom,
-  RecordsOrder,
-  RecordsQuery,
 } from '../../src/dashboard/panelProtocol.ts';
 import { fields, isCount, text } from '../saved.ts';
 import type { ColumnName, ValueFormat } from './recordsState.ts';
 
 interface SavedRecords {
-  readonly query: RecordsQuery | undefined;
+  readonly query: MessagesQuery | undefined;
   readonly filter: RecordsFilter | undefined;
-  readonly order: RecordsOrder;
+  readonly order: MessagesOrder;
   readonly formats: Readonly<Record<string, ValueFormat>>;
   readonly widths: Partial<Readonly<Record<ColumnName, number>>>;
 }
@@ -33,7 +33,7 @@ export function parseSaved(saved: unknown): SavedRecords {
   };
 }
 
-function parseQuery(value: unknown): RecordsQuery {
+function parseQuery(value: unknown): MessagesQuery {
   const query = fields(value);
   const { partitions } = query;
   const isList = Array.isArray(partitions) && partitions.every((one) => isCount(one, 0));
@@ -45,7 +45,7 @@ function parseQuery(value: unknown): RecordsQuery {
   };
 }
 
-function parseFrom(value: unknown): RecordsFrom {
+function parseFrom(value: unknown): MessagesFrom {
   const { kind, offset, at, until } = fields(value);
   if (kind === 'offset' && isCount(offset, 0)) {
     return { kind, offset };

@@ -2,9 +2,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  MessagesState,
   PanelStrings,
   RecordBytes,
-  RecordsState,
   SchemaInfo,
   Side,
 } from '../../src/dashboard/panelProtocol.ts';
@@ -35,12 +35,12 @@ export function schemaLine(
 
 /** Above the list. */
 export function schemaBand(
-  records: RecordsState | null,
+  records: MessagesState | null,
   strings: PanelStrings,
 ): TemplateResult | typeof nothing {
-  return records?.schemaTrouble
+  return records?.schemaProblem
     ? html`<div class="band passing above-list" role="status">
-        ${icon('warning', 'warn')}<span class="grow">${records.schemaTrouble}</span>
+        ${icon('warning', 'warn')}<span class="grow">${records.schemaProblem}</span>
         ${button({ label: strings.readAgain, onPress: () => post({ type: 'decodeAgain' }) })}
       </div>`
     : nothing;

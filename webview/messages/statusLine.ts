@@ -3,7 +3,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, RecordsResult, RecordsState } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesActionResult, MessagesState, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
 import { icon } from '../icons.ts';
 import { type Numbers, size } from '../words.ts';
 import { problemWords } from './problems.ts';
@@ -15,8 +15,8 @@ import { unjudgedPart } from './unjudged.ts';
 export interface StatusInput {
   readonly strings: PanelStrings;
   readonly numbers: Numbers;
-  readonly records: RecordsState | null;
-  readonly result: RecordsResult | null;
+  readonly records: MessagesState | null;
+  readonly result: MessagesActionResult | null;
   readonly reason: HoldReason;
   readonly mistake: 'offset' | 'time' | null;
 }
@@ -35,7 +35,7 @@ export function statusLine(input: StatusInput): TemplateResult {
     ${resultPart(input)}`;
 }
 
-function counts({ strings, numbers }: StatusInput, records: RecordsState): TemplateResult {
+function counts({ strings, numbers }: StatusInput, records: MessagesState): TemplateResult {
   const { phase, read, total, shown, filtering, unsearched } = records;
   if (phase === 'loading' && total > 0) {
     return html`<span>${rich(strings.loadingRecords, numbers.count(read), numbers.count(total))}
@@ -52,8 +52,8 @@ function counts({ strings, numbers }: StatusInput, records: RecordsState): Templ
 }
 
 /** How much the list keeps, once that matters. */
-function bound({ strings, numbers }: StatusInput, records: RecordsState): TemplateResult | typeof nothing {
-  const { phase, limit, limitBytes, byBytes, read, query, unsearched } = records;
+function bound({ strings, numbers }: StatusInput, records: MessagesState): TemplateResult | typeof nothing {
+  const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
   const most = numbers.count(limit);
   if (phase === 'full') {
     return html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.fullAt, numbers.count(read))}</span>`;
@@ -65,7 +65,7 @@ function bound({ strings, numbers }: StatusInput, records: RecordsState): Templa
   if (phase === 'ended') {
     return html`<span class="spare">${strings.readAll}</span>`;
   }
-  if (byBytes) {
+  if (isLimitedByBytes) {
     return html`<span class="spare">${fillPlaceholders(strings.keepsBytes, size(limitBytes, numbers))}</span>`;
   }
   const isTail = query.from.kind === 'tail' || query.from.kind === 'latest';
@@ -76,9 +76,9 @@ function bound({ strings, numbers }: StatusInput, records: RecordsState): Templa
 
 function held(
   { strings, numbers, reason }: StatusInput,
-  records: RecordsState,
+  records: MessagesState,
 ): TemplateResult | typeof nothing {
-  if (!records.held) {
+  if (!records.isPaused) {
     return nothing;
   }
   const why =
@@ -95,14 +95,14 @@ function held(
     <button type="button" class="mini" @click=${go}>${strings.follow} <kbd aria-hidden="true">End</kbd></button></span>`;
 }
 
-function startsElsewhere(records: RecordsState, strings: PanelStrings): TemplateResult | typeof nothing {
+function startsElsewhere(records: MessagesState, strings: PanelStrings): TemplateResult | typeof nothing {
   const [first] = records.problems.filter(({ partition }) => partition !== null);
   return first === undefined
     ? nothing
     : html`<span class="warn">${icon('warning')}${problemWords(first, records, strings)}</span>`;
 }
 
-function filterWords({ filterError }: RecordsState, strings: PanelStrings): string | undefined {
+function filterWords({ filterError }: MessagesState, strings: PanelStrings): string | undefined {
   switch (filterError?.kind) {
     case undefined:
       return undefined;
@@ -125,7 +125,7 @@ function resultPart({ result, strings, numbers }: StatusInput): TemplateResult {
     : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${resultWords(result, strings, numbers)}</span>`;
 }
 
-export function resultWords(result: RecordsResult, strings: PanelStrings, numbers: Numbers): string {
+export function resultWords(result: MessagesActionResult, strings: PanelStrings, numbers: Numbers): string {
   switch (result.kind) {
     case 'copied':
       return { key: strings.copiedKey, value: strings.copiedValue, kafka: strings.copiedKafka }[result.part];

@@ -6,11 +6,11 @@ import { live } from 'lit-html/directives/live.js';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
+  MessagesFrom,
+  MessagesQuery,
+  MessagesState,
   PanelStrings,
   RecordsFilter,
-  RecordsFrom,
-  RecordsQuery,
-  RecordsState,
 } from '../../src/dashboard/panelProtocol.ts';
 import { Combobox } from '../combobox.ts';
 import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
@@ -34,9 +34,9 @@ import { isSameDay, shortDate } from './timeText.ts';
 export interface ToolbarInput {
   readonly strings: PanelStrings;
   readonly cluster: ClusterSummary;
-  readonly query: RecordsQuery;
+  readonly query: MessagesQuery;
   readonly filter: RecordsFilter;
-  readonly records: RecordsState | null;
+  readonly records: MessagesState | null;
   readonly mistake: 'offset' | 'time' | null;
   readonly editsTime: boolean;
 }
@@ -46,7 +46,7 @@ const partitionPicker = new PartitionPicker('records-partitions');
 
 export function toolbar(input: ToolbarInput): TemplateResult {
   const { strings, cluster, query, records } = input;
-  const held = records?.held === true;
+  const held = records?.isPaused === true;
   const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
   return html`<div class="bar records-bar" role="toolbar" aria-label=${strings.recordsToolbar} data-region>
     <span class="pick topic">${topicBox.template({
@@ -65,7 +65,7 @@ export function toolbar(input: ToolbarInput): TemplateResult {
       value: query.from.kind,
       options: startOptions(strings),
       onChoose: (kind) => {
-        startFrom(kind as RecordsFrom['kind']);
+        startFrom(kind as MessagesFrom['kind']);
         toStartField();
       },
     })}${startField(input)}</span>
@@ -93,7 +93,7 @@ export function toolbar(input: ToolbarInput): TemplateResult {
       icon: 'export',
       label: strings.exportRecords,
       onPress: exportRecords,
-      disabled: (records?.kept ?? 0) === 0,
+      disabled: (records?.retained ?? 0) === 0,
     })}${iconButton({
       icon: 'reply',
       label: strings.sendAllBack,
@@ -105,7 +105,7 @@ export function toolbar(input: ToolbarInput): TemplateResult {
 
 function startOptions(
   strings: PanelStrings,
-): readonly { readonly value: RecordsFrom['kind']; readonly label: string }[] {
+): readonly { readonly value: MessagesFrom['kind']; readonly label: string }[] {
   return [
     { value: 'tail', label: strings.fromTail },
     { value: 'earliest', label: strings.fromEarliest },
@@ -165,7 +165,7 @@ function timeChip({ strings, query: { from }, editsTime }: ToolbarInput): Templa
     ><button type="button" aria-label=${strings.removeTime} title=${strings.removeTime} @click=${() => startFrom('tail')}>${icon('close')}</button></span>`;
 }
 
-function rangeWords({ at, until }: Extract<RecordsFrom, { kind: 'time' }>, strings: PanelStrings): string {
+function rangeWords({ at, until }: Extract<MessagesFrom, { kind: 'time' }>, strings: PanelStrings): string {
   const words = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? clock : shortDate;
   return until === null ? fillPlaceholders(strings.since, words(at)) : `${words(at)} – ${words(until)}`;
 }

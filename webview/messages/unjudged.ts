@@ -2,25 +2,25 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  MessagesState,
   PanelStrings,
-  RecordsState,
+  UnevaluatedRecords,
   Unjudged,
-  UnjudgedRecords,
 } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 import type { Numbers } from '../words.ts';
 
 export function unjudgedPart(
-  { unjudged }: RecordsState,
+  { unevaluated }: MessagesState,
   strings: PanelStrings,
   numbers: Numbers,
 ): TemplateResult | typeof nothing {
-  if (unjudged === null) {
+  if (unevaluated === null) {
     return nothing;
   }
-  const words = unjudgedWords(unjudged, strings, numbers);
+  const words = unjudgedWords(unevaluated, strings, numbers);
   return html`<span class="unjudged"><span class="cut" title=${words}>${words}</span>
-    <button type="button" class="mini" @click=${() => showUnjudged(!unjudged.only)}>${unjudged.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
+    <button type="button" class="mini" @click=${() => showUnjudged(!unevaluated.only)}>${unevaluated.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
 }
 
 /** Only these, or again what the filter lets through. */
@@ -29,7 +29,7 @@ export function showUnjudged(only: boolean): void {
 }
 
 export function unjudgedWords(
-  { count, reasons }: UnjudgedRecords,
+  { count, reasons }: UnevaluatedRecords,
   strings: PanelStrings,
   numbers: Numbers,
 ): string {

@@ -4,11 +4,11 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   GroupSnapshot,
   PanelStrings,
-  Practice,
   PracticeProtocol,
   PracticeRow,
+  PracticeStatus,
   ProtocolSupport,
-  Watch,
+  WatchTarget,
 } from '../../src/dashboard/panelProtocol.ts';
 import { choice, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
@@ -39,17 +39,21 @@ export function isOtherKind({ kind }: GroupSnapshot): boolean {
 }
 
 /** What those that run speak, and what the next would. */
-export function protocolOf(practice: Practice, running: readonly PracticeRow[], chosen: PracticeProtocol) {
+export function protocolOf(
+  practice: PracticeStatus,
+  running: readonly PracticeRow[],
+  chosen: PracticeProtocol,
+) {
   return running.length > 0 ? practice.protocol : chosen;
 }
 
 /** The practice consumers of a group on a topic; they run in one place at a time. */
-export function runningHere(practice: Practice, target: Watch): readonly PracticeRow[] {
+export function runningHere(practice: PracticeStatus, target: WatchTarget): readonly PracticeRow[] {
   return practice.group === target.group && practice.topic === target.topic ? practice.consumers : [];
 }
 
 export interface PracticeBarInput extends PracticeInput {
-  readonly target: Watch;
+  readonly target: WatchTarget;
   readonly partitions: number;
   /** The watched group, when it is the one the consumers are in. */
   readonly snapshot: GroupSnapshot | undefined;
@@ -57,7 +61,7 @@ export interface PracticeBarInput extends PracticeInput {
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   /** Practice consumers that run for another group or topic. */
-  readonly elsewhere: Practice | undefined;
+  readonly elsewhere: PracticeStatus | undefined;
 }
 
 /** One line: 0 to 5 consumers, their speed, and what the number means; `end` stands at its end. */

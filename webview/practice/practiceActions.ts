@@ -1,5 +1,5 @@
 /** The user's actions on practice consumers. Each function updates the state and notifies the host. */
-import type { PracticeProtocol, Watch } from '../../src/dashboard/panelProtocol.ts';
+import type { PracticeProtocol, WatchTarget } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 import * as state from './practiceState.ts';
 import * as watched from './watchedGroup.ts';
@@ -8,7 +8,7 @@ import * as watched from './watchedGroup.ts';
 export const practiceGroup = 'practice';
 
 /** Runs `count` practice consumers in a group on a topic, and watches them. */
-export function practise(watch: Watch, count: number): void {
+export function practise(watch: WatchTarget, count: number): void {
   if (watch.group !== watched.watch.value.group || watch.topic !== watched.watch.value.topic) {
     watched.watchGroup(watch);
   }
@@ -18,7 +18,7 @@ export function practise(watch: Watch, count: number): void {
 }
 
 /** Sets the protocol of new practice consumers. Those that run in `watch` rejoin with it. */
-export function choosePracticeProtocol(watch: Watch, protocol: PracticeProtocol): void {
+export function choosePracticeProtocol(watch: WatchTarget, protocol: PracticeProtocol): void {
   state.protocol.value = protocol;
   const count = practiceCount(watch);
   if (count > 0) practise(watch, count);
@@ -33,7 +33,7 @@ export function killPractice(name: string): void {
 }
 
 /** Returns the number of practice consumers in a group on a topic, or the pending requested number. */
-export function practiceCount(target: Watch): number {
+export function practiceCount(target: WatchTarget): number {
   const wanted = state.wantedPractice.value;
   if (wanted !== null && wanted.watch.group === target.group && wanted.watch.topic === target.topic) {
     return wanted.count;
@@ -43,7 +43,7 @@ export function practiceCount(target: Watch): number {
 }
 
 /** Returns the group for practice consumers of the Publish form: the watched one, if it reads the topic. */
-export function practiceTarget(topic: string): Watch {
+export function practiceTarget(topic: string): WatchTarget {
   const practice = state.practice.value;
   const snapshot = watched.live.value?.snapshot;
   if (practice.consumers.length > 0 && practice.topic === topic) {

@@ -1,16 +1,16 @@
 /** The state of the practice consumers, which the Publish and Groups views share. */
 import { signal } from '@preact/signals-core';
 import type {
-  Practice,
   PracticeProtocol,
+  PracticeStatus,
   ProtocolSupport,
-  Watch,
+  WatchTarget,
 } from '../../src/dashboard/panelProtocol.ts';
 
-export const practice = signal<Practice>({ group: '', topic: '', protocol: 'classic', consumers: [] });
+export const practice = signal<PracticeStatus>({ group: '', topic: '', protocol: 'classic', consumers: [] });
 /** The group protocol that new practice consumers use. */
 export const protocol = signal<PracticeProtocol>('classic');
 /** Whether the cluster supports the new consumer group protocol. */
 export const support = signal<ProtocolSupport | undefined>(undefined);
 /** The requested number of practice consumers, until the host reports it. */
-export const wantedPractice = signal<{ readonly watch: Watch; readonly count: number } | null>(null);
+export const wantedPractice = signal<{ readonly watch: WatchTarget; readonly count: number } | null>(null);

@@ -1,6 +1,11 @@
 /** The watched consumer group. The Groups view shows it, and practice consumers join it. */
 import { signal } from '@preact/signals-core';
-import type { GroupFailure, GroupSnapshot, LagPoint, Watch } from '../../src/dashboard/panelProtocol.ts';
+import type {
+  GroupFailure,
+  GroupSnapshot,
+  LagPoint,
+  WatchTarget,
+} from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 
 export interface LiveGroup {
@@ -8,7 +13,7 @@ export interface LiveGroup {
   readonly points: readonly LagPoint[];
 }
 
-export const watch = signal<Watch>({ group: '', topic: '' });
+export const watch = signal<WatchTarget>({ group: '', topic: '' });
 /** The latest snapshot with all points; null = nothing to show, undefined = no response yet. */
 export const live = signal<LiveGroup | null | undefined>(undefined);
 /** The reason why an existing group cannot be shown. */
@@ -17,7 +22,7 @@ export const failure = signal<GroupFailure | undefined>(undefined);
 export const held = signal<LiveGroup | null>(null);
 
 /** Watches another group or topic. An empty topic selects the first one that the group reads. */
-export function watchGroup(target: Watch): void {
+export function watchGroup(target: WatchTarget): void {
   watch.value = target;
   held.value = null;
   if (live.value?.snapshot.group !== target.group) {

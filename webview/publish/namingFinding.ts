@@ -4,24 +4,28 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { NameFinding, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, TopicNameProblem } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { changeDraft, explainNaming, keepName } from './publishActions.ts';
 
-export function namingFinding(name: string, finding: NameFinding, strings: PanelStrings): TemplateResult {
-  const { suggestion, gap, blocking } = finding;
+export function namingFinding(
+  name: string,
+  finding: TopicNameProblem,
+  strings: PanelStrings,
+): TemplateResult {
+  const { suggestion, placeholder, blocking } = finding;
   return html`<div class="finding ${blocking ? 'blocking' : ''}" role="group" aria-label=${strings.nameFinding}>
     ${icon(blocking ? 'error' : 'warning', blocking ? 'bad' : 'warn')}
     <span>${finding.messages.map((message) => html`<span class="sentence">${message}</span> `)}</span>
-    ${finding.ruler.length === 0 ? nothing : html`<span></span>${ruler(finding, strings)}`}
+    ${finding.segments.length === 0 ? nothing : html`<span></span>${ruler(finding, strings)}`}
     <div class="acts">
       ${
         suggestion === null
           ? nothing
           : button({
               label: fillPlaceholders(strings.useName, suggestion),
-              onPress: () => useName(suggestion, gap),
+              onPress: () => useName(suggestion, placeholder),
             })
       }
       ${link(strings.why, explainNaming)}
@@ -31,7 +35,7 @@ export function namingFinding(name: string, finding: NameFinding, strings: Panel
 }
 
 /** What only the person knows is selected, to be typed over. */
-function useName(suggestion: string, gap: NameFinding['gap']): void {
+function useName(suggestion: string, gap: TopicNameProblem['placeholder']): void {
   changeDraft({ topic: suggestion });
   if (gap === null) return;
   requestAnimationFrame(() => {
@@ -41,13 +45,13 @@ function useName(suggestion: string, gap: NameFinding['gap']): void {
   });
 }
 
-function ruler(finding: NameFinding, strings: PanelStrings): TemplateResult {
+function ruler(finding: TopicNameProblem, strings: PanelStrings): TemplateResult {
   const words = { kept: strings.segmentKept, added: strings.segmentAdded, wrong: strings.segmentWrong };
   const icons = { kept: 'check', added: 'add', wrong: 'edit' } as const;
   return html`<div class="ruler" role="list" aria-label=${strings.rulerLabel}>
-    ${finding.ruler.map(
+    ${finding.segments.map(
       ({ segment, text, state }, index) => html`<span class=${state} role="listitem" title=${words[state]}>
-        <span class="mono">${text}${index < finding.ruler.length - 1 ? '.' : ''}</span>
+        <span class="mono">${text}${index < finding.segments.length - 1 ? '.' : ''}</span>
         <small>${icon(icons[state])}<span class="vh">${words[state]}</span>${segment}</small>
       </span>`,
     )}

@@ -4,7 +4,7 @@
  */
 import { computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
-import type { Draft, PanelNews, Send } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { fields } from '../saved.ts';
@@ -119,7 +119,7 @@ export function canPublish(): boolean {
 }
 
 /** Fills the form with an earlier record; nothing is sent. */
-export function refill(send: Send): void {
+export function refill(send: PublishResult): void {
   if (send.draft !== null) {
     fillForm(send.draft);
   }
@@ -153,7 +153,7 @@ export function explainNaming(): void {
 }
 
 /** Takes one message of the host, and chooses the topic that it asks for, or the only one there is. */
-function take(message: PanelNews): void {
+function take(message: DashboardUpdate): void {
   state.receive(message);
   const change = takeSchemaNews(message);
   if (change !== undefined) changeDraft(change);

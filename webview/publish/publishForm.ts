@@ -7,11 +7,11 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
   Draft,
-  DraftFacts,
+  DraftInfo,
   DraftProblem,
   PanelStrings,
-  Schedule,
-  Send,
+  PublishResult,
+  ScheduleStatus,
 } from '../../src/dashboard/panelProtocol.ts';
 import { startCluster } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
@@ -46,12 +46,12 @@ export interface FormInput {
   readonly numbers: Numbers;
   readonly cluster: ClusterSummary;
   readonly draft: Draft;
-  readonly facts: DraftFacts | null;
+  readonly facts: DraftInfo | null;
   readonly keptNames: ReadonlySet<string>;
   readonly sending: { readonly sent: number; readonly total: number } | null;
-  readonly result: Send | null;
+  readonly result: PublishResult | null;
   readonly problems: readonly DraftProblem[];
-  readonly schedule: Schedule | null;
+  readonly schedule: ScheduleStatus | null;
   readonly isReadOnly: boolean;
   /** `Ctrl Enter`, or as the platform writes it. */
   readonly publishKey: string;
@@ -79,7 +79,7 @@ export function publishForm({ draft, ...others }: FormInput): TemplateResult {
 function topicLine({ strings, cluster, draft, facts, keptNames }: FormInput): TemplateResult {
   const isKnown = cluster.status === 'running' && facts?.topic === draft.topic && draft.topic !== '';
   const known = isKnown && facts !== null ? facts : undefined;
-  const finding = known?.finding ?? null;
+  const finding = known?.nameProblem ?? null;
   const speaks = finding !== null && (finding.blocking || !keptNames.has(draft.topic));
   return html`<div class="line"><label for="topic">${strings.topic}</label>
     <div>${topicBox.template({
@@ -100,17 +100,17 @@ function topicLine({ strings, cluster, draft, facts, keptNames }: FormInput): Te
 }
 
 /** Whether the topic is there, and when it is not, the way to make it: said before anything is sent. */
-function existence(facts: DraftFacts, strings: PanelStrings): TemplateResult {
+function existence(facts: DraftInfo, strings: PanelStrings): TemplateResult {
   if (facts.exists) {
     return html`<span>${fillPlaceholders(strings.topicShape, facts.partitions, facts.replicas)}</span>`;
   }
-  if (facts.refusal !== null && /<[^<>]+>/.test(facts.topic)) {
+  if (facts.creationError !== null && /<[^<>]+>/.test(facts.topic)) {
     // A suggested name that the person still has to complete.
-    return html`<span class="fact">${icon('edit')}<span>${facts.refusal}</span></span>`;
+    return html`<span class="fact">${icon('edit')}<span>${facts.creationError}</span></span>`;
   }
-  if (facts.refusal !== null) {
-    return html`<span class="fact bad" title=${facts.refusal}>${icon('error')}<span class="cut"
-        >${strings.topicRefused} ${facts.refusal}</span
+  if (facts.creationError !== null) {
+    return html`<span class="fact bad" title=${facts.creationError}>${icon('error')}<span class="cut"
+        >${strings.topicRefused} ${facts.creationError}</span
       ></span>`;
   }
   return html`<span class="fact warn">${icon('warning')}<span>${strings.topicMissing}</span></span>
@@ -148,7 +148,7 @@ function keyLine(input: FormInput): TemplateResult {
   </div>`;
 }
 
-function keyWords(draft: Draft, facts: DraftFacts | null, strings: PanelStrings): string {
+function keyWords(draft: Draft, facts: DraftInfo | null, strings: PanelStrings): string {
   if (draft.partition !== null) {
     return fillPlaceholders(strings.keyTo, draft.partition);
   }
@@ -221,7 +221,7 @@ function footWords({
 }
 
 function resultWords(
-  result: Send | null,
+  result: PublishResult | null,
   strings: PanelStrings,
   numbers: Numbers,
 ): TemplateResult | typeof nothing {

@@ -1,12 +1,12 @@
 /** What the Publish view shows, as signals, and how the host's messages change them. */
 import { signal } from '@preact/signals-core';
 import type {
+  DashboardUpdate,
   Draft,
-  DraftFacts,
+  DraftInfo,
   DraftProblem,
-  PanelNews,
-  Schedule,
-  Send,
+  PublishResult,
+  ScheduleStatus,
 } from '../../src/dashboard/panelProtocol.ts';
 
 /** The form as a person meets it for the first time: a record that can be sent as it is. */
@@ -27,25 +27,25 @@ export const firstDraft: Draft = {
 };
 
 export const draft = signal<Draft>(firstDraft);
-export const facts = signal<DraftFacts | null>(null);
-export const sends = signal<readonly Send[]>([]);
+export const facts = signal<DraftInfo | null>(null);
+export const sends = signal<readonly PublishResult[]>([]);
 /** The publish that has not ended. */
 export const sending = signal<{ readonly id: string; readonly sent: number; readonly total: number } | null>(
   null,
 );
 /** What the reserved line under the form says about; it goes when the form changes topic. */
-export const result = signal<Send | null>(null);
+export const result = signal<PublishResult | null>(null);
 /** Why the form was not sent; they go when the form changes. */
 export const problems = signal<readonly DraftProblem[]>([]);
 /** Publishing that repeats itself; null = none runs. */
-export const schedule = signal<Schedule | null>(null);
+export const schedule = signal<ScheduleStatus | null>(null);
 /** Only what was sent to the topic in the form. */
 export const onlyThisTopic = signal(false);
 /** Names the user has chosen to keep in spite of the convention. */
 export const keptNames = signal<ReadonlySet<string>>(new Set());
 
 /** Takes one message of the host. */
-export function receive(message: PanelNews): void {
+export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'facts':
       facts.value = message.facts;

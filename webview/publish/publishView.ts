@@ -6,11 +6,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   GroupSnapshot,
-  Practice,
   PracticeProtocol,
+  PracticeStatus,
   ProtocolSupport,
-  Send,
-  Watch,
+  PublishResult,
+  WatchTarget,
 } from '../../src/dashboard/panelProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
@@ -21,13 +21,13 @@ import { type FormInput, publishForm } from './publishForm.ts';
 import { recentSends } from './recentSends.ts';
 
 export interface PublishInput extends FormInput {
-  readonly sends: readonly Send[];
+  readonly sends: readonly PublishResult[];
   readonly onlyThisTopic: boolean;
-  readonly practice: Practice;
+  readonly practice: PracticeStatus;
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
   /** Where practice consumers started here go. */
-  readonly target: Watch;
+  readonly target: WatchTarget;
   readonly snapshot: GroupSnapshot | undefined;
 }
 

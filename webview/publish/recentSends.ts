@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, PublishResult } from '../../src/dashboard/panelProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { clock, type Numbers } from '../words.ts';
@@ -13,7 +13,7 @@ import * as state from './publishState.ts';
 import { milliseconds, outcomeOf, placeWords, replicaWords } from './sendWords.ts';
 
 export interface RecentInput {
-  readonly sends: readonly Send[];
+  readonly sends: readonly PublishResult[];
   readonly draft: { readonly topic: string };
   readonly onlyThisTopic: boolean;
   readonly strings: PanelStrings;
@@ -48,7 +48,7 @@ export function recentSends({
   </section>`;
 }
 
-function item(send: Send, strings: PanelStrings, numbers: Numbers): TemplateResult {
+function item(send: PublishResult, strings: PanelStrings, numbers: Numbers): TemplateResult {
   const { look, iconName } = outcomeOf(send);
   const place = placeWords(send, strings, numbers);
   const replicas = replicaWords(send, strings);
@@ -75,7 +75,7 @@ function item(send: Send, strings: PanelStrings, numbers: Numbers): TemplateResu
   </div>`;
 }
 
-function where(send: Send, strings: PanelStrings): TemplateResult {
+function where(send: PublishResult, strings: PanelStrings): TemplateResult {
   const [first] = send.partitions;
   if (send.error !== null) {
     return html`<span class="bad">${send.error.name}</span>`;

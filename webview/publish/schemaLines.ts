@@ -6,7 +6,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, SchemaFacts } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, SchemaStatus } from '../../src/dashboard/panelProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { schemaFormatIn } from './formats.ts';
@@ -24,18 +24,18 @@ export function schemaLines(side: Side, { strings, draft, isReadOnly }: FormInpu
   if (schemaFormatIn(format) === undefined) {
     return /^(string(\(utf8\))?)?$/.test(format) ? offer(side, facts, strings) : nothing;
   }
-  const { found, failure, problems = [] } = facts ?? {};
-  const label = found?.label ?? (draft[`${side}Schema`] || strings.selectSchema);
+  const { resolved, failure, problems = [] } = facts ?? {};
+  const label = resolved?.label ?? (draft[`${side}Schema`] || strings.selectSchema);
   const typed = beforeExample(side);
   return html`<div class="schema" role="group" aria-label=${side === 'key' ? strings.schemaOfKey : strings.schemaOfValue}>
       <button type="button" class="picker" title=${label} aria-haspopup="listbox" @click=${() => schemaAction('pick', side)}>
         <span class="cut">${label}</span>${icon('chevron-down')}
       </button>
-      ${found ? link(found.detail, () => schemaAction('open', side), strings.openFormSchema) : nothing}
+      ${resolved ? link(resolved.detail, () => schemaAction('open', side), strings.openFormSchema) : nothing}
       <span class="examples">
         ${typed ? link(strings.undoExample, () => changeDraft({ [side]: typed })) : nothing}
-        ${button({ label: strings.schemaExample, disabled: !found, onPress: () => schemaAction('example', side) })}
-        ${button({ label: strings.randomExample, tooltip: strings.randomExampleMeans, disabled: !found, onPress: () => schemaAction('random', side) })}
+        ${button({ label: strings.schemaExample, disabled: !resolved, onPress: () => schemaAction('example', side) })}
+        ${button({ label: strings.randomExample, tooltip: strings.randomExampleMeans, disabled: !resolved, onPress: () => schemaAction('random', side) })}
       </span>
     </div>
     <div class="mismatches" aria-live="polite">
@@ -44,9 +44,9 @@ export function schemaLines(side: Side, { strings, draft, isReadOnly }: FormInpu
     </div>`;
 }
 
-function offer(side: Side, facts: SchemaFacts | undefined, strings: PanelStrings): Shown {
-  if (!facts?.found) return nothing;
-  const { label, format } = facts.found;
+function offer(side: Side, facts: SchemaStatus | undefined, strings: PanelStrings): Shown {
+  if (!facts?.resolved) return nothing;
+  const { label, format } = facts.resolved;
   return html`<div class="schema">
     <span class="fact warn">${icon('warning')}<span>${fillPlaceholders(strings.topicHasSchema, label)}</span></span>
     ${button({ label: fillPlaceholders(strings.useName, format), onPress: () => changeDraft(formatChange(side, format)) })}
@@ -61,7 +61,7 @@ function failureLine(side: Side, message: string, canRegister: boolean, strings:
 
 function problemLine(
   side: Side,
-  { start, end, message }: SchemaFacts['problems'][number],
+  { start, end, message }: SchemaStatus['problems'][number],
   value: string,
   strings: PanelStrings,
 ): Shown {

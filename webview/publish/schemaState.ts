@@ -1,11 +1,11 @@
 /** What the host says of the schemas of key and value, and when it is asked. */
 import { effect, signal } from '@preact/signals-core';
 import type {
+  DashboardUpdate,
   Draft,
-  PanelNews,
   SchemaAction,
-  SchemaFacts,
   SchemaField,
+  SchemaStatus,
 } from '../../src/dashboard/panelProtocol.ts';
 import { post } from '../host.ts';
 import { schemaFormatIn } from './formats.ts';
@@ -17,11 +17,11 @@ type BySide<T> = Readonly<Partial<Record<Side, T>>>;
 
 const typingPause = 200;
 
-const answers = signal<BySide<Extract<PanelNews, { readonly type: 'schemaFacts' }>>>({});
+const answers = signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaFacts' }>>>({});
 const replaced = signal<BySide<{ readonly typed: string; readonly example: string }>>({});
 
 /** undefined until the host has answered for the schema that the form has now. */
-export function schemaFacts(side: Side): SchemaFacts | undefined {
+export function schemaFacts(side: Side): SchemaStatus | undefined {
   const answer = answers.value[side];
   const field = fieldOf(side);
   const isCurrent = (['topic', 'format', 'schema'] as const).every(
@@ -46,7 +46,7 @@ export function formatChange(side: Side, format: string, schema?: string): Parti
 }
 
 /** @returns how the message changes the form, if it does */
-export function takeSchemaNews(message: PanelNews): Partial<Draft> | undefined {
+export function takeSchemaNews(message: DashboardUpdate): Partial<Draft> | undefined {
   if (message.type === 'schemaFacts') answers.value = { ...answers.value, [message.about.side]: message };
   if (message.type === 'schemaPicked') return formatChange(message.side, message.format, message.schema);
   if (message.type !== 'schemaExample') return undefined;

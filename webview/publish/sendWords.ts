@@ -3,12 +3,12 @@
  */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, Send } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, PublishResult } from '../../src/dashboard/panelProtocol.ts';
 import type { IconName } from '../icons.ts';
 import type { Numbers } from '../words.ts';
 
 /** Nobody has confirmed what went out with acks=0; what needed a second try has arrived, but not smoothly. */
-export function outcomeOf(send: Send): {
+export function outcomeOf(send: PublishResult): {
   readonly look: 'bad' | 'warn' | 'muted' | 'ok';
   readonly iconName: IconName;
 } {
@@ -18,7 +18,7 @@ export function outcomeOf(send: Send): {
 }
 
 /** The line under the form. */
-export function resultLine(send: Send, strings: PanelStrings, numbers: Numbers): string {
+export function resultLine(send: PublishResult, strings: PanelStrings, numbers: Numbers): string {
   const sent = sentCount(send);
   if (send.error !== null) {
     const shortage = shortageWords(send, strings);
@@ -35,12 +35,12 @@ export function resultLine(send: Send, strings: PanelStrings, numbers: Numbers):
 }
 
 /** What is no error of Kafka's has no name that one could look up. */
-function ownWords({ name }: NonNullable<Send['error']>, strings: PanelStrings): string | undefined {
+function ownWords({ name }: NonNullable<PublishResult['error']>, strings: PanelStrings): string | undefined {
   if (name === 'NO_MAJORITY') return strings.sendNoMajority;
   return name === 'CANCELLED' ? strings.sendCancelled : undefined;
 }
 
-function sentWords(send: Send, sent: number, strings: PanelStrings, numbers: Numbers): string {
+function sentWords(send: PublishResult, sent: number, strings: PanelStrings, numbers: Numbers): string {
   const [first] = send.partitions;
   const time = milliseconds(send, numbers);
   if (send.copies === 1 && first !== undefined) {
@@ -52,10 +52,10 @@ function sentWords(send: Send, sent: number, strings: PanelStrings, numbers: Num
 }
 
 /** The second line in the list, before its numbers: what went wrong on the way, where to, or the topic. */
-export function placeWords(send: Send, strings: PanelStrings, numbers: Numbers): string {
+export function placeWords(send: PublishResult, strings: PanelStrings, numbers: Numbers): string {
   if (send.error !== null) {
     const message = ownWords(send.error, strings) ?? send.error.message;
-    return send.error.shortage === undefined ? `${message} (${send.topic})` : send.topic;
+    return send.error.isrShortage === undefined ? `${message} (${send.topic})` : send.topic;
   }
   if (send.retries.count > 0) return retryWords(send, strings, numbers);
   return send.partitions.length > 1 && send.acks !== '0' ? rangeWords(send).join(', ') : send.topic;
@@ -65,36 +65,36 @@ export function placeWords(send: Send, strings: PanelStrings, numbers: Numbers):
  * `in sync 2 of 3`, and of what was refused for that, `in sync 1, needs 2`; nothing where nobody has
  * confirmed anything.
  */
-export function replicaWords(send: Send, strings: PanelStrings): string {
+export function replicaWords(send: PublishResult, strings: PanelStrings): string {
   if (send.error !== null) return shortageWords(send, strings);
   return send.replicas === null || send.acks === '0'
     ? ''
     : fillPlaceholders(strings.inSyncOf, send.replicas.inSync, send.replicas.all);
 }
 
-function shortageWords({ error }: Send, strings: PanelStrings): string {
-  const shortage = error?.shortage;
+function shortageWords({ error }: PublishResult, strings: PanelStrings): string {
+  const shortage = error?.isrShortage;
   return shortage === undefined
     ? ''
     : fillPlaceholders(strings.inSyncNeeds, shortage.inSync, shortage.needed);
 }
 
-function retryWords({ retries }: Send, strings: PanelStrings, numbers: Numbers): string {
+function retryWords({ retries }: PublishResult, strings: PanelStrings, numbers: Numbers): string {
   return fillPlaceholders(strings.retriedFor, numbers.count(retries.count), retries.reasons.join(', '));
 }
 
 /** `4 ms`, `1,342 ms`. */
-export function milliseconds(send: Send, numbers: Numbers): string {
-  return `${numbers.count(send.milliseconds)} ms`;
+export function milliseconds(send: PublishResult, numbers: Numbers): string {
+  return `${numbers.count(send.durationMs)} ms`;
 }
 
 /** `0: 18912–18914`, one per partition. */
-export function rangeWords(send: Send): readonly string[] {
+export function rangeWords(send: PublishResult): readonly string[] {
   return send.partitions.map(({ partition, first, last }) =>
     first === last ? `${partition}: ${first}` : `${partition}: ${first}–${last}`,
   );
 }
 
-function sentCount(send: Send): number {
+function sentCount(send: PublishResult): number {
   return send.partitions.reduce((sum, range) => sum + range.count, 0);
 }

@@ -4,7 +4,7 @@ import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 export type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
 /** To the webview. */
-export type ClusterNews =
+export type ClusterUpdate =
   | { readonly type: 'clusterView'; readonly view: ClusterView }
   | { readonly type: 'transactions'; readonly transactions: TransactionList }
   /** Oldest first; `reset` = they replace what the webview has. */
@@ -19,11 +19,11 @@ export interface ClusterView {
   /** The quorum's leader, or the controller; -1 = none, or not known. */
   readonly leader: number;
   /** The user may not ask who leads: that takes Describe on the cluster. */
-  readonly leaderRefused: boolean;
+  readonly isLeaderForbidden: boolean;
   readonly epoch: number;
   readonly voters: readonly number[];
   /** Those of them that are down, or that the leader has not heard from. */
-  readonly silentVoters: readonly number[];
+  readonly unresponsiveVoters: readonly number[];
   /** In order of their ids; a broker that is down keeps its place. */
   readonly brokers: readonly BrokerCard[];
   /** Partitions on their way to other brokers. */
@@ -39,7 +39,7 @@ export interface TransactionList {
   /** The oldest first. */
   readonly rows: readonly TransactionRow[];
   /** Why the cluster does not list them; null = it does, or did not answer. */
-  readonly refusal: 'unsupported' | 'forbidden' | null;
+  readonly unavailableReason: 'unsupported' | 'forbidden' | null;
 }
 
 export interface TransactionRow {
@@ -57,7 +57,10 @@ export interface BrokerCard {
   readonly address: string;
   readonly state: 'running' | 'stopped' | 'killed' | 'unreachable';
   readonly controller: boolean;
-  readonly drill: { readonly kind: 'isolated' } | { readonly kind: 'slow'; readonly delayMs: number } | null;
+  readonly networkFault:
+    | { readonly kind: 'isolated' }
+    | { readonly kind: 'slow'; readonly delayMs: number }
+    | null;
   /** What requests of its clients suffer, in words. */
   readonly faults: readonly string[];
   /** Of its clients; null = not known. */

@@ -10,72 +10,72 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { KnownTransactions } from '../../clusters/live/transactionReading.ts';
 import type { Fault } from '../../server/control.ts';
 import type { PanelView } from '../panelProtocol.ts';
-import type { PanelFrame, ViewSession } from '../viewSession.ts';
+import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { TransactionList } from './clusterProtocol.ts';
 import type { ClusterRequest } from './clusterRequests.ts';
 import { clusterRequest } from './clusterRequests.ts';
-import { clusterView } from './clusterView.ts';
+import { buildClusterView } from './clusterView.ts';
 import { RequestRates } from './requestRates.ts';
 
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'reading' | 'refreshTopics'>;
-  own(): OwnCluster | undefined;
+  embedded(): OwnCluster | undefined;
   /** Asks the user for a fault, and injects it. */
   chooseFault(broker: number): Promise<void>;
   /** Asks the user whether to abort it, and does. */
   abortTransaction(transactionalId: string): Promise<unknown>;
   /** Shows data as a document of the editor. */
   openJson(data: unknown): Promise<void>;
-  faultWords(fault: Fault): string;
+  formatFault(fault: Fault): string;
 }
 
 /** Milliseconds: somebody waits to see who leads. */
-const oldestBrokers = 2_000;
-const quorumPatience = 1_000;
+const maxMetadataAgeMs = 2_000;
+const quorumTimeoutMs = 1_000;
 
 export class ClusterSession implements ViewSession {
-  readonly #frame: PanelFrame;
-  readonly #to: ClusterDependencies;
+  readonly #frame: DashboardFrame;
+  readonly #deps: ClusterDependencies;
   readonly #rates = new RequestRates();
   /** As it was told last. */
   #quorum: QuorumInfo | undefined;
-  #asking: Promise<QuorumInfo | undefined> | undefined;
+  #quorumRequest: Promise<QuorumInfo | undefined> | undefined;
   #tracing = false;
   /** How much of the store the webview has. */
-  #told: { events: number; requests: number } | undefined;
+  #postedCounts: { events: number; requests: number } | undefined;
 
-  constructor(frame: PanelFrame, dependencies: ClusterDependencies) {
+  constructor(frame: DashboardFrame, dependencies: ClusterDependencies) {
     this.#frame = frame;
-    this.#to = dependencies;
+    this.#deps = dependencies;
   }
 
-  receive(arrived: unknown): Promise<void> | undefined {
-    const request = clusterRequest.safeParse(arrived).data;
+  receive(message: unknown): Promise<void> | undefined {
+    const request = clusterRequest.safeParse(message).data;
     return request && this.#handle(request);
   }
 
-  greet(): void {
-    this.#told = undefined;
+  sendInitialState(): void {
+    this.#postedCounts = undefined;
   }
 
   /** What the view showed when it was left may be long out of date. */
-  attend(view: PanelView | null): void {
+  setActiveView(view: PanelView | null): void {
     if (view === 'cluster') void this.glance();
   }
 
   reconnect(): void {
-    this.#told = undefined;
+    this.#postedCounts = undefined;
     this.#tracing = false;
-    this.#rates.forget();
+    this.#rates.clear();
     this.#quorum = undefined;
-    this.#asking = undefined;
+    this.#quorumRequest = undefined;
   }
 
   async poll(): Promise<void> {
     const { connection, view } = this.#frame;
     if (connection === undefined || view !== 'cluster') return;
-    await this.#to.live.refreshTopics(oldestBrokers);
-    await this.#askQuorum(connection.service.admin);
+    await this.#deps.live.refreshTopics(maxMetadataAgeMs);
+    await this.#refreshQuorum(connection.service.admin);
     await this.glance();
   }
 
@@ -83,94 +83,100 @@ export class ClusterSession implements ViewSession {
   async glance(): Promise<void> {
     const { cluster, view } = this.#frame;
     if (cluster === undefined || view !== 'cluster') return;
-    const counts = await this.#to.own()?.refreshNodes();
+    const counts = await this.#deps.embedded()?.refreshNodes();
     if (counts !== undefined) this.#rates.add(this.#frame.now(), counts);
-    const own = this.#to.own();
-    const facts = own && {
-      nodes: own.nodes,
-      requestsPerSecond: (index: number) => this.#rates.of(index),
-      faultWords: this.#to.faultWords,
+    const embedded = this.#deps.embedded();
+    const embeddedInfo = embedded && {
+      nodes: embedded.nodes,
+      requestsPerSecond: (index: number) => this.#rates.getRate(index),
+      faultWords: this.#deps.formatFault,
     };
-    this.#frame.postChanges({
+    this.#frame.postIfChanged({
       type: 'clusterView',
-      view: clusterView(cluster, this.#quorum, facts, this.#to.live.reading?.moves),
+      view: buildClusterView(cluster, this.#quorum, embeddedInfo, this.#deps.live.reading?.moves),
     });
-    this.#frame.postChanges({
+    this.#frame.postIfChanged({
       type: 'transactions',
-      transactions: transactionList(this.#to.live.reading?.transactions, this.#frame.now()),
+      transactions: toTransactionList(this.#deps.live.reading?.transactions, this.#frame.now()),
     });
-    this.#postEvents(own?.events);
+    this.#postEvents(embedded?.events);
   }
 
   async close(): Promise<void> {
-    if (this.#tracing) await this.#trace(false);
+    if (this.#tracing) await this.#setTracing(false);
   }
 
   /** Without a leader nobody can say: the rest of the view is true all the same, and does not wait for it. */
-  async #askQuorum(admin: Pick<AdminService, 'describeQuorum'>): Promise<void> {
-    this.#asking ??= admin
+  async #refreshQuorum(admin: Pick<AdminService, 'describeQuorum'>): Promise<void> {
+    this.#quorumRequest ??= admin
       .describeQuorum()
       .catch(() => undefined)
       .finally(() => {
-        this.#asking = undefined;
+        this.#quorumRequest = undefined;
       });
-    this.#quorum = await Promise.race([this.#asking, sleep(quorumPatience, undefined, { ref: false })]);
+    this.#quorum = await Promise.race([
+      this.#quorumRequest,
+      sleep(quorumTimeoutMs, undefined, { ref: false }),
+    ]);
   }
 
   async #handle(request: ClusterRequest): Promise<void> {
     switch (request.type) {
       case 'traceRequests':
-        return await this.#trace(request.on);
+        return await this.#setTracing(request.on);
       case 'exportEvents':
         return await this.#export(request.what);
       case 'chooseFault':
-        await this.#to.chooseFault(request.broker);
+        await this.#deps.chooseFault(request.broker);
         break;
       case 'abortTransaction':
-        await this.#to.abortTransaction(request.transactionalId);
+        await this.#deps.abortTransaction(request.transactionalId);
         break;
       case 'drill':
-        await this.#to.own()?.changeNode(request.request);
+        await this.#deps.embedded()?.changeNode(request.request);
         break;
     }
-    this.#frame.forgetTrouble();
-    await this.#frame.changed();
+    this.#frame.clearActionError();
+    await this.#frame.refreshMetadata();
   }
 
   async #export(what: 'timeline' | 'requests'): Promise<void> {
-    const store = this.#to.own()?.events;
-    const kept = what === 'timeline' ? store?.events : store?.requests;
-    const withTime = (kept ?? []).map(({ at, ...rest }) => ({ at: new Date(at).toISOString(), ...rest }));
-    await this.#to.openJson(withTime);
+    const store = this.#deps.embedded()?.events;
+    const entries = what === 'timeline' ? store?.events : store?.requests;
+    const withTime = (entries ?? []).map(({ at, ...rest }) => ({ at: new Date(at).toISOString(), ...rest }));
+    await this.#deps.openJson(withTime);
   }
 
-  async #trace(on: boolean): Promise<void> {
+  async #setTracing(on: boolean): Promise<void> {
     this.#tracing = on;
-    await this.#to.own()?.traceRequests(on);
+    await this.#deps.embedded()?.traceRequests(on);
   }
 
   #postEvents(store: ClusterEvents | undefined): void {
     const counts = store?.counts ?? { events: 0, requests: 0 };
-    const reset = this.#told === undefined;
-    const told = this.#told ?? { events: 0, requests: 0 };
-    const fresh = <Item>(items: readonly Item[], more: number): readonly Item[] =>
-      more <= 0 ? [] : items.slice(-more);
-    const events = fresh(store?.events ?? [], reset ? counts.events : counts.events - told.events);
-    const requests = fresh(store?.requests ?? [], reset ? counts.requests : counts.requests - told.requests);
+    const reset = this.#postedCounts === undefined;
+    const posted = this.#postedCounts ?? { events: 0, requests: 0 };
+    const takeLast = <Item>(items: readonly Item[], count: number): readonly Item[] =>
+      count <= 0 ? [] : items.slice(-count);
+    const events = takeLast(store?.events ?? [], reset ? counts.events : counts.events - posted.events);
+    const requests = takeLast(
+      store?.requests ?? [],
+      reset ? counts.requests : counts.requests - posted.requests,
+    );
     if (reset || events.length > 0) this.#frame.post({ type: 'clusterEvents', events, reset });
     if (reset || requests.length > 0) this.#frame.post({ type: 'requests', requests, reset });
-    this.#told = { ...counts };
+    this.#postedCounts = { ...counts };
   }
 }
 
 /** The view lists the oldest open transactions, up to this number. */
 const maxTransactionRows = 100;
 
-/** @param now milliseconds since the epoch */
-function transactionList(known: KnownTransactions | undefined, now: number): TransactionList {
-  const rows = (known?.open ?? []).slice(0, maxTransactionRows).map(({ startedAt, ...row }) => ({
+/** @param nowMs milliseconds since the epoch */
+function toTransactionList(transactions: KnownTransactions | undefined, nowMs: number): TransactionList {
+  const rows = (transactions?.open ?? []).slice(0, maxTransactionRows).map(({ startedAt, ...row }) => ({
     ...row,
-    seconds: Math.max(0, Math.round((now - startedAt) / 1_000)),
+    seconds: Math.max(0, Math.round((nowMs - startedAt) / 1_000)),
   }));
-  return { rows, refusal: known?.refusal ?? null };
+  return { rows, unavailableReason: transactions?.refusal ?? null };
 }

@@ -6,7 +6,7 @@ export function clusterStrings(l10n: Localizer) {
     ...quorum(l10n),
     ...transactions(l10n),
     ...cards(l10n),
-    ...drills(l10n),
+    ...faults(l10n),
     ...timeline(l10n),
     ...reasons(l10n),
   };
@@ -80,7 +80,7 @@ function cards(l10n: Localizer) {
   };
 }
 
-function drills(l10n: Localizer) {
+function faults(l10n: Localizer) {
   return {
     drillMenu: l10n.t('Actions for broker {0}'),
     startBroker: l10n.t('Start'),

@@ -7,25 +7,25 @@ interface Sample {
 }
 
 /** A rate is taken over about so long (ms): shorter ones jump about. */
-const span = 5_000;
+const windowMs = 5_000;
 
 export class RequestRates {
   #samples: readonly Sample[] = [];
 
   /** @param counts of the brokers, in order */
   add(at: number, counts: readonly number[]): void {
-    const isNew = counts.some((count, index) => count < (this.#samples.at(-1)?.counts[index] ?? 0));
-    const kept = isNew ? [] : this.#samples;
-    const from = kept.findLastIndex((sample) => at - sample.at >= span);
-    this.#samples = [...kept.slice(Math.max(0, from)), { at, counts }];
+    const wasReset = counts.some((count, index) => count < (this.#samples.at(-1)?.counts[index] ?? 0));
+    const samples = wasReset ? [] : this.#samples;
+    const firstIndex = samples.findLastIndex((sample) => at - sample.at >= windowMs);
+    this.#samples = [...samples.slice(Math.max(0, firstIndex)), { at, counts }];
   }
 
-  forget(): void {
+  clear(): void {
     this.#samples = [];
   }
 
   /** undefined until there are two samples. */
-  of(index: number): number | undefined {
+  getRate(index: number): number | undefined {
     const [first] = this.#samples;
     const last = this.#samples.at(-1);
     if (first === undefined || last === undefined || last.at <= first.at) return undefined;

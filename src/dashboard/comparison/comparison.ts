@@ -4,10 +4,16 @@
  */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';
-import type { Comparison, ComparisonWish, PlayedFault } from './comparisonProtocol.ts';
-import { brokerFaults, lossOf } from './faults.ts';
-import { axisEnd, kraftLane, outage, withLeaders, zookeeperLane } from './lanes.ts';
-import { firstReading, playLoss, settingsFor } from './zookeeperModel.ts';
+import type { Comparison, ComparisonSelection, FaultComparison } from './comparisonProtocol.ts';
+import { listBrokerFaults, reconstructBrokerLoss } from './faults.ts';
+import {
+  buildKraftLane,
+  buildOutageScenario,
+  buildZooKeeperLane,
+  computeAxisEnd,
+  withLeadersSegment,
+} from './lanes.ts';
+import { createModelSettings, estimateInitialReads, simulateBrokerLoss } from './zookeeperModel.ts';
 
 /** Of the large cluster: more than most have, so that the partitions count. */
 const partitionsPerTopic = 10;
@@ -25,29 +31,39 @@ export interface ComparedCluster {
   readonly now: number;
 }
 
-export function compare({ fault: wanted, partitions }: ComparisonWish, known: ComparedCluster): Comparison {
-  const { sessionMs } = known;
-  const faults = brokerFaults(known.events, known.cluster, known.brokers);
-  if (wanted === 'zookeeper') return { faults, sessionMs, played: outage() };
-  const fault = faults.find(({ at }) => at === wanted) ?? faults[0];
-  return { faults, sessionMs, played: fault === undefined ? null : play(fault, partitions, known) };
+export function buildComparison(
+  { fault: selected, partitions }: ComparisonSelection,
+  state: ComparedCluster,
+): Comparison {
+  const { sessionMs } = state;
+  const faults = listBrokerFaults(state.events, state.cluster, state.brokers);
+  if (selected === 'zookeeper') return { faults, sessionMs, scenario: buildOutageScenario() };
+  const fault = faults.find(({ at }) => at === selected) ?? faults[0];
+  return { faults, sessionMs, scenario: fault === undefined ? null : compareFault(fault, partitions, state) };
 }
 
-function play(fault: PlayedFault['fault'], partitions: number, known: ComparedCluster): PlayedFault {
-  const settings = settingsFor(known.sessionMs);
-  const loss = lossOf(fault, known.cluster, known.events);
-  const kraft = kraftLane(fault, loss, known);
-  const zookeeper = zookeeperLane(playLoss(loss, settings));
-  const endMs = axisEnd([...kraft.stretches, ...zookeeper.stretches]);
+function compareFault(
+  fault: FaultComparison['fault'],
+  partitions: number,
+  state: ComparedCluster,
+): FaultComparison {
+  const settings = createModelSettings(state.sessionMs);
+  const loss = reconstructBrokerLoss(fault, state.cluster, state.events);
+  const kraft = buildKraftLane(fault, loss, state);
+  const zookeeper = buildZooKeeperLane(simulateBrokerLoss(loss, settings));
+  const endMs = computeAxisEnd([...kraft.segments, ...zookeeper.segments]);
   const { otherBrokers } = loss;
-  const large = firstReading({ otherBrokers, topics: partitions / partitionsPerTopic, partitions }, settings);
+  const large = estimateInitialReads(
+    { otherBrokers, topics: partitions / partitionsPerTopic, partitions },
+    settings,
+  );
   return {
     kind: 'fault',
     fault,
     endMs,
-    kraft: withLeaders(kraft, endMs),
-    zookeeper: withLeaders(zookeeper, endMs),
+    kraft: withLeadersSegment(kraft, endMs),
+    zookeeper: withLeadersSegment(zookeeper, endMs),
     withoutLeader: loss.led - loss.movable,
-    large: { partitions, ...large },
+    largeCluster: { partitions, ...large },
   };
 }

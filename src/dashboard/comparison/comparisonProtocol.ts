@@ -2,8 +2,8 @@
 import * as z from 'zod/mini';
 import { type Infer, integer, request } from '../requestSchema.ts';
 
-export type ComparisonWish = Infer<typeof wish>;
-const wish = z.object({
+export type ComparisonSelection = Infer<typeof selection>;
+const selection = z.object({
   /**
    * The injection time of a fault in milliseconds since the epoch, the latest fault, or an outage of
    * ZooKeeper itself.
@@ -13,12 +13,12 @@ const wish = z.object({
   partitions: integer(1, 1_000_000),
 });
 
-/** From the webview. Selects what to compare. `wish` is null while the comparison is hidden. */
+/** From the webview. Selects what to compare. `selection` is null while the comparison is hidden. */
 export type ComparisonRequest = Infer<typeof comparisonRequest>;
-export const comparisonRequest = request('compare', { wish: z.nullable(wish) });
+export const comparisonRequest = request('compare', { selection: z.nullable(selection) });
 
 /** To the webview. */
-export interface ComparisonNews {
+export interface ComparisonUpdate {
   readonly type: 'comparison';
   readonly comparison: Comparison;
 }
@@ -30,7 +30,7 @@ export interface Comparison {
   /** `broker.session.timeout.ms` of the cluster, which the model takes for ZooKeeper's sessions. */
   readonly sessionMs: number;
   /** null = there was no fault yet. */
-  readonly played: PlayedFault | PlayedOutage | null;
+  readonly scenario: FaultComparison | OutageScenario | null;
 }
 
 export interface ComparedFault {
@@ -41,7 +41,7 @@ export interface ComparedFault {
   readonly wasController: boolean;
 }
 
-export interface PlayedFault {
+export interface FaultComparison {
   readonly kind: 'fault';
   readonly fault: ComparedFault;
   /** Where the time axis of both lanes ends. */
@@ -54,26 +54,26 @@ export interface PlayedFault {
   };
   readonly zookeeper: Lane & {
     /** What the controller reads before it changes anything. */
-    readonly readsFirst: number;
+    readonly initialReads: number;
     readonly writes: number;
     readonly brokerRequests: number;
   };
   /** Partitions that only the lost broker could lead. */
   readonly withoutLeader: number;
   /** What a new controller of a large cluster reads first. */
-  readonly large: { readonly partitions: number; readonly reads: number; readonly ms: number };
+  readonly largeCluster: { readonly partitions: number; readonly reads: number; readonly ms: number };
 }
 
 /** ZooKeeper itself has no majority for a while: there is nothing like it in KRaft. */
-export interface PlayedOutage {
+export interface OutageScenario {
   readonly kind: 'outage';
   readonly endMs: number;
-  readonly stretches: readonly Stretch[];
+  readonly segments: readonly LaneSegment[];
 }
 
 export interface Lane {
   /** One after the other, from 0 to the end of the axis, or to now. */
-  readonly stretches: readonly Stretch[];
+  readonly segments: readonly LaneSegment[];
   /** null = not yet, or none was needed. */
   readonly controllerMs: number | null;
   /** When the lost broker was found to be gone; null = not yet. */
@@ -82,7 +82,7 @@ export interface Lane {
   readonly leadersMs: number | null;
 }
 
-export interface Stretch {
+export interface LaneSegment {
   /** What it waits for; or `requests`, while it works; or `leaders`, once all is led again. */
   readonly kind: 'election' | 'session' | 'majority' | 'zookeeper' | 'requests' | 'leaders';
   readonly fromMs: number;

@@ -4,87 +4,87 @@
  */
 import type { ClusterDependencies } from '../cluster/clusterSession.ts';
 import type { PanelView } from '../panelProtocol.ts';
-import type { ShownInPanel } from '../shownInPanel.ts';
-import type { PanelFrame, ViewSession } from '../viewSession.ts';
-import { compare } from './comparison.ts';
-import { type ComparisonWish, comparisonRequest } from './comparisonProtocol.ts';
+import type { DashboardViewState } from '../shownInPanel.ts';
+import type { DashboardFrame, ViewSession } from '../viewSession.ts';
+import { buildComparison } from './comparison.ts';
+import { type ComparisonSelection, comparisonRequest } from './comparisonProtocol.ts';
 
 export interface ComparisonDependencies extends Pick<ClusterDependencies, 'own'> {
-  readonly shown: ShownInPanel;
+  readonly shown: DashboardViewState;
 }
 
-const sessionTimeout = 'broker.session.timeout.ms';
+const sessionTimeoutConfig = 'broker.session.timeout.ms';
 
 export class ComparisonSession implements ViewSession {
-  readonly #frame: PanelFrame;
-  readonly #to: ComparisonDependencies;
+  readonly #frame: DashboardFrame;
+  readonly #deps: ComparisonDependencies;
   /** null while the comparison is not what the Cluster view shows. */
-  #wish: ComparisonWish | null = null;
-  #isInFront = false;
+  #selection: ComparisonSelection | null = null;
+  #isActive = false;
   /** Of the cluster's brokers; undefined until one has told it. */
   #sessionMs: number | undefined;
 
-  constructor(frame: PanelFrame, dependencies: ComparisonDependencies) {
+  constructor(frame: DashboardFrame, dependencies: ComparisonDependencies) {
     this.#frame = frame;
-    this.#to = dependencies;
+    this.#deps = dependencies;
   }
 
-  receive(arrived: unknown): Promise<void> | undefined {
-    const request = comparisonRequest.safeParse(arrived).data;
-    return request && this.#choose(request.wish);
+  receive(message: unknown): Promise<void> | undefined {
+    const request = comparisonRequest.safeParse(message).data;
+    return request && this.#select(request.selection);
   }
 
-  attend(view: PanelView | null): void {
-    this.#isInFront = view === 'cluster';
-    this.#tellOthers();
+  setActiveView(view: PanelView | null): void {
+    this.#isActive = view === 'cluster';
+    this.#updateViewState();
   }
 
-  greet(): void {
-    void this.#choose(null);
+  sendInitialState(): void {
+    void this.#select(null);
   }
 
   reconnect(): void {
     this.#sessionMs = undefined;
-    this.#tellOthers();
+    this.#updateViewState();
   }
 
   async poll(): Promise<void> {
-    if (this.#wish === null || this.#to.own() === undefined) return;
-    this.#sessionMs ??= await this.#askSessionTimeout();
+    if (this.#selection === null || this.#deps.embedded() === undefined) return;
+    this.#sessionMs ??= await this.#fetchSessionTimeout();
     await this.glance();
   }
 
   async glance(): Promise<void> {
     const { cluster } = this.#frame;
-    const own = this.#to.own();
-    const [wish, sessionMs] = [this.#wish, this.#sessionMs];
-    if (wish === null || !this.#isInFront || !cluster || !own || sessionMs === undefined) return;
-    const known = { cluster, sessionMs, events: own.events.events, brokers: own.nodes.length };
-    const comparison = compare(wish, { ...known, now: this.#frame.now() });
-    this.#frame.postChanges({ type: 'comparison', comparison });
+    const embedded = this.#deps.embedded();
+    const [selection, sessionMs] = [this.#selection, this.#sessionMs];
+    if (selection === null || !this.#isActive || !cluster || !embedded || sessionMs === undefined) return;
+    const state = { cluster, sessionMs, events: embedded.events.events, brokers: embedded.nodes.length };
+    const comparison = buildComparison(selection, { ...state, now: this.#frame.now() });
+    this.#frame.postIfChanged({ type: 'comparison', comparison });
   }
 
   async close(): Promise<void> {
-    this.#to.shown.comparedPartitions = undefined;
+    this.#deps.shown.comparedPartitions = undefined;
   }
 
-  async #choose(wish: ComparisonWish | null): Promise<void> {
-    this.#wish = wish;
-    this.#tellOthers();
+  async #select(selection: ComparisonSelection | null): Promise<void> {
+    this.#selection = selection;
+    this.#updateViewState();
     await this.poll();
   }
 
-  #tellOthers(): void {
-    const isInView = this.#isInFront && this.#to.own() !== undefined;
-    this.#to.shown.comparedPartitions = isInView ? this.#wish?.partitions : undefined;
+  #updateViewState(): void {
+    const isVisible = this.#isActive && this.#deps.embedded() !== undefined;
+    this.#deps.shown.comparedPartitions = isVisible ? this.#selection?.partitions : undefined;
   }
 
-  async #askSessionTimeout(): Promise<number | undefined> {
+  async #fetchSessionTimeout(): Promise<number | undefined> {
     const [broker] = this.#frame.cluster?.brokers ?? [];
     const admin = this.#frame.connection?.service.admin;
     if (broker === undefined || admin === undefined) return undefined;
-    const { values } = await admin.describeBrokerConfigs([broker.id], { names: [sessionTimeout] });
-    const value = Number(values.get(broker.id)?.find(({ name }) => name === sessionTimeout)?.value);
+    const { values } = await admin.describeBrokerConfigs([broker.id], { names: [sessionTimeoutConfig] });
+    const value = Number(values.get(broker.id)?.find(({ name }) => name === sessionTimeoutConfig)?.value);
     return value > 0 ? value : undefined;
   }
 }

@@ -7,34 +7,34 @@ import type { ClusterEvent, NodeRequest } from '../../server/control.ts';
 import type { ComparedFault } from './comparisonProtocol.ts';
 import type { BrokerLoss } from './zookeeperModel.ts';
 
-const mostFaults = 20;
+const maxFaults = 20;
 
 /**
  * The latest first. Without those of brokers that were gone already, and of the last one that was left.
  * @param events oldest first
  */
-export function brokerFaults(
+export function listBrokerFaults(
   events: readonly ClusterEvent[],
   cluster: Pick<ClusterInfo, 'controllerId'>,
   brokers: number,
 ): readonly ComparedFault[] {
-  let gone: readonly BrokerFault[] = [];
+  let activeFaults: readonly BrokerFault[] = [];
   const faults: ComparedFault[] = [];
   for (const event of events) {
     if (event.type !== 'drill') continue;
     const { at, request } = event;
-    gone = gone.filter((fault) => !endsFault(request, fault));
+    activeFaults = activeFaults.filter((fault) => !endsFault(request, fault));
     if (request.type !== 'killNode' && request.type !== 'isolateNode' && request.type !== 'stopNode')
       continue;
     const { type, nodeId: broker } = request;
     const kind = type === 'isolateNode' ? type : 'killNode';
-    const wasGone = gone.some((fault) => fault.broker === broker);
-    gone = [...gone, { kind, broker }];
-    const isLast = new Set(gone.map((fault) => fault.broker)).size === brokers;
-    if (type === 'stopNode' || wasGone || isLast) continue;
+    const wasDown = activeFaults.some((fault) => fault.broker === broker);
+    activeFaults = [...activeFaults, { kind, broker }];
+    const isLast = new Set(activeFaults.map((fault) => fault.broker)).size === brokers;
+    if (type === 'stopNode' || wasDown || isLast) continue;
     faults.push({ at, kind, broker, wasController: controllerAt(at, cluster, events) === broker });
   }
-  return faults.slice(-mostFaults).reverse();
+  return faults.slice(-maxFaults).reverse();
 }
 
 type BrokerFault = Pick<ComparedFault, 'kind' | 'broker'>;
@@ -58,17 +58,19 @@ function controllerAt(
 }
 
 /** @param cluster as it is now */
-export function lossOf(
+export function reconstructBrokerLoss(
   { at, broker, wasController }: ComparedFault,
   cluster: ClusterInfo,
   events: readonly ClusterEvent[],
 ): BrokerLoss {
-  const since = events.filter((event) => event.at >= at);
-  const before = new Past(cluster);
-  if (!since.some((event) => event.type === 'fenced' && event.nodeId === broker)) before.returnAll(broker);
-  for (const event of since.toReversed()) before.undo(event);
+  const laterEvents = events.filter((event) => event.at >= at);
+  const before = new PastCluster(cluster);
+  if (!laterEvents.some((event) => event.type === 'fenced' && event.nodeId === broker))
+    before.restoreBroker(broker);
+  for (const event of laterEvents.toReversed()) before.undo(event);
   const partitions = [...before.partitions.values()];
-  const count = (isMeant: (partition: PastPartition) => boolean): number => partitions.filter(isMeant).length;
+  const count = (predicate: (partition: PastPartition) => boolean): number =>
+    partitions.filter(predicate).length;
   return {
     wasController,
     otherBrokers: [...before.brokers].filter((id) => id !== broker).length,
@@ -89,7 +91,7 @@ interface PastPartition {
 }
 
 /** A cluster on its way back in time. What had not happened yet is undone without harm. */
-class Past {
+class PastCluster {
   readonly brokers: Set<number>;
   /** By the names that events have for them: `orders-2`. */
   readonly partitions = new Map<string, PastPartition>();
@@ -104,7 +106,7 @@ class Past {
   }
 
   /** The cluster has not reacted to the loss of the broker: what nobody leads is its own. */
-  returnAll(broker: number): void {
+  restoreBroker(broker: number): void {
     for (const partition of this.partitions.values()) {
       if (!partition.replicas.includes(broker)) continue;
       partition.isr.add(broker);
@@ -121,10 +123,10 @@ class Past {
         this.brokers.delete(event.nodeId);
         break;
       case 'leader':
-        for (const partition of this.#named(event.partitions)) partition.leader = event.before;
+        for (const partition of this.#findPartitions(event.partitions)) partition.leader = event.before;
         break;
       case 'isr':
-        for (const { isr } of this.#named(event.partitions)) {
+        for (const { isr } of this.#findPartitions(event.partitions)) {
           for (const id of event.replicas) {
             if (event.change === 'shrinks') isr.add(id);
             else isr.delete(id);
@@ -132,18 +134,18 @@ class Past {
         }
         break;
       case 'topic':
-        if (event.change === 'created') this.#forget(event.topic);
+        if (event.change === 'created') this.#removeTopic(event.topic);
         break;
       default:
         break;
     }
   }
 
-  #named(names: readonly string[]): readonly PastPartition[] {
+  #findPartitions(names: readonly string[]): readonly PastPartition[] {
     return names.flatMap((name) => this.partitions.get(name) ?? []);
   }
 
-  #forget(topic: string): void {
+  #removeTopic(topic: string): void {
     for (const [name, partition] of this.partitions)
       if (partition.topic === topic) this.partitions.delete(name);
   }

@@ -1,6 +1,6 @@
 /**
  * What Kafka 3.9 with ZooKeeper does when it loses a broker: how many requests, in which order, as its source
- * has it, and when, under the assumptions in `settingsFor`. Nothing here was measured. docs/zookeeper.md says
+ * has it, and when, under the assumptions in `createModelSettings`. Nothing here was measured. docs/zookeeper.md says
  * which classes it follows. Pure.
  */
 
@@ -26,7 +26,7 @@ export interface ZooKeeperSettings {
   readonly tickMs: number;
   readonly requestMs: number;
   /** `zookeeper.max.in.flight.requests` */
-  readonly requestsAtOnce: number;
+  readonly maxInFlightRequests: number;
 }
 
 type StepType =
@@ -52,15 +52,15 @@ export interface ModelStep {
  * ZooKeeper's tick is a sixth of Kafka's session timeout by default, and stays so. How long a request takes
  * is assumed.
  */
-export function settingsFor(sessionMs: number): ZooKeeperSettings {
-  return { sessionMs, tickMs: sessionMs / 6, requestMs: 2, requestsAtOnce: 10 };
+export function createModelSettings(sessionMs: number): ZooKeeperSettings {
+  return { sessionMs, tickMs: sessionMs / 6, requestMs: 2, maxInFlightRequests: 10 };
 }
 
 /**
  * When the session of a silent broker ends: it has sent a ping each third of the timeout, and ZooKeeper
  * rounds up to its next tick.
  */
-export function sessionEnd({
+export function estimateSessionExpiry({
   sessionMs,
   tickMs,
 }: ZooKeeperSettings): Readonly<Record<'earliest' | 'middle' | 'latest', number>> {
@@ -70,61 +70,61 @@ export function sessionEnd({
 }
 
 /** The broker is killed or isolated at 0. */
-export function playLoss(loss: BrokerLoss, settings: ZooKeeperSettings): readonly ModelStep[] {
+export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings): readonly ModelStep[] {
   const { otherBrokers, replicas, inSync, led, movable } = loss;
-  const play = new Play(settings);
-  play.tell('silent');
-  play.at = Math.round(sessionEnd(settings).middle);
-  play.tell('sessionEnds');
+  const simulation = new Simulation(settings);
+  simulation.addStep('silent');
+  simulation.at = Math.round(estimateSessionExpiry(settings).middle);
+  simulation.addStep('sessionEnds');
   if (loss.wasController) {
-    play.electController(otherBrokers);
-    play.tell('controllerElected');
-    play.readAll(loss);
-    play.tell('allRead');
-    play.tellBrokers(otherBrokers, 1);
-    play.tellBrokers(otherBrokers, 2);
+    simulation.electController(otherBrokers);
+    simulation.addStep('controllerElected');
+    simulation.readAll(loss);
+    simulation.addStep('allRead');
+    simulation.notifyBrokers(otherBrokers, 1);
+    simulation.notifyBrokers(otherBrokers, 2);
     // The lost broker leaves every ISR first; what it led has no leader then.
-    play.changePartitions(replicas, inSync);
-    if (replicas > 0) play.tellBrokers(otherBrokers, 2);
-    play.changePartitions(led, movable);
-    if (movable > 0) play.tellBrokers(otherBrokers, 2);
-    play.tell('leadersMoved');
+    simulation.changePartitions(replicas, inSync);
+    if (replicas > 0) simulation.notifyBrokers(otherBrokers, 2);
+    simulation.changePartitions(led, movable);
+    if (movable > 0) simulation.notifyBrokers(otherBrokers, 2);
+    simulation.addStep('leadersMoved');
   } else {
-    play.read(1);
-    play.read(otherBrokers);
-    play.changePartitions(led, movable);
-    if (movable > 0) play.tellBrokers(otherBrokers, 2);
-    play.tell('leadersMoved');
-    play.changePartitions(replicas, inSync - movable);
-    if (replicas > 0) play.tellBrokers(otherBrokers, 2);
-    play.tell('isrWritten');
+    simulation.read(1);
+    simulation.read(otherBrokers);
+    simulation.changePartitions(led, movable);
+    if (movable > 0) simulation.notifyBrokers(otherBrokers, 2);
+    simulation.addStep('leadersMoved');
+    simulation.changePartitions(replicas, inSync - movable);
+    if (replicas > 0) simulation.notifyBrokers(otherBrokers, 2);
+    simulation.addStep('isrWritten');
   }
-  return play.steps;
+  return simulation.steps;
 }
 
 /**
  * ZooKeeper has no majority for so long. Sessions do not end meanwhile: no broker is lost, and nothing can be
  * changed.
  */
-export function playOutage(lastsMs: number): readonly ModelStep[] {
-  const play = new Play(settingsFor(0));
-  play.tell('zookeeperGone');
-  play.at = lastsMs;
-  play.tell('zookeeperBack');
-  return play.steps;
+export function simulateOutage(durationMs: number): readonly ModelStep[] {
+  const simulation = new Simulation(createModelSettings(0));
+  simulation.addStep('zookeeperGone');
+  simulation.at = durationMs;
+  simulation.addStep('zookeeperBack');
+  return simulation.steps;
 }
 
 /** What a new controller reads before it does anything else. */
-export function firstReading(
+export function estimateInitialReads(
   cluster: Pick<BrokerLoss, 'otherBrokers' | 'topics' | 'partitions'>,
   settings: ZooKeeperSettings,
 ): { readonly reads: number; readonly ms: number } {
-  const play = new Play(settings);
-  play.readAll(cluster);
-  return { reads: play.reads, ms: play.at };
+  const simulation = new Simulation(settings);
+  simulation.readAll(cluster);
+  return { reads: simulation.reads, ms: simulation.at };
 }
 
-class Play {
+class Simulation {
   readonly steps: ModelStep[] = [];
   at = 0;
   reads = 0;
@@ -136,7 +136,7 @@ class Play {
     this.#settings = settings;
   }
 
-  tell(type: StepType): void {
+  addStep(type: StepType): void {
     const { at, reads } = this;
     this.steps.push({ at, type, reads, writes: this.#writes, brokerRequests: this.#brokerRequests });
   }
@@ -175,8 +175,8 @@ class Play {
   }
 
   /** By LeaderAndIsr and UpdateMetadata, or by the latter alone. */
-  tellBrokers(brokers: number, requestsEach: number): void {
-    this.#brokerRequests += requestsEach * brokers;
+  notifyBrokers(brokers: number, requestsPerBroker: number): void {
+    this.#brokerRequests += requestsPerBroker * brokers;
     this.at += this.#settings.requestMs;
   }
 
@@ -186,6 +186,6 @@ class Play {
   }
 
   #wait(requests: number): void {
-    this.at += Math.ceil(requests / this.#settings.requestsAtOnce) * this.#settings.requestMs;
+    this.at += Math.ceil(requests / this.#settings.maxInFlightRequests) * this.#settings.requestMs;
   }
 }

@@ -9,11 +9,17 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import { planProducerText } from '../../kafkaFile/producerText.ts';
 import type { Templates } from '../../run/templates.ts';
 import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
-import type { Memory } from '../messages/savedFilters.ts';
+import type { WorkspaceState } from '../messages/savedFilters.ts';
 import { publish } from '../publish/publishing.ts';
 import type { SessionConnection } from '../viewSession.ts';
 import type { ExampleView } from './exampleProtocol.ts';
-import { freeTopic, ordersFor, ordersPerSecond, readPerSecond, sendEvery } from './orders.ts';
+import {
+  consumedPerSecond,
+  createOrderDraft,
+  findUnusedTopicName,
+  ordersPerSecond,
+  sendIntervalMs,
+} from './orders.ts';
 
 export interface ExampleConnection extends Pick<SessionConnection, 'startPracticeConsumer'> {
   readonly service: Pick<
@@ -28,15 +34,15 @@ export interface ExampleDependencies {
   readonly practice: PracticePool;
   readonly activities: Activities;
   /** Remembers which topic is the example's, as long as its cluster may be kept. */
-  readonly memory: Memory;
+  readonly workspaceState: WorkspaceState;
   readonly templates: Pick<Templates, 'load'>;
-  every(milliseconds: number, tick: () => void): () => void;
+  every(intervalMs: number, tick: () => void): () => void;
   topicsChanged(): Promise<unknown>;
 }
 
 const topicKey = 'eddy.example.topic';
 const activityId = 'example';
-const shape = { partitions: 3, replicationFactor: 3 };
+const topicDefaults = { partitions: 3, replicationFactor: 3 };
 
 interface Traffic {
   readonly connection: ExampleConnection;
@@ -46,15 +52,15 @@ interface Traffic {
 }
 
 export class Example {
-  readonly #to: ExampleDependencies;
-  readonly #changed = new Emitter();
-  readonly onDidChange = this.#changed.event;
+  readonly #deps: ExampleDependencies;
+  readonly #changeEmitter = new Emitter();
+  readonly onDidChange = this.#changeEmitter.event;
   #traffic: Traffic | undefined;
   #starting: Promise<ExampleView | null> | undefined;
   #sending: Promise<unknown> = Promise.resolve();
 
   constructor(dependencies: ExampleDependencies) {
-    this.#to = dependencies;
+    this.#deps = dependencies;
   }
 
   /** null when nothing of it has run on the cluster that is worked with. */
@@ -70,7 +76,7 @@ export class Example {
   }
 
   get #connection(): ExampleConnection | undefined {
-    const { own, current } = this.#to.clusters;
+    const { own, current } = this.#deps.clusters;
     return own === undefined ? undefined : current;
   }
 
@@ -90,7 +96,7 @@ export class Example {
   stop(): void {
     const schedule = this.#traffic?.schedule;
     schedule?.stop();
-    this.#ended(schedule);
+    this.#handleScheduleEnd(schedule);
   }
 
   /** Topic, group and traffic. @returns false when there was nothing. @throws {KafkaError} */
@@ -101,14 +107,14 @@ export class Example {
     if (connection === undefined) return false;
     // An order that is still on its way would create the topic again.
     await this.#sending;
-    if (this.#to.practice.view.group === exampleGroup) await this.#to.practice.closeAll();
+    if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
     const hadGroup = await removeGroup(connection.service, exampleGroup);
     const topic = await this.#findTopic(connection.service);
     if (topic !== undefined) await connection.service.deleteTopics([topic]);
-    await this.#to.memory.update(topicKey, undefined);
+    await this.#deps.workspaceState.update(topicKey, undefined);
     this.#traffic = undefined;
-    this.#tell();
-    await this.#to.topicsChanged();
+    this.#fireChange();
+    await this.#deps.topicsChanged();
     return hadGroup || topic !== undefined;
   }
 
@@ -117,12 +123,12 @@ export class Example {
     if (connection === undefined || this.view?.isRunning === true) return this.view;
     const { service } = connection;
     const topic = (await this.#findTopic(service)) ?? (await this.#createTopic(service));
-    const functions = await this.#to.templates.load();
-    const draft = ordersFor(topic);
+    const functions = await this.#deps.templates.load();
+    const draft = createOrderDraft(topic);
     const planned = planProducerText(draft, functions);
     if ('problems' in planned) throw new Error(planned.problems[0]?.problem.template);
     const schedule = new PublishSchedule({
-      intervalMs: sendEvery,
+      intervalMs: sendIntervalMs,
       send: async () => {
         if (this.#connection !== connection) return undefined;
         const sending = publish(service, {
@@ -130,7 +136,7 @@ export class Example {
           draft,
           plan: planned.plan,
           functions,
-          partitions: shape.partitions,
+          partitions: topicDefaults.partitions,
           // It is stopped between two sends.
           signal: new AbortController().signal,
           now: Date.now,
@@ -139,59 +145,59 @@ export class Example {
           onProgress: () => undefined,
         });
         this.#sending = sending;
-        const outcome = await sending;
-        return 'send' in outcome ? outcome.send : undefined;
+        const result = await sending;
+        return 'send' in result ? result.send : undefined;
       },
-      ended: () => this.#ended(schedule),
-      every: this.#to.every,
+      ended: () => this.#handleScheduleEnd(schedule),
+      every: this.#deps.every,
     });
     this.#traffic = { connection, topic, schedule };
     schedule.start();
     const activity = { kind: 'example', messagesPerSecond: ordersPerSecond } as const;
-    this.#to.activities.begin(activityId, activity, () => this.stop());
-    await this.#practise(connection, topic);
-    this.#tell();
-    await this.#to.topicsChanged();
+    this.#deps.activities.begin(activityId, activity, () => this.stop());
+    await this.#startConsumer(connection, topic);
+    this.#fireChange();
+    await this.#deps.topicsChanged();
     return this.view;
   }
 
   /** Those that somebody has added stay. */
-  async #practise({ service, startPracticeConsumer }: ExampleConnection, topic: string): Promise<void> {
-    const { practice } = this.#to;
+  async #startConsumer({ service, startPracticeConsumer }: ExampleConnection, topic: string): Promise<void> {
+    const { practice } = this.#deps;
     const { group, consumers } = practice.view;
     if (group === exampleGroup && consumers.length > 0) return;
     const starter = { profile: service.profile, start: startPracticeConsumer };
     await practice.set(starter, { group: exampleGroup, topic }, 1);
-    for (const { name } of practice.view.consumers) practice.setRate(name, readPerSecond);
+    for (const { name } of practice.view.consumers) practice.setRate(name, consumedPerSecond);
   }
 
   async #createTopic(service: ExampleConnection['service']): Promise<string> {
     const { topics, brokers } = await service.metadata();
-    const name = freeTopic(topics.map((topic) => topic.name));
-    const replicationFactor = Math.min(shape.replicationFactor, brokers.length);
-    await service.createTopic({ ...shape, name, replicationFactor });
-    const made = (await service.metadata()).topics.find((topic) => topic.name === name);
-    await this.#to.memory.update(topicKey, made?.id);
+    const name = findUnusedTopicName(topics.map((topic) => topic.name));
+    const replicationFactor = Math.min(topicDefaults.replicationFactor, brokers.length);
+    await service.createTopic({ ...topicDefaults, name, replicationFactor });
+    const created = (await service.metadata()).topics.find((topic) => topic.name === name);
+    await this.#deps.workspaceState.update(topicKey, created?.id);
     return name;
   }
 
   /** By its id: somebody may have made another topic of this name since. */
   async #findTopic(service: ExampleConnection['service']): Promise<string | undefined> {
-    const id = this.#to.memory.get(topicKey);
+    const id = this.#deps.workspaceState.get(topicKey);
     if (id === undefined) return undefined;
     return (await service.metadata()).topics.find((topic) => topic.id === id)?.name;
   }
 
-  #ended(schedule: PublishSchedule | undefined): void {
+  #handleScheduleEnd(schedule: PublishSchedule | undefined): void {
     // The last send of one that was stopped may outlast the beginning of the next.
     if (schedule === undefined || this.#traffic?.schedule !== schedule) return;
     this.#traffic.schedule = undefined;
-    this.#to.activities.end(activityId);
-    this.#tell();
+    this.#deps.activities.end(activityId);
+    this.#fireChange();
   }
 
-  #tell(): void {
-    this.#changed.fire();
+  #fireChange(): void {
+    this.#changeEmitter.fire();
   }
 }
 

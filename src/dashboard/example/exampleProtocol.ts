@@ -9,7 +9,7 @@ export const exampleRequest = request('example', { action: z.enum(['start', 'sto
 export type ExampleAction = ExampleRequest['action'];
 
 /** To the webview. */
-export interface ExampleNews {
+export interface ExampleUpdate {
   readonly type: 'example';
   /** null = there is none on the cluster that is worked with. */
   readonly example: ExampleView | null;

@@ -1,6 +1,6 @@
 /** The host's side of the strip that says what the example does. */
 import type { Disposable } from '../../base/disposable.ts';
-import type { PanelFrame, ViewSession } from '../viewSession.ts';
+import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { Example } from './example.ts';
 import { type ExampleAction, exampleRequest } from './exampleProtocol.ts';
 
@@ -11,22 +11,22 @@ export interface ExampleSessionDependencies {
 }
 
 export class ExampleSession implements ViewSession {
-  readonly #frame: PanelFrame;
-  readonly #to: ExampleSessionDependencies;
-  readonly #listening: Disposable;
+  readonly #frame: DashboardFrame;
+  readonly #deps: ExampleSessionDependencies;
+  readonly #subscription: Disposable;
 
-  constructor(frame: PanelFrame, dependencies: ExampleSessionDependencies) {
+  constructor(frame: DashboardFrame, dependencies: ExampleSessionDependencies) {
     this.#frame = frame;
-    this.#to = dependencies;
-    this.#listening = dependencies.example.onDidChange(() => this.#post());
+    this.#deps = dependencies;
+    this.#subscription = dependencies.example.onDidChange(() => this.#post());
   }
 
-  receive(arrived: unknown): Promise<void> | undefined {
-    const request = exampleRequest.safeParse(arrived).data;
-    return request && this.#to.exampleAction(request.action).then(() => undefined);
+  receive(message: unknown): Promise<void> | undefined {
+    const request = exampleRequest.safeParse(message).data;
+    return request && this.#deps.exampleAction(request.action).then(() => undefined);
   }
 
-  greet(): void {
+  sendInitialState(): void {
     this.#post();
   }
 
@@ -35,11 +35,11 @@ export class ExampleSession implements ViewSession {
   }
 
   async close(): Promise<void> {
-    this.#listening.dispose();
-    this.#to.example.stop();
+    this.#subscription.dispose();
+    this.#deps.example.stop();
   }
 
   #post(): void {
-    this.#frame.postChanges({ type: 'example', example: this.#to.example.view });
+    this.#frame.postIfChanged({ type: 'example', example: this.#deps.example.view });
   }
 }

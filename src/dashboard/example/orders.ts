@@ -3,28 +3,28 @@ import type { Draft } from '../panelProtocol.ts';
 
 export const ordersPerSecond = 20;
 /** Of the one consumer: too slow for three partitions, so that lag grows, but not for two of them. */
-export const readPerSecond = 15;
+export const consumedPerSecond = 15;
 /** Milliseconds between sends. */
-export const sendEvery = 200;
+export const sendIntervalMs = 200;
 
 /** The first version of the topic that nobody has. */
-export function freeTopic(taken: readonly string[]): string {
+export function findUnusedTopicName(existingNames: readonly string[]): string {
   for (let version = 1; ; version++) {
     const name = `ecommerce.order.event.created.v${version}`;
-    if (!taken.includes(name)) return name;
+    if (!existingNames.includes(name)) return name;
   }
 }
 
 /** Each order has a key of its own, so that every partition gets some. */
-export function ordersFor(topic: string): Draft {
+export function createOrderDraft(topic: string): Draft {
   return {
     topic,
     key: 'order-{{number.int(99999)}}',
-    value: order,
+    value: orderTemplate,
     tombstone: false,
     headers: [{ key: 'source', value: 'eddy-example' }],
     partition: null,
-    copies: (ordersPerSecond * sendEvery) / 1_000,
+    copies: (ordersPerSecond * sendIntervalMs) / 1_000,
     keyFormat: '',
     valueFormat: '',
     timestamp: '',
@@ -34,7 +34,7 @@ export function ordersFor(topic: string): Draft {
   };
 }
 
-const order = `{
+const orderTemplate = `{
   "orderId": "order-{{number.int(99999)}}",
   "customer": "{{person.fullName}}",
   "product": "{{commerce.productName}}",

@@ -2,12 +2,12 @@
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ConsumerRow, SubtopologyRow } from '../panelProtocol.ts';
 
-type KindOfRow = Pick<ConsumerRow, 'revoking' | 'pattern' | 'isClassic' | 'tasks' | 'endpoint'>;
+type TypeSpecificFields = Pick<ConsumerRow, 'revoking' | 'pattern' | 'isClassic' | 'tasks' | 'endpoint'>;
 
 /** @param topic in view */
-export function kindOfMember(member: GroupMember, topic: string): KindOfRow {
+export function getTypeSpecificFields(member: GroupMember, topic: string): TypeSpecificFields {
   return {
-    revoking: member.revoking?.find((one) => one.topic === topic)?.partitions ?? [],
+    revoking: member.revoking?.find((entry) => entry.topic === topic)?.partitions ?? [],
     pattern: member.subscribedPattern ?? null,
     isClassic: member.isClassic ?? false,
     tasks: member.tasks ?? null,
@@ -15,13 +15,13 @@ export function kindOfMember(member: GroupMember, topic: string): KindOfRow {
   };
 }
 
-export function subtopologyRows(
+export function buildSubtopologyRows(
   { topology = [] }: Pick<GroupDetail, 'topology'>,
   topics: readonly TopicInfo[],
 ): readonly SubtopologyRow[] {
   const names = new Set(topics.map(({ name }) => name));
-  return topology.map((part) => ({
-    ...part,
-    missing: part.sourceTopics.filter((topic) => !names.has(topic)),
+  return topology.map((subtopology) => ({
+    ...subtopology,
+    missing: subtopology.sourceTopics.filter((topic) => !names.has(topic)),
   }));
 }

@@ -8,10 +8,23 @@ import { removedOf } from '../../client/groups/lag.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ConsumerRow, GroupEvent, GroupSnapshot, PartitionRow } from '../panelProtocol.ts';
-import { kindOfMember, subtopologyRows } from './groupKindRows.ts';
-import { behind, type LagHistory, lagIn, progressIn, type Sample, totalIn } from './lagHistory.ts';
-import { type PartitionRates, partitionRates, pointsAfter, sumRates, trendOf } from './rates.ts';
-import { readingOf } from './reading.ts';
+import { buildSubtopologyRows, getTypeSpecificFields } from './groupKindRows.ts';
+import {
+  estimateTimeLag,
+  getPartitionLag,
+  getPartitionProgress,
+  getTotalLag,
+  type LagHistory,
+  type LagSample,
+} from './lagHistory.ts';
+import {
+  buildLagPoints,
+  computeLagTrend,
+  computePartitionRates,
+  type PartitionRates,
+  sumRates,
+} from './rates.ts';
+import { diagnoseGroup } from './reading.ts';
 
 export interface SnapshotInput {
   readonly detail: GroupDetail;
@@ -23,32 +36,34 @@ export interface SnapshotInput {
   readonly generation: number | null;
   readonly rebalancingSince: number | null;
   /** This window's practice consumers in this group by client id, killed ones too. */
-  readonly practice: ReadonlyMap<string, PracticeFacts>;
+  readonly practice: ReadonlyMap<string, PracticeConsumerInfo>;
   /** `offsets.retention.minutes` of its coordinator, where that may be read. */
   readonly retentionMinutes?: number | undefined;
   /**
    * Milliseconds after which a practice consumer is missed that was killed; of groups of the new protocol the
    * cluster says it.
    */
-  readonly sessionTimeout?: number | undefined;
+  readonly sessionTimeoutMs?: number | undefined;
   /** Points after this moment are sent; −Infinity for all. */
   readonly since: number;
 }
 
-export interface PracticeFacts {
+export interface PracticeConsumerInfo {
   readonly messagesPerSecond: number;
   readonly killed: boolean;
 }
 
 /** The offsets in a group's description as one sample, indexed by partition number. */
-export function sampleOf(
+export function createLagSample(
   detail: GroupDetail,
   topic: TopicInfo,
   ends: ReadonlyMap<number, number>,
   at: number,
-): Sample {
+): LagSample {
   const byPartition = new Map(
-    detail.partitions.filter((one) => one.topic === topic.name).map((one) => [one.partition, one]),
+    detail.partitions
+      .filter((offsets) => offsets.topic === topic.name)
+      .map((offsets) => [offsets.partition, offsets]),
   );
   const numbers = partitionNumbers(topic);
   const isShare = detail.type === 'share';
@@ -57,33 +72,33 @@ export function sampleOf(
     starts: numbers.map((partition) => byPartition.get(partition)?.start),
     ends: numbers.map((partition) => byPartition.get(partition)?.end ?? ends.get(partition)),
     committed: numbers.map((partition) => {
-      const one = byPartition.get(partition);
-      return isShare ? one?.startOffset : one?.committed;
+      const offsets = byPartition.get(partition);
+      return isShare ? offsets?.startOffset : offsets?.committed;
     }),
     ...(isShare ? { lags: numbers.map((partition) => byPartition.get(partition)?.lag) } : {}),
   };
 }
 
-export function snapshotOf(input: SnapshotInput): GroupSnapshot {
+export function buildGroupSnapshot(input: SnapshotInput): GroupSnapshot {
   const { detail, topic, history, practice, since } = input;
   const samples = history.samples;
-  const now = samples.at(-1) ?? { at: 0, starts: [], ends: [], committed: [] };
-  const names = memberNames(detail.members);
+  const latest = samples.at(-1) ?? { at: 0, starts: [], ends: [], committed: [] };
+  const names = assignMemberNames(detail.members);
   const numbers = partitionNumbers(topic);
-  const rates = numbers.map((partition) => partitionRates(samples, partition));
-  const owners = ownersOf(detail.members, topic.name, names);
+  const rates = numbers.map((partition) => computePartitionRates(samples, partition));
+  const owners = mapPartitionOwners(detail.members, topic.name, names);
   const partitions = numbers.map((partition, index) =>
-    partitionRow(input, partition, rates[index] ?? noRates, owners.get(partition)),
+    buildPartitionRow(input, partition, rates[index] ?? noRates, owners.get(partition)),
   );
-  const consumers = consumerRows(detail, topic.name, names, rates, practice);
-  const lag = totalIn(now);
-  const topology = subtopologyRows(detail, input.topics ?? [topic]);
-  const missing = topology.flatMap((part) => part.missing);
+  const consumers = buildConsumerRows(detail, topic.name, names, rates, practice);
+  const lag = getTotalLag(latest);
+  const topology = buildSubtopologyRows(detail, input.topics ?? [topic]);
+  const missing = topology.flatMap((subtopology) => subtopology.missing);
   return {
     group: detail.groupId,
     topic: topic.name,
     kind: detail.type ?? 'classic',
-    topics: topicsOf(detail),
+    topics: listGroupTopics(detail),
     state: detail.state,
     coordinator: detail.coordinator,
     retentionMinutes: input.retentionMinutes ?? null,
@@ -93,30 +108,32 @@ export function snapshotOf(input: SnapshotInput): GroupSnapshot {
     canRemove: detail.members.some((member) => isRemovable(detail, member)),
     topology,
     rebalancingSince: input.rebalancingSince,
-    at: now.at,
+    at: latest.at,
     partitions,
     consumers,
     lag: lag ?? null,
-    trend: trendOf(sumRates(rates), lag),
-    reading:
+    trend: computeLagTrend(sumRates(rates), lag),
+    diagnosis:
       missing.length > 0
         ? { kind: 'missingTopics', topics: missing }
-        : readingOf({
+        : diagnoseGroup({
             state: detail.state,
             members: detail.members.length,
-            sessionTimeout: input.sessionTimeout ?? usualSessionTimeout,
-            killed: consumers.find((one) => one.killed && one.partitions.length > 0)?.name,
-            idleConsumers: consumers.filter((one) => one.partitions.length + one.elsewhere === 0).length,
+            sessionTimeoutMs: input.sessionTimeoutMs ?? usualSessionTimeout,
+            killed: consumers.find((consumer) => consumer.killed && consumer.partitions.length > 0)?.name,
+            idleConsumers: consumers.filter(
+              (consumer) => consumer.partitions.length + consumer.otherTopicPartitions === 0,
+            ).length,
             partitions: numbers.map((partition, index) => ({
               partition,
-              ...progressIn(now, partition),
-              lag: lagIn(now, partition),
+              ...getPartitionProgress(latest, partition),
+              lag: getPartitionLag(latest, partition),
               consumer: owners.get(partition),
               ...(rates[index] ?? noRates),
             })),
           }),
     reset: since === Number.NEGATIVE_INFINITY,
-    points: pointsAfter(samples, since),
+    points: buildLagPoints(samples, since),
     events: input.events,
   };
 }
@@ -125,10 +142,10 @@ export function snapshotOf(input: SnapshotInput): GroupSnapshot {
  * Topics the group has an assignment or a commit on, in order of name; behind what an application of Kafka
  * Streams begins with.
  */
-export function topicsOf(detail: GroupDetail): readonly string[] {
-  const assigned = detail.members.flatMap((member) => member.assignment.map((one) => one.topic));
-  const sources = detail.topology?.flatMap((part) => part.sourceTopics) ?? [];
-  const others = [...assigned, ...detail.partitions.map((one) => one.topic)];
+export function listGroupTopics(detail: GroupDetail): readonly string[] {
+  const assigned = detail.members.flatMap((member) => member.assignment.map((entry) => entry.topic));
+  const sources = detail.topology?.flatMap((subtopology) => subtopology.sourceTopics) ?? [];
+  const others = [...assigned, ...detail.partitions.map((entry) => entry.topic)];
   return [...new Set([...sources.toSorted(), ...others.sort()])];
 }
 
@@ -136,115 +153,116 @@ export function topicsOf(detail: GroupDetail): readonly string[] {
  * What to call each member, by member id: its client id, with a number where several share one. Numbers
  * follow the member ids, so a member keeps its number while the others stay.
  */
-export function memberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
+export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
-  const inOrder = [...members].sort((one, other) => (one.memberId < other.memberId ? -1 : 1));
-  for (const member of inOrder) {
-    const name = nameOf(member);
-    const same = inOrder.filter((other) => nameOf(other) === name);
-    names.set(member.memberId, same.length === 1 ? name : `${name} #${same.indexOf(member) + 1}`);
+  const sorted = [...members].sort((a, b) => (a.memberId < b.memberId ? -1 : 1));
+  for (const member of sorted) {
+    const name = getBaseName(member);
+    const duplicates = sorted.filter((other) => getBaseName(other) === name);
+    names.set(member.memberId, duplicates.length === 1 ? name : `${name} #${duplicates.indexOf(member) + 1}`);
   }
   return names;
 }
 
-function nameOf({ clientId, memberId }: GroupMember): string {
+function getBaseName({ clientId, memberId }: GroupMember): string {
   return clientId === '' ? memberId : shortClientId(clientId);
 }
 
 /** Who came and who went between two polls. */
-export function membershipEvents(
+export function diffMembers(
   before: readonly GroupMember[],
   after: readonly GroupMember[],
   at: number,
 ): readonly GroupEvent[] {
-  const gone = before.filter((member) => !after.some((other) => other.memberId === member.memberId));
-  const come = after.filter((member) => !before.some((other) => other.memberId === member.memberId));
+  const left = before.filter((member) => !after.some((other) => other.memberId === member.memberId));
+  const joined = after.filter((member) => !before.some((other) => other.memberId === member.memberId));
   const events: GroupEvent[] = [];
-  if (come.length > 0) {
-    events.push({ at, kind: 'joined', names: come.map((member) => shortClientId(member.clientId)).sort() });
+  if (joined.length > 0) {
+    events.push({ at, kind: 'joined', names: joined.map((member) => shortClientId(member.clientId)).sort() });
   }
-  if (gone.length > 0) {
-    events.push({ at, kind: 'left', names: gone.map((member) => shortClientId(member.clientId)).sort() });
+  if (left.length > 0) {
+    events.push({ at, kind: 'left', names: left.map((member) => shortClientId(member.clientId)).sort() });
   }
   return events;
 }
 
-const noRates: PartitionRates = { arriving: undefined, handled: undefined, watched: 0 };
+const noRates: PartitionRates = { producedPerSecond: undefined, consumedPerSecond: undefined, observedMs: 0 };
 
 function partitionNumbers(topic: TopicInfo): readonly number[] {
-  return topic.partitions.map((partition) => partition.partition).sort((one, other) => one - other);
+  return topic.partitions.map((partition) => partition.partition).sort((a, b) => a - b);
 }
 
-function ownersOf(
+function mapPartitionOwners(
   members: readonly GroupMember[],
   topic: string,
   names: ReadonlyMap<string, string>,
 ): ReadonlyMap<number, string> {
   const owners = new Map<number, string>();
   for (const member of members) {
-    for (const partition of partitionsOf(member, topic)) {
+    for (const partition of getAssignedPartitions(member, topic)) {
       const name = names.get(member.memberId) ?? member.clientId;
-      const other = owners.get(partition);
-      owners.set(partition, other === undefined ? name : `${other}, ${name}`);
+      const previous = owners.get(partition);
+      owners.set(partition, previous === undefined ? name : `${previous}, ${name}`);
     }
   }
   return owners;
 }
 
-function partitionsOf(member: GroupMember, topic: string): readonly number[] {
+function getAssignedPartitions(member: GroupMember, topic: string): readonly number[] {
   return member.assignment
     .filter((entry) => entry.topic === topic)
     .flatMap((entry) => entry.partitions)
     .sort((a, b) => a - b);
 }
 
-function partitionRow(
+function buildPartitionRow(
   { detail, topic, history: { samples } }: SnapshotInput,
   partition: number,
   rates: PartitionRates,
   consumer: string | undefined,
 ): PartitionRow {
-  const now = samples.at(-1);
-  const lag = now === undefined ? undefined : lagIn(now, partition);
-  const position = now?.committed[partition] ?? null;
+  const latest = samples.at(-1);
+  const lag = latest === undefined ? undefined : getPartitionLag(latest, partition);
+  const position = latest?.committed[partition] ?? null;
   const isShare = detail.type === 'share';
   return {
     partition,
-    leader: topic.partitions.find((one) => one.partition === partition)?.leader ?? -1,
-    end: now?.ends[partition] ?? null,
+    leader: topic.partitions.find((info) => info.partition === partition)?.leader ?? -1,
+    end: latest?.ends[partition] ?? null,
     committed: isShare ? null : position,
     startOffset: isShare ? position : null,
     lag: lag ?? null,
-    removed: now === undefined ? 0 : removedOf(progressIn(now, partition)),
-    behind: behind(samples, partition) ?? null,
-    trend: trendOf(rates, lag),
+    removed: latest === undefined ? 0 : removedOf(getPartitionProgress(latest, partition)),
+    timeLag: estimateTimeLag(samples, partition) ?? null,
+    trend: computeLagTrend(rates, lag),
     consumer: consumer ?? null,
   };
 }
 
-function consumerRows(
+function buildConsumerRows(
   { members, type }: GroupDetail,
   topic: string,
   names: ReadonlyMap<string, string>,
   rates: readonly PartitionRates[],
-  practice: ReadonlyMap<string, PracticeFacts>,
+  practice: ReadonlyMap<string, PracticeConsumerInfo>,
 ): readonly ConsumerRow[] {
   // Who of a share group's consumers has done what, nobody tells.
   const isShare = type === 'share';
   const rows = members.map((member): ConsumerRow => {
-    const partitions = partitionsOf(member, topic);
-    const handled = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).handled;
+    const partitions = getAssignedPartitions(member, topic);
+    const handled = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).consumedPerSecond;
     return {
       name: names.get(member.memberId) ?? member.clientId,
       practice: isPracticeName(member.clientId),
       host: member.host.replace(/^\//, ''),
       partitions,
-      ...kindOfMember(member, topic),
+      ...getTypeSpecificFields(member, topic),
       perSecond: partitions.length === 0 ? 0 : isShare ? null : (handled ?? null),
-      elsewhere: member.assignment.reduce((sum, one) => sum + one.partitions.length, 0) - partitions.length,
+      otherTopicPartitions:
+        member.assignment.reduce((sum, entry) => sum + entry.partitions.length, 0) - partitions.length,
       messagesPerSecond: practice.get(member.clientId)?.messagesPerSecond ?? null,
       killed: practice.get(member.clientId)?.killed ?? false,
     };
   });
-  return rows.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
+  return rows.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
 }

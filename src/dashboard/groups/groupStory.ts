@@ -5,10 +5,10 @@
 
 import { shortClientId } from '../../client/groups/members.ts';
 import type { AboutGroup } from '../../clusters/embedded/clusterEvents.ts';
-import type { GroupEvent as Told } from '../../server/control.ts';
+import type { GroupEvent as CoordinatorEvent } from '../../server/control.ts';
 import type { GroupEvent } from '../panelProtocol.ts';
 
-export interface GroupStory {
+export interface GroupTimeline {
   /** Oldest first. */
   readonly events: readonly GroupEvent[];
   /** The newest; null when none has been told. */
@@ -21,30 +21,30 @@ type Rebalance = Extract<GroupEvent, { readonly kind: 'rebalance' }>;
 type RebalanceReason = Rebalance['reason'];
 
 /** The story in what has been told about one group and about brokers, oldest first. */
-export function groupStory(told: readonly AboutGroup[]): GroupStory {
-  const story = new Telling();
-  for (const one of told) {
-    if (one.type === 'drill') story.events.push({ at: one.at, kind: 'drill', request: one.request });
-    else story.take(one.event);
+export function buildGroupTimeline(entries: readonly AboutGroup[]): GroupTimeline {
+  const timeline = new TimelineBuilder();
+  for (const entry of entries) {
+    if (entry.type === 'drill') timeline.events.push({ at: entry.at, kind: 'drill', request: entry.request });
+    else timeline.add(entry.event);
   }
-  return story;
+  return timeline;
 }
 
-class Telling implements GroupStory {
+class TimelineBuilder implements GroupTimeline {
   readonly events: GroupEvent[] = [];
   generation: number | null = null;
   rebalancingSince: number | null = null;
   /** Where in `events` the rebalance stands whose generation is awaited. */
-  #open: number | undefined;
+  #pendingIndex: number | undefined;
   #members: readonly string[] | undefined;
 
-  take(event: Told): void {
+  add(event: CoordinatorEvent): void {
     switch (event.type) {
       case 'rebalance':
-        this.#begin(event);
+        this.#startRebalance(event);
         break;
       case 'generation':
-        this.#conclude(event);
+        this.#completeRebalance(event);
         break;
       case 'stable':
         this.rebalancingSince = null;
@@ -52,16 +52,20 @@ class Telling implements GroupStory {
       case 'removed':
         this.generation = null;
         this.rebalancingSince = null;
-        this.#open = undefined;
+        this.#pendingIndex = undefined;
         this.#members = undefined;
     }
   }
 
-  #begin({ at, generation, reason }: Extract<Told, { readonly type: 'rebalance' }>): void {
+  #startRebalance({
+    at,
+    generation,
+    reason,
+  }: Extract<CoordinatorEvent, { readonly type: 'rebalance' }>): void {
     this.generation ??= generation;
     this.rebalancingSince ??= at;
-    this.#open = this.events.length;
-    const named = withNames(reason);
+    this.#pendingIndex = this.events.length;
+    const named = withClientIds(reason);
     this.events.push({
       at,
       kind: 'rebalance',
@@ -69,43 +73,46 @@ class Telling implements GroupStory {
       to: null,
       reason: named,
       joined: [],
-      gone: [],
+      left: [],
     });
   }
 
-  #conclude({ generation, memberIds }: Extract<Told, { readonly type: 'generation' }>): void {
+  #completeRebalance({
+    generation,
+    memberIds,
+  }: Extract<CoordinatorEvent, { readonly type: 'generation' }>): void {
     const before = this.#members;
     this.generation = generation;
     this.#members = memberIds;
     if (memberIds.length === 0) this.rebalancingSince = null;
-    const begun = this.#open === undefined ? undefined : this.events[this.#open];
-    if (this.#open === undefined || begun?.kind !== 'rebalance') return;
-    const whole: Rebalance = {
-      ...begun,
+    const pending = this.#pendingIndex === undefined ? undefined : this.events[this.#pendingIndex];
+    if (this.#pendingIndex === undefined || pending?.kind !== 'rebalance') return;
+    const completed: Rebalance = {
+      ...pending,
       to: generation,
-      joined: before === undefined && begun.from > 0 ? [] : namesIn(memberIds, before ?? []),
-      gone: namesIn(before ?? [], memberIds),
+      joined: before === undefined && pending.from > 0 ? [] : listClientIdsNotIn(memberIds, before ?? []),
+      left: listClientIdsNotIn(before ?? [], memberIds),
     };
-    this.events[this.#open] = whole;
-    this.#open = undefined;
+    this.events[this.#pendingIndex] = completed;
+    this.#pendingIndex = undefined;
   }
 }
 
 /** A reason with client ids in place of member ids. */
-function withNames(reason: RebalanceReason): RebalanceReason {
-  if ('memberId' in reason) return { ...reason, memberId: clientIdOf(reason.memberId) };
-  return 'memberIds' in reason ? { ...reason, memberIds: reason.memberIds.map(clientIdOf) } : reason;
+function withClientIds(reason: RebalanceReason): RebalanceReason {
+  if ('memberId' in reason) return { ...reason, memberId: toClientId(reason.memberId) };
+  return 'memberIds' in reason ? { ...reason, memberIds: reason.memberIds.map(toClientId) } : reason;
 }
 
 /** The client ids of those that are in the first list only, in order of name. */
-function namesIn(members: readonly string[], others: readonly string[]): readonly string[] {
+function listClientIdsNotIn(members: readonly string[], others: readonly string[]): readonly string[] {
   return members
     .filter((member) => !others.includes(member))
-    .map(clientIdOf)
+    .map(toClientId)
     .sort();
 }
 
 /** A member id is the client id and a UUID, or 16 bytes in base 64. */
-function clientIdOf(memberId: string): string {
+function toClientId(memberId: string): string {
   return shortClientId(memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, ''));
 }

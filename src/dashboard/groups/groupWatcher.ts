@@ -7,32 +7,38 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
-import type { GroupEvent, GroupSnapshot, Watch } from '../panelProtocol.ts';
-import { subtopologyRows } from './groupKindRows.ts';
-import { membershipEvents, type PracticeFacts, sampleOf, snapshotOf, topicsOf } from './groupSnapshot.ts';
-import { groupStory } from './groupStory.ts';
-import { historySpan, LagHistory } from './lagHistory.ts';
+import type { GroupEvent, GroupSnapshot, WatchTarget } from '../panelProtocol.ts';
+import { buildSubtopologyRows } from './groupKindRows.ts';
+import {
+  buildGroupSnapshot,
+  createLagSample,
+  diffMembers,
+  listGroupTopics,
+  type PracticeConsumerInfo,
+} from './groupSnapshot.ts';
+import { buildGroupTimeline } from './groupStory.ts';
+import { historySpanMs, LagHistory } from './lagHistory.ts';
 import { isRebalancing } from './reading.ts';
 
 /** As Kafka's coordinator tells an application of Kafka Streams. */
-export const missingSources = 'MISSING_SOURCE_TOPICS';
+export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
 
 /** Histories kept: switching between a few groups loses nothing, browsing through hundreds stays bounded. */
-const keptHistories = 8;
-const keptEvents = 50;
+const maxHistories = 8;
+const maxEvents = 50;
 
-interface Recorded {
+interface GroupRecording {
   readonly history: LagHistory;
   members: readonly GroupMember[] | undefined;
   events: readonly GroupEvent[];
   rebalancingSince: number | null;
   /** Of a group of the new protocol with a practice consumer that was killed. */
-  sessionTimeout?: Promise<number | undefined>;
+  sessionTimeoutMs?: Promise<number | undefined>;
 }
 
 export class GroupWatcher {
-  #recorded = new Map<string, Recorded>();
-  #retention: Promise<number | undefined> | undefined;
+  #recordings = new Map<string, GroupRecording>();
+  #retentionMinutes: Promise<number | undefined> | undefined;
   #sentKey = '';
   #sentUntil = Number.NEGATIVE_INFINITY;
 
@@ -42,9 +48,9 @@ export class GroupWatcher {
   }
 
   /** Another cluster: nothing sampled before means anything. */
-  forget(): void {
-    this.#recorded.clear();
-    this.#retention = undefined;
+  clear(): void {
+    this.#recordings.clear();
+    this.#retentionMinutes = undefined;
     this.resend();
   }
 
@@ -52,98 +58,105 @@ export class GroupWatcher {
    * Asks the cluster once and answers what is new; null when there is no such topic, or none was named and
    * the group reads none.
    * @throws {KafkaError} `MISSING_SOURCE_TOPICS` when an application of Kafka Streams waits for all it reads
-   * @param own what the embedded cluster tells of itself; undefined for any other
+   * @param clusterEvents what the embedded cluster tells of itself; undefined for any other
    */
   async poll(
     service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin'>,
     cluster: ClusterInfo,
-    watch: Watch,
-    practice: (group: string) => ReadonlyMap<string, PracticeFacts>,
-    own: Pick<ClusterEvents, 'aboutGroup'> | undefined,
+    watch: WatchTarget,
+    practice: (group: string) => ReadonlyMap<string, PracticeConsumerInfo>,
+    clusterEvents: Pick<ClusterEvents, 'aboutGroup'> | undefined,
     now: () => number,
   ): Promise<GroupSnapshot | null> {
-    const answer = await service.describeGroup(watch.group);
-    const topic = chooseTopic(answer, cluster, watch.topic);
+    const description = await service.describeGroup(watch.group);
+    const topic = chooseTopic(description, cluster, watch.topic);
     if (topic === undefined) {
-      const missing = subtopologyRows(answer, cluster.topics).flatMap((part) => part.missing);
-      if (missing.length > 0) throw missingTopics(missing);
+      const missing = buildSubtopologyRows(description, cluster.topics).flatMap(
+        (subtopology) => subtopology.missing,
+      );
+      if (missing.length > 0) throw createMissingTopicsError(missing);
       return null;
     }
-    const ends = await this.#endsOf(service, answer, topic);
-    if (answer.members.length === 0) this.#retention ??= retentionOf(service.admin, answer.coordinator);
+    const ends = await this.#fetchEndOffsets(service, description, topic);
+    if (description.members.length === 0)
+      this.#retentionMinutes ??= fetchOffsetsRetention(service.admin, description.coordinator);
     const at = now();
-    const recorded = this.#recordedFor(watch.group, topic.name);
-    const detail = keepAssignment(answer, recorded.members ?? []);
-    recorded.history.add(sampleOf(detail, topic, ends, at));
-    recorded.events = [
-      ...recorded.events,
-      ...membershipEvents(recorded.members ?? detail.members, detail.members, at),
+    const recording = this.#getRecording(watch.group, topic.name);
+    const detail = withLastAssignment(description, recording.members ?? []);
+    recording.history.add(createLagSample(detail, topic, ends, at));
+    recording.events = [
+      ...recording.events,
+      ...diffMembers(recording.members ?? detail.members, detail.members, at),
     ]
-      .filter((event) => event.at >= at - historySpan)
-      .slice(-keptEvents);
-    recorded.members = detail.members;
-    const story = own && groupStory(own.aboutGroup(watch.group));
-    const seenSince = recorded.rebalancingSince ?? at;
-    recorded.rebalancingSince = isRebalancing(detail.state) ? (story?.rebalancingSince ?? seenSince) : null;
-    const facts = practice(watch.group);
-    if (detail.type === 'consumer' && [...facts.values()].some(({ killed }) => killed)) {
-      recorded.sessionTimeout ??= sessionTimeoutOf(service.admin, watch.group);
+      .filter((event) => event.at >= at - historySpanMs)
+      .slice(-maxEvents);
+    recording.members = detail.members;
+    const timeline = clusterEvents && buildGroupTimeline(clusterEvents.aboutGroup(watch.group));
+    const seenSince = recording.rebalancingSince ?? at;
+    recording.rebalancingSince = isRebalancing(detail.state)
+      ? (timeline?.rebalancingSince ?? seenSince)
+      : null;
+    const practiceConsumers = practice(watch.group);
+    if (detail.type === 'consumer' && [...practiceConsumers.values()].some(({ killed }) => killed)) {
+      recording.sessionTimeoutMs ??= fetchSessionTimeout(service.admin, watch.group);
     }
     const key = historyKey(watch.group, topic.name);
     const since = key === this.#sentKey ? this.#sentUntil : Number.NEGATIVE_INFINITY;
     this.#sentKey = key;
     this.#sentUntil = at;
-    return snapshotOf({
+    return buildGroupSnapshot({
       detail,
       topic,
       topics: cluster.topics,
-      history: recorded.history,
-      events: story?.events.filter((one) => one.at >= at - historySpan).slice(-keptEvents) ?? recorded.events,
-      generation: story?.generation ?? null,
-      rebalancingSince: recorded.rebalancingSince,
-      practice: facts,
-      retentionMinutes: await this.#retention,
-      sessionTimeout: await recorded.sessionTimeout,
+      history: recording.history,
+      events:
+        timeline?.events.filter((event) => event.at >= at - historySpanMs).slice(-maxEvents) ??
+        recording.events,
+      generation: timeline?.generation ?? null,
+      rebalancingSince: recording.rebalancingSince,
+      practice: practiceConsumers,
+      retentionMinutes: await this.#retentionMinutes,
+      sessionTimeoutMs: await recording.sessionTimeoutMs,
       since,
     });
   }
 
   /** End offsets of the partitions the group's description is silent about: no commit, no owner. */
-  async #endsOf(
+  async #fetchEndOffsets(
     service: Pick<ClusterService, 'offsets'>,
     detail: GroupDetail,
     topic: TopicInfo,
   ): Promise<ReadonlyMap<number, number>> {
-    const described = detail.partitions.filter((one) => one.topic === topic.name).length;
+    const described = detail.partitions.filter((entry) => entry.topic === topic.name).length;
     if (described === topic.partitions.length) {
       return new Map();
     }
     const offsets = await service.offsets([topic.name]);
-    return new Map(offsets.map((one) => [one.partition, one.high]));
+    return new Map(offsets.map((entry) => [entry.partition, entry.high]));
   }
 
   /** The history of a group on a topic; the one not watched for longest makes room. */
-  #recordedFor(group: string, topic: string): Recorded {
+  #getRecording(group: string, topic: string): GroupRecording {
     const key = historyKey(group, topic);
-    const recorded = this.#recorded.get(key) ?? {
+    const recording = this.#recordings.get(key) ?? {
       history: new LagHistory(),
       members: undefined,
       events: [],
       rebalancingSince: null,
     };
-    this.#recorded.delete(key);
-    this.#recorded.set(key, recorded);
-    for (const oldest of this.#recorded.keys()) {
-      if (this.#recorded.size <= keptHistories) {
+    this.#recordings.delete(key);
+    this.#recordings.set(key, recording);
+    for (const oldest of this.#recordings.keys()) {
+      if (this.#recordings.size <= maxHistories) {
         break;
       }
-      this.#recorded.delete(oldest);
+      this.#recordings.delete(oldest);
     }
-    return recorded;
+    return recording;
   }
 }
 
-async function sessionTimeoutOf(
+async function fetchSessionTimeout(
   admin: Pick<ClusterService['admin'], 'describeGroupConfigs'>,
   group: string,
 ): Promise<number | undefined> {
@@ -152,12 +165,17 @@ async function sessionTimeoutOf(
   return config?.value === undefined ? undefined : Number(config.value);
 }
 
-function missingTopics(topics: readonly string[]): KafkaError {
-  return new KafkaError({ code: -1, name: missingSources, retriable: true, message: topics.join(', ') });
+function createMissingTopicsError(topics: readonly string[]): KafkaError {
+  return new KafkaError({
+    code: -1,
+    name: missingSourceTopicsError,
+    retriable: true,
+    message: topics.join(', '),
+  });
 }
 
 /** A cluster has one value for all brokers, as a rule: one of them is asked, once. */
-async function retentionOf(
+async function fetchOffsetsRetention(
   admin: Pick<ClusterService['admin'], 'describeBrokerConfigs'>,
   broker: number,
 ): Promise<number | undefined> {
@@ -173,7 +191,7 @@ async function retentionOf(
  * During a rebalance a coordinator tells no assignment. What each member had stays in view until the new one
  * is known, so that nobody changes place twice.
  */
-function keepAssignment(detail: GroupDetail, before: readonly GroupMember[]): GroupDetail {
+function withLastAssignment(detail: GroupDetail, before: readonly GroupMember[]): GroupDetail {
   if (!isRebalancing(detail.state)) {
     return detail;
   }
@@ -192,7 +210,7 @@ function historyKey(group: string, topic: string): string {
   return JSON.stringify([group, topic]);
 }
 
-function chooseTopic(detail: GroupDetail, cluster: ClusterInfo, wanted: string): TopicInfo | undefined {
-  const name = wanted === '' ? topicsOf(detail)[0] : wanted;
+function chooseTopic(detail: GroupDetail, cluster: ClusterInfo, requested: string): TopicInfo | undefined {
+  const name = requested === '' ? listGroupTopics(detail)[0] : requested;
   return cluster.topics.find((topic) => topic.name === name);
 }

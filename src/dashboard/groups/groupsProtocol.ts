@@ -5,9 +5,9 @@ import type { NodeRequest, RebalanceReason } from '../../server/control.ts';
 import type { PracticeProtocol } from './groupsRequests.ts';
 
 /** To the webview. */
-export type GroupsNews =
-  /** `refused`: those that were asked for will not come. */
-  | { readonly type: 'practice'; readonly practice: Practice; readonly refused?: true }
+export type GroupsUpdate =
+  /** `rejected`: those that were asked for will not come. */
+  | { readonly type: 'practice'; readonly practice: PracticeStatus; readonly rejected?: true }
   | { readonly type: 'newProtocol'; readonly support: ProtocolSupport }
   /** `group` null: it reads no topic that can be shown; left out: nothing is known of it yet. */
   | { readonly type: 'group'; readonly group?: GroupSnapshot | null; readonly failure?: GroupFailure };
@@ -25,7 +25,7 @@ export interface GroupFailure {
   readonly message: string;
 }
 
-export interface Practice {
+export interface PracticeStatus {
   readonly group: string;
   readonly topic: string;
   readonly protocol: PracticeProtocol;
@@ -69,8 +69,8 @@ export interface GroupSnapshot {
   readonly partitions: readonly PartitionRow[];
   readonly consumers: readonly ConsumerRow[];
   readonly lag: number | null;
-  readonly trend: Trend;
-  readonly reading: Reading;
+  readonly trend: LagTrend;
+  readonly diagnosis: GroupDiagnosis;
   /** True when `points` replace what the webview has. */
   readonly reset: boolean;
   readonly points: readonly LagPoint[];
@@ -96,8 +96,8 @@ export interface PartitionRow {
   /** What was removed before the group had read it. */
   readonly removed: number;
   /** Age of the oldest message that waits, from the sampled end offsets. */
-  readonly behind: { readonly milliseconds: number; readonly atLeast: boolean } | null;
-  readonly trend: Trend;
+  readonly timeLag: { readonly milliseconds: number; readonly atLeast: boolean } | null;
+  readonly trend: LagTrend;
   /** `name` of the consumer that owns it; the consumers of a share group that read it, with commas. */
   readonly consumer: string | null;
 }
@@ -121,7 +121,7 @@ export interface ConsumerRow {
   /** Where an application of Kafka Streams answers queries. */
   readonly endpoint: string | null;
   /** Partitions of other topics it has; a consumer with none at all is idle. */
-  readonly elsewhere: number;
+  readonly otherTopicPartitions: number;
   /** The limit of a practice consumer that this window runs; null of any other. */
   readonly messagesPerSecond: number | null;
   /** Stopped like a crash: the group counts it as a member until its session times out. */
@@ -129,7 +129,7 @@ export interface ConsumerRow {
 }
 
 /** Change of lag in messages per second. */
-export type Trend =
+export type LagTrend =
   | { readonly kind: 'unknown' | 'steady' }
   | { readonly kind: 'rising' | 'falling'; readonly perSecond: number };
 
@@ -160,12 +160,12 @@ export type GroupEvent =
        * round.
        */
       readonly joined: readonly string[];
-      readonly gone: readonly string[];
+      readonly left: readonly string[];
     }
   | { readonly at: number; readonly kind: 'drill'; readonly request: NodeRequest };
 
 /** What the numbers say, by rule; the webview makes the sentence. */
-export type Reading =
+export type GroupDiagnosis =
   | { readonly kind: 'unknown' | 'rebalancing' | 'idle' | 'neverCommitted' }
   /** An application of Kafka Streams waits for its source topics. */
   | { readonly kind: 'missingTopics'; readonly topics: readonly string[] }
@@ -185,8 +185,8 @@ export type Reading =
       readonly partition: number;
       /** null = no member owns it. */
       readonly consumer: string | null;
-      readonly handled: number;
-      readonly arriving: number;
+      readonly consumedPerSecond: number;
+      readonly producedPerSecond: number;
       /** Partitions of this topic the same consumer has. */
       readonly ownedByConsumer: number;
       readonly idleConsumers: number;
@@ -208,7 +208,7 @@ export type Reading =
   | {
       readonly kind: 'catchesUp';
       readonly seconds: number;
-      readonly handled: number;
-      readonly arriving: number;
+      readonly consumedPerSecond: number;
+      readonly producedPerSecond: number;
     }
-  | { readonly kind: 'keepsUp'; readonly arriving: number };
+  | { readonly kind: 'keepsUp'; readonly producedPerSecond: number };

@@ -5,7 +5,7 @@ import { type Infer, integer, request, resourceName } from '../requestSchema.ts'
 export const maxPracticeConsumers = 5;
 
 /** The group and topic to sample. If the topic is empty, the host picks one that the group reads. */
-export type Watch = Infer<typeof watch>;
+export type WatchTarget = Infer<typeof watch>;
 const watch = z.object({ group: resourceName, topic: resourceName });
 
 /** Kafka's `group.protocol`. */

@@ -3,17 +3,17 @@ import type { Localizer } from '../../base/localizer.ts';
 
 export function groupsStrings(l10n: Localizer) {
   return {
-    ...practising(l10n),
+    ...practice(l10n),
     ...groups(l10n),
     ...groupState(l10n),
     ...groupKinds(l10n),
     ...lagChart(l10n),
-    ...acting(l10n),
-    ...readings(l10n),
+    ...actions(l10n),
+    ...diagnoses(l10n),
   };
 }
 
-function practising(l10n: Localizer) {
+function practice(l10n: Localizer) {
   return {
     practiceConsumers: l10n.t('Practice consumers'),
     addPractice: l10n.t('Add practice consumer'),
@@ -194,7 +194,7 @@ function lagChart(l10n: Localizer) {
   };
 }
 
-function readings(l10n: Localizer) {
+function diagnoses(l10n: Localizer) {
   return {
     readingUnknown: l10n.t('Collecting data. Rates appear after two samples.'),
     readingRebalancingLead: l10n.t('Rebalancing:'),
@@ -239,7 +239,7 @@ function readings(l10n: Localizer) {
   };
 }
 
-function acting(l10n: Localizer) {
+function actions(l10n: Localizer) {
   return {
     resetOffsets: l10n.t('Reset offsets…'),
     removeMember: l10n.t('Remove member…'),

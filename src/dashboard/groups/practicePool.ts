@@ -13,8 +13,8 @@ import {
 import type { ClusterProfile } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { Practice, PracticeProtocol, PracticeRow, Watch } from '../panelProtocol.ts';
-import type { PracticeFacts } from './groupSnapshot.ts';
+import type { PracticeProtocol, PracticeRow, PracticeStatus, WatchTarget } from '../panelProtocol.ts';
+import type { PracticeConsumerInfo } from './groupSnapshot.ts';
 import { maxPracticeConsumers } from './groupsRequests.ts';
 
 export interface PracticeStarter {
@@ -22,7 +22,7 @@ export interface PracticeStarter {
   readonly start: StartPracticeConsumer;
 }
 
-export interface ConsumerReading {
+export interface ConsumerProgress {
   readonly name: string;
   readonly isKilled: boolean;
   readonly read: readonly ReadRange[];
@@ -42,40 +42,40 @@ export class PracticePool {
   readonly onDidChange = this.#changeEmitter.event;
   /** The cluster that they run on. */
   #profile: ClusterProfile | undefined;
-  #watch: Watch = { group: '', topic: '' };
+  #watch: WatchTarget = { group: '', topic: '' };
   #protocol: PracticeProtocol = 'classic';
   #running: PracticeConsumer[] = [];
   #killed: PracticeConsumer[] = [];
   /** Of all that it has ever started: the last reading may still list those that have left. */
   readonly #memberIds = new Set<string>();
   #rate = defaultRate;
-  #shown = '';
-  #tail: Promise<void> = Promise.resolve();
+  #lastStatusJson = '';
+  #queue: Promise<void> = Promise.resolve();
 
   constructor(activities: Activities, live: Pick<LiveCluster, 'reading'>) {
     this.#activities = activities;
     this.#live = live;
   }
 
-  get view(): Practice {
-    return { ...this.#watch, protocol: this.#protocol, consumers: this.#running.map(rowOf) };
+  get view(): PracticeStatus {
+    return { ...this.#watch, protocol: this.#protocol, consumers: this.#running.map(toPracticeRow) };
   }
 
   /** The practice consumers of a group by client id; killed ones stay until `forgetKilled`. */
-  facts(group: string): ReadonlyMap<string, PracticeFacts> {
-    const facts = new Map<string, PracticeFacts>();
+  getConsumerInfo(group: string): ReadonlyMap<string, PracticeConsumerInfo> {
+    const infos = new Map<string, PracticeConsumerInfo>();
     const all = group === this.#watch.group ? [...this.#killed, ...this.#running] : [];
     for (const consumer of all) {
-      facts.set(consumer.options.clientId, {
+      infos.set(consumer.options.clientId, {
         messagesPerSecond: consumer.state.messagesPerSecond,
         killed: this.#killed.includes(consumer),
       });
     }
-    return facts;
+    return infos;
   }
 
   /** The practice consumers of a group with what each has read, killed ones too. */
-  consumersOf(group: string): readonly ConsumerReading[] {
+  listConsumers(group: string): readonly ConsumerProgress[] {
     if (group !== this.#watch.group) return [];
     return [...this.#killed, ...this.#running].map((consumer) => ({
       name: consumer.options.clientId,
@@ -90,34 +90,34 @@ export class PracticePool {
    */
   set(
     starter: PracticeStarter,
-    watch: Watch,
+    watch: WatchTarget,
     count: number,
     protocol: PracticeProtocol = 'classic',
   ): Promise<void> {
-    const done = this.#tail.then(() => this.#set(starter, watch, count, protocol));
-    this.#tail = done.catch(() => undefined); // The caller hears of it; the next call starts fresh.
+    const done = this.#queue.then(() => this.#set(starter, watch, count, protocol));
+    this.#queue = done.catch(() => undefined); // The caller hears of it; the next call starts fresh.
     return done;
   }
 
   async #set(
     starter: PracticeStarter,
-    watch: Watch,
+    watch: WatchTarget,
     count: number,
     protocol: PracticeProtocol,
   ): Promise<void> {
-    await this.keepOn(starter.profile);
+    await this.switchCluster(starter.profile);
     const isSame = watch.group === this.#watch.group && watch.topic === this.#watch.topic;
     if (!isSame || protocol !== this.#protocol) {
       await this.closeAll();
       this.#watch = watch;
       this.#protocol = protocol;
     }
-    const wanted = Math.max(0, Math.min(count, maxPracticeConsumers));
-    const surplus = this.#running.splice(wanted);
-    while (this.#running.length < wanted) {
+    const targetCount = Math.max(0, Math.min(count, maxPracticeConsumers));
+    const surplus = this.#running.splice(targetCount);
+    while (this.#running.length < targetCount) {
       this.#running.push(this.#start(starter));
     }
-    this.#changed();
+    this.#fireIfChanged();
     await Promise.all(surplus.map((consumer) => consumer.close()));
   }
 
@@ -129,18 +129,18 @@ export class PracticePool {
         consumer.setMessagesPerSecond(messagesPerSecond);
       }
     }
-    this.#changed();
+    this.#fireIfChanged();
   }
 
   /** Stops one like a crash, without leaving the group: the session timeout is then seen at work. */
   async kill(name: string): Promise<void> {
-    const consumer = this.#running.find((one) => one.options.clientId === name);
+    const consumer = this.#running.find((candidate) => candidate.options.clientId === name);
     if (consumer === undefined) {
       return;
     }
-    this.#running = this.#running.filter((one) => one !== consumer);
+    this.#running = this.#running.filter((candidate) => candidate !== consumer);
     this.#killed.push(consumer);
-    this.#changed();
+    this.#fireIfChanged();
     await consumer.kill();
   }
 
@@ -148,7 +148,7 @@ export class PracticePool {
    * @returns the name of the running consumer that is this member; undefined when another window has started
    * it
    */
-  nameOf(memberId: string): string | undefined {
+  findName(memberId: string): string | undefined {
     return this.#running.find(({ state }) => state.memberId === memberId)?.options.clientId;
   }
 
@@ -158,7 +158,7 @@ export class PracticePool {
   }
 
   /** Stops those that run on another cluster than this one. */
-  async keepOn(profile: ClusterProfile | undefined): Promise<void> {
+  async switchCluster(profile: ClusterProfile | undefined): Promise<void> {
     if (profile === this.#profile) return;
     this.#profile = profile;
     await this.closeAll().catch(() => undefined); // Their cluster is gone: there is nobody to tell.
@@ -169,7 +169,7 @@ export class PracticePool {
     const running = this.#running;
     this.#running = [];
     this.#killed = [];
-    this.#changed();
+    this.#fireIfChanged();
     await Promise.all(running.map((consumer) => consumer.close()));
   }
 
@@ -178,21 +178,21 @@ export class PracticePool {
       profile: starter.profile,
       groupId: this.#watch.group,
       topics: [this.#watch.topic],
-      clientId: this.#freeName(),
+      clientId: this.#nextUnusedName(),
       messagesPerSecond: this.#rate,
       protocol: this.#protocol,
     });
     consumer.onChange(({ memberId }) => {
       if (memberId !== undefined) this.#memberIds.add(memberId);
-      this.#changed();
+      this.#fireIfChanged();
     });
     return consumer;
   }
 
-  #freeName(): string {
+  #nextUnusedName(): string {
     const taken = new Set([
-      ...[...this.#running, ...this.#killed].map((one) => one.options.clientId),
-      ...this.#othersNames(),
+      ...[...this.#running, ...this.#killed].map((candidate) => candidate.options.clientId),
+      ...this.#listForeignClientIds(),
     ]);
     let number = 1;
     while (taken.has(practiceName(number))) {
@@ -202,13 +202,13 @@ export class PracticePool {
   }
 
   /** Of members that other windows have started. */
-  #othersNames(): readonly string[] {
+  #listForeignClientIds(): readonly string[] {
     const group = this.#live.reading?.groups.find(({ groupId }) => groupId === this.#watch.group);
     const others = group?.members.filter(({ memberId }) => !this.#memberIds.has(memberId)) ?? [];
     return others.map(({ clientId }) => clientId);
   }
 
-  #enter(): void {
+  #updateActivity(): void {
     const consumers = this.#running.length;
     const activity = {
       kind: 'practice',
@@ -221,23 +221,25 @@ export class PracticePool {
     else this.#activities.begin(activityId, activity, () => void this.closeAll());
   }
 
-  #changed(): void {
-    const shown = JSON.stringify(this.view);
-    if (shown !== this.#shown) {
-      this.#shown = shown;
-      this.#enter();
+  #fireIfChanged(): void {
+    const statusJson = JSON.stringify(this.view);
+    if (statusJson !== this.#lastStatusJson) {
+      this.#lastStatusJson = statusJson;
+      this.#updateActivity();
       this.#changeEmitter.fire();
     }
   }
 }
 
-function rowOf(consumer: PracticeConsumer): PracticeRow {
+function toPracticeRow(consumer: PracticeConsumer): PracticeRow {
   const { state, options } = consumer;
   const topic = options.topics[0];
   return {
     name: options.clientId,
     phase: state.phase,
-    partitions: state.assignment.filter((one) => one.topic === topic).flatMap((one) => one.partitions),
+    partitions: state.assignment
+      .filter((entry) => entry.topic === topic)
+      .flatMap((entry) => entry.partitions),
     messagesPerSecond: state.messagesPerSecond,
     error: state.error === undefined ? null : { name: state.error.name, message: state.error.message },
   };

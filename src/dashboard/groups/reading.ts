@@ -3,26 +3,26 @@
  * from it in the webview, so no words here.
  */
 import { isBeyondEnd, type Progress } from '../../client/groups/lag.ts';
-import type { Reading } from '../panelProtocol.ts';
-import { type PartitionRates, sumRates, trendOf } from './rates.ts';
+import type { GroupDiagnosis } from '../panelProtocol.ts';
+import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
-export interface ReadingPartition extends PartitionRates, Progress {
+export interface DiagnosisPartition extends PartitionRates, Progress {
   readonly partition: number;
   /** undefined = nothing committed, no end offset, or a commit beyond it. */
   readonly lag: number | undefined;
   readonly consumer: string | undefined;
 }
 
-export interface ReadingInput {
+export interface DiagnosisInput {
   /** Kafka's state of the group. */
   readonly state: string;
   readonly members: number;
   /** One that was killed, and that the group has not missed yet. */
   readonly killed?: string | undefined;
   /** Milliseconds after which the group misses it. */
-  readonly sessionTimeout: number;
+  readonly sessionTimeoutMs: number;
   readonly idleConsumers: number;
-  readonly partitions: readonly ReadingPartition[];
+  readonly partitions: readonly DiagnosisPartition[];
 }
 
 const rebalancingStates: ReadonlySet<string> = new Set([
@@ -33,24 +33,24 @@ const rebalancingStates: ReadonlySet<string> = new Set([
 ]);
 
 /** Clients commit every 5 s by default: a shorter silence says nothing (ms). */
-const commitPatience = 8_000;
+const stallThresholdMs = 8_000;
 
 /** True for the states, old protocol and new, in which partitions are handed out again. */
 export function isRebalancing(state: string): boolean {
   return rebalancingStates.has(state);
 }
 
-export function readingOf(input: ReadingInput): Reading {
+export function diagnoseGroup(input: DiagnosisInput): GroupDiagnosis {
   if (isRebalancing(input.state)) {
     return { kind: 'rebalancing' };
   }
   if (input.killed !== undefined) {
-    return { kind: 'killed', consumer: input.killed, seconds: input.sessionTimeout / 1_000 };
+    return { kind: 'killed', consumer: input.killed, seconds: input.sessionTimeoutMs / 1_000 };
   }
-  const beyond = beyondEnd(input.partitions);
+  const beyond = checkBeyondEnd(input.partitions);
   if (beyond !== undefined) return beyond;
   const lags = input.partitions.map((partition) => partition.lag).filter((lag) => lag !== undefined);
-  const lag = lags.reduce((sum, one) => sum + one, 0);
+  const lag = lags.reduce((sum, value) => sum + value, 0);
   if (lags.length === 0) {
     return { kind: 'neverCommitted' };
   }
@@ -59,29 +59,32 @@ export function readingOf(input: ReadingInput): Reading {
     return { kind: 'nobodyReads', waiting: isKnown ? lag : null };
   }
   const total = sumRates(input.partitions);
-  if (total.arriving === undefined || total.handled === undefined) {
+  if (total.producedPerSecond === undefined || total.consumedPerSecond === undefined) {
     return { kind: 'unknown' };
   }
   return (
-    standsStill(input) ??
-    fallsBehind(input) ??
-    moving(input.partitions, lag, { arriving: total.arriving, handled: total.handled })
+    checkStalled(input) ??
+    checkFallingBehind(input) ??
+    describeProgress(input.partitions, lag, {
+      arriving: total.producedPerSecond,
+      handled: total.consumedPerSecond,
+    })
   );
 }
 
-function beyondEnd(partitions: readonly ReadingPartition[]): Reading | undefined {
+function checkBeyondEnd(partitions: readonly DiagnosisPartition[]): GroupDiagnosis | undefined {
   const { partition, committed, end } = partitions.find(isBeyondEnd) ?? {};
   return partition === undefined || committed === undefined || end === undefined
     ? undefined
     : { kind: 'beyondEnd', partition, committed, end };
 }
 
-function fallsBehind(input: ReadingInput): Reading | undefined {
+function checkFallingBehind(input: DiagnosisInput): GroupDiagnosis | undefined {
   const rising = input.partitions.flatMap((partition) => {
-    const trend = trendOf(partition, partition.lag);
+    const trend = computeLagTrend(partition, partition.lag);
     return trend.kind === 'rising' ? [{ partition, perSecond: trend.perSecond }] : [];
   });
-  const worst = rising.sort((one, other) => other.perSecond - one.perSecond)[0]?.partition;
+  const worst = rising.sort((a, b) => b.perSecond - a.perSecond)[0]?.partition;
   if (worst === undefined) {
     return undefined;
   }
@@ -90,40 +93,50 @@ function fallsBehind(input: ReadingInput): Reading | undefined {
     kind: 'fallsBehind',
     partition: worst.partition,
     consumer: worst.consumer ?? null,
-    handled: worst.handled ?? 0,
-    arriving: worst.arriving ?? 0,
+    consumedPerSecond: worst.consumedPerSecond ?? 0,
+    producedPerSecond: worst.producedPerSecond ?? 0,
     ownedByConsumer: owned.length,
     idleConsumers: input.idleConsumers,
   };
 }
 
 /** Messages wait, somebody owns them, and nothing is committed for longer than commits take. */
-function standsStill(input: ReadingInput): Reading | undefined {
-  const still = input.partitions.find(
-    (one) =>
-      one.consumer !== undefined && (one.lag ?? 0) > 0 && one.handled === 0 && one.watched >= commitPatience,
+function checkStalled(input: DiagnosisInput): GroupDiagnosis | undefined {
+  const stalled = input.partitions.find(
+    (partition) =>
+      partition.consumer !== undefined &&
+      (partition.lag ?? 0) > 0 &&
+      partition.consumedPerSecond === 0 &&
+      partition.observedMs >= stallThresholdMs,
   );
-  return still?.consumer === undefined
+  return stalled?.consumer === undefined
     ? undefined
-    : { kind: 'standsStill', partition: still.partition, consumer: still.consumer, waiting: still.lag ?? 0 };
+    : {
+        kind: 'standsStill',
+        partition: stalled.partition,
+        consumer: stalled.consumer,
+        waiting: stalled.lag ?? 0,
+      };
 }
 
-function moving(
-  partitions: readonly ReadingPartition[],
+function describeProgress(
+  partitions: readonly DiagnosisPartition[],
   lag: number,
   total: { readonly arriving: number; readonly handled: number },
-): Reading {
-  if (trendOf(total, lag).kind === 'falling') {
-    const { arriving, handled } = total;
-    return { kind: 'catchesUp', seconds: secondsToCatchUp(partitions), handled, arriving };
+): GroupDiagnosis {
+  if (computeLagTrend(total, lag).kind === 'falling') {
+    const { arriving: producedPerSecond, handled: consumedPerSecond } = total;
+    return { kind: 'catchesUp', seconds: secondsToCatchUp(partitions), consumedPerSecond, producedPerSecond };
   }
-  return total.arriving > 0 || lag > 0 ? { kind: 'keepsUp', arriving: total.arriving } : { kind: 'idle' };
+  return total.arriving > 0 || lag > 0
+    ? { kind: 'keepsUp', producedPerSecond: total.arriving }
+    : { kind: 'idle' };
 }
 
 /** The slowest partition decides: the others are done before it. */
-function secondsToCatchUp(partitions: readonly ReadingPartition[]): number {
-  return partitions.reduce((longest, { lag, arriving, handled }) => {
-    const gain = (handled ?? 0) - (arriving ?? 0);
+function secondsToCatchUp(partitions: readonly DiagnosisPartition[]): number {
+  return partitions.reduce((longest, { lag, producedPerSecond, consumedPerSecond }) => {
+    const gain = (consumedPerSecond ?? 0) - (producedPerSecond ?? 0);
     return gain > 0 ? Math.max(longest, (lag ?? 0) / gain) : longest;
   }, 0);
 }

@@ -3,10 +3,10 @@
  * does. Pure.
  */
 import { type HeldPartition, waitOf } from '../../clusters/live/transactionReading.ts';
-import type { GroupSnapshot, Reading } from '../panelProtocol.ts';
+import type { GroupDiagnosis, GroupSnapshot } from '../panelProtocol.ts';
 
 /** What is worse, or must come first. */
-const worse: ReadonlySet<Reading['kind']> = new Set([
+const higherPriorityKinds: ReadonlySet<GroupDiagnosis['kind']> = new Set([
   'rebalancing',
   'killed',
   'beyondEnd',
@@ -14,10 +14,10 @@ const worse: ReadonlySet<Reading['kind']> = new Set([
   'nobodyReads',
 ]);
 
-export function withWait(group: GroupSnapshot, held: readonly HeldPartition[]): GroupSnapshot {
-  const partitions = group.partitions.map((one) => ({ ...one, topic: group.topic }));
-  const wait = worse.has(group.reading.kind) ? undefined : waitOf(partitions, held);
+export function withTransactionWait(group: GroupSnapshot, held: readonly HeldPartition[]): GroupSnapshot {
+  const partitions = group.partitions.map((row) => ({ ...row, topic: group.topic }));
+  const wait = higherPriorityKinds.has(group.diagnosis.kind) ? undefined : waitOf(partitions, held);
   if (wait === undefined) return group;
   const { partition, transactionalId, seconds } = wait;
-  return { ...group, reading: { kind: 'waits', partition, transactionalId, seconds } };
+  return { ...group, diagnosis: { kind: 'waits', partition, transactionalId, seconds } };
 }

@@ -3,9 +3,9 @@
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
-import type { PanelFrame } from '../viewSession.ts';
-import type { RecordsState } from './recordsProtocol.ts';
-import type { RecordPlace } from './recordsRequests.ts';
+import type { DashboardFrame } from '../viewSession.ts';
+import type { MessagesState } from './recordsProtocol.ts';
+import type { RecordPosition } from './recordsRequests.ts';
 import { hasWholeTopic } from './recordsSummary.ts';
 import { type SendBackDialogs, sendBack } from './sendBack.ts';
 
@@ -14,53 +14,53 @@ export interface DeadLetterDependencies {
 }
 
 export class DeadLetters {
-  readonly #frame: PanelFrame;
+  readonly #frame: DashboardFrame;
   readonly #dialogs: SendBackDialogs;
   /** Places by topic. */
-  readonly #sent = new Map<string, Set<string>>();
+  readonly #sentKeys = new Map<string, Set<string>>();
 
-  constructor(frame: PanelFrame, { sendBackDialogs }: DeadLetterDependencies) {
+  constructor(frame: DashboardFrame, { sendBackDialogs }: DeadLetterDependencies) {
     this.#frame = frame;
     this.#dialogs = sendBackDialogs;
   }
 
-  /** @param place null = all that are shown */
-  async sendBack(place: RecordPlace | null, list: RecordList, state: RecordsState): Promise<void> {
-    const record = place && list.find(place.partition, place.offset);
+  /** @param position null = all that are shown */
+  async sendBack(position: RecordPosition | null, list: RecordList, state: MessagesState): Promise<void> {
+    const record = position && list.find(position.partition, position.offset);
     if (record === undefined) return this.#frame.post({ type: 'recordsResult', result: { kind: 'gone' } });
     const service = this.#frame.connection?.service;
     const records = record === null ? list.shown : [record];
     if (service === undefined || records.length === 0) return;
-    const places = this.#placesIn(state.query.topic);
-    const letters = {
+    const sentKeys = this.#getSentKeys(state.query.topic);
+    const selection = {
       records,
       isPart: record === null && !hasWholeTopic(state),
-      wasSent: (one: StoredRecord) => places.has(nameOf(one)),
+      wasSent: (candidate: StoredRecord) => sentKeys.has(toPositionKey(candidate)),
       onSent: (sent: readonly StoredRecord[]) => {
-        for (const one of sent) places.add(nameOf(one));
+        for (const candidate of sent) sentKeys.add(toPositionKey(candidate));
       },
     };
-    await sendBack(letters, service, this.#dialogs);
-    this.#frame.touched();
+    await sendBack(selection, service, this.#dialogs);
+    this.#frame.notifyActivity();
   }
 
   /** Tells of a message of this topic whether it was sent back. */
-  sentFrom(topic: string): (place: RecordPlace) => boolean {
-    const places = this.#placesIn(topic);
-    return (place) => places.has(nameOf(place));
+  createSentCheck(topic: string): (position: RecordPosition) => boolean {
+    const sentKeys = this.#getSentKeys(topic);
+    return (position) => sentKeys.has(toPositionKey(position));
   }
 
   /** A topic that is created anew has other messages. */
-  #placesIn(topic: string): Set<string> {
+  #getSentKeys(topic: string): Set<string> {
     const { cluster } = this.#frame;
     const id = cluster?.topics.find(({ name }) => name === topic)?.id;
     const identity = `${cluster?.clusterId} ${id} ${topic}`;
-    const places = this.#sent.get(identity) ?? new Set();
-    this.#sent.set(identity, places);
-    return places;
+    const sentKeys = this.#sentKeys.get(identity) ?? new Set();
+    this.#sentKeys.set(identity, sentKeys);
+    return sentKeys;
   }
 }
 
-function nameOf({ partition, offset }: RecordPlace): string {
+function toPositionKey({ partition, offset }: RecordPosition): string {
   return `${partition} ${offset}`;
 }

@@ -2,19 +2,19 @@
 import { errorMessage } from '../../base/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type ExportFormat, type ExportTarget, writeRecords } from './exportRecords.ts';
-import type { RecordsResult } from './recordsProtocol.ts';
+import type { MessagesActionResult } from './recordsProtocol.ts';
 
 export type ExportScope = 'shown' | 'all' | 'selected';
 
 /** How many records there are of each kind. */
-export interface ExportOffer {
+export interface ExportChoices {
   readonly topic: string;
   readonly shown: number;
   readonly all: number;
-  readonly selected: RecordName | undefined;
+  readonly selected: RecordLocation | undefined;
 }
 
-interface RecordName {
+interface RecordLocation {
   readonly partition: number;
   readonly offset: number;
 }
@@ -27,7 +27,7 @@ export interface OpenExport extends ExportTarget {
   close(): Promise<void>;
 }
 
-interface Exportable {
+interface ExportableRecords {
   readonly topic: string;
   readonly all: readonly StoredRecord[];
   readonly shown: readonly StoredRecord[];
@@ -37,10 +37,10 @@ interface Exportable {
 /**
  * Failures are told as a result, never thrown. The lists are those of this moment, whatever comes meanwhile.
  */
-export async function exportChosen(
-  records: Exportable,
-  choose: (offer: ExportOffer) => Promise<OpenExport | undefined>,
-  say: (result: RecordsResult) => void,
+export async function runExport(
+  records: ExportableRecords,
+  choose: (choices: ExportChoices) => Promise<OpenExport | undefined>,
+  report: (result: MessagesActionResult) => void,
 ): Promise<void> {
   const { topic, all, shown, selected } = records;
   try {
@@ -52,13 +52,13 @@ export async function exportChosen(
     const chosen = scopes[target.scope];
     try {
       await writeRecords(chosen, target.format, target, (done) =>
-        say({ kind: 'exporting', done, total: chosen.length }),
+        report({ kind: 'exporting', done, total: chosen.length }),
       );
     } finally {
       await target.close();
     }
-    say({ kind: 'exported', count: chosen.length, file: target.name });
+    report({ kind: 'exported', count: chosen.length, file: target.name });
   } catch (error) {
-    say({ kind: 'exportFailed', message: errorMessage(error) });
+    report({ kind: 'exportFailed', message: errorMessage(error) });
   }
 }

@@ -5,7 +5,7 @@ import { csvHead, decodedCsvHead, isoTime, writeCsvRow, writeDecodedCsvRow } fro
 import { isDecoded } from '../../messages/decoded.ts';
 import { isBase64, jsonOfBytes, quoted, sideMembers, writeJsonLine } from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { uncommittedOf } from './recordViews.ts';
+import { getUncommittedStatus } from './recordViews.ts';
 
 export type ExportFormat = 'json' | 'jsonl' | 'csv';
 
@@ -15,10 +15,10 @@ export interface ExportTarget {
 }
 
 /** Without it Excel takes UTF-8 for an older encoding. */
-const marked = '\uFEFF';
+const byteOrderMark = '\uFEFF';
 
 /** Characters that are gathered before they are written. */
-const piece = 64 * 1024;
+const chunkLength = 64 * 1024;
 
 /** `onProgress` hears after each piece how many records have been written. */
 export async function writeRecords(
@@ -27,47 +27,47 @@ export async function writeRecords(
   target: ExportTarget,
   onProgress: (done: number) => void,
 ): Promise<void> {
-  const { head, foot, between, text } = format === 'csv' ? csvLayout(records) : layouts[format];
-  let gathered: string = head;
+  const { head, foot, separator, formatRecord } = format === 'csv' ? csvLayout(records) : layouts[format];
+  let chunk: string = head;
   for (const [index, record] of records.entries()) {
-    gathered += `${index === 0 ? '' : between}${text(record)}`;
-    if (gathered.length >= piece) {
-      await target.write(gathered);
-      gathered = '';
+    chunk += `${index === 0 ? '' : separator}${formatRecord(record)}`;
+    if (chunk.length >= chunkLength) {
+      await target.write(chunk);
+      chunk = '';
       onProgress(index + 1);
       await turn();
     }
   }
-  await target.write(gathered + foot);
+  await target.write(chunk + foot);
 }
 
 interface Layout {
   readonly head: string;
-  readonly between: string;
+  readonly separator: string;
   readonly foot: string;
-  readonly text: (record: StoredRecord) => string;
+  readonly formatRecord: (record: StoredRecord) => string;
 }
 
 const layouts = {
-  json: { head: '[\n', between: ',\n', foot: '\n]\n', text: jsonOf },
-  jsonl: { head: '', between: '\n', foot: '\n', text: lineOf },
+  json: { head: '[\n', between: ',\n', foot: '\n]\n', text: formatRecordJson },
+  jsonl: { head: '', between: '\n', foot: '\n', text: formatJsonLine },
 } as const;
 
 /** With more columns only where they are needed: a script may count columns. */
 function csvLayout(records: readonly StoredRecord[]): Layout {
   const [head, row] = records.some(isDecoded) ? [decodedCsvHead, writeDecodedCsvRow] : [csvHead, writeCsvRow];
-  const marks = records.some(uncommittedOf);
+  const hasUncommitted = records.some(getUncommittedStatus);
   return {
-    head: `${marked}${head}${marks ? ',transaction' : ''}\r\n`,
-    between: '\r\n',
+    head: `${byteOrderMark}${head}${hasUncommitted ? ',transaction' : ''}\r\n`,
+    separator: '\r\n',
     foot: '\r\n',
-    text: marks ? (record) => `${row(record)},${uncommittedOf(record) ?? ''}` : row,
+    formatRecord: hasUncommitted ? (record) => `${row(record)},${getUncommittedStatus(record) ?? ''}` : row,
   };
 }
 
 /** As `writeJsonLine` has it. Only a message of an aborted or open transaction names it. */
-function lineOf(record: StoredRecord): string {
-  const uncommitted = uncommittedOf(record);
+function formatJsonLine(record: StoredRecord): string {
+  const uncommitted = getUncommittedStatus(record);
   const line = writeJsonLine(record);
   return uncommitted === null ? line : `${line.slice(0, -1)},"transaction":"${uncommitted}"}`;
 }
@@ -76,9 +76,9 @@ function lineOf(record: StoredRecord): string {
  * One object. A value that is JSON stands there as it is, digit for digit; other text is a string, and bytes
  * that are no text are `{"base64": …}`. `exactValue` is there only where that does not tell the bytes.
  */
-export function jsonOf(record: StoredRecord): string {
+export function formatRecordJson(record: StoredRecord): string {
   const { partition, offset, timestamp, value, headers, decoded } = record;
-  const uncommitted = uncommittedOf(record);
+  const uncommitted = getUncommittedStatus(record);
   const fields = [
     `"partition":${partition}`,
     `"offset":${offset}`,
@@ -95,13 +95,13 @@ function valueFields(bytes: Uint8Array | null): readonly string[] {
   const exact = jsonOfBytes(bytes);
   const text = (bytes && exactText(bytes)) ?? '';
   const json = text.trim();
-  const parsed = parsedJson(json);
+  const parsed = tryParseJson(json);
   if (parsed === undefined) return [`"value":${exact}`];
-  const isTold = json === text && parsed !== null && typeof parsed !== 'string' && !isBase64(parsed);
-  return [`"value":${json}`, ...(isTold ? [] : [`"exactValue":${exact}`])];
+  const isLossless = json === text && parsed !== null && typeof parsed !== 'string' && !isBase64(parsed);
+  return [`"value":${json}`, ...(isLossless ? [] : [`"exactValue":${exact}`])];
 }
 
-function parsedJson(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -5,37 +5,39 @@
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';
-import type { FilterError, RecordsFilter, UnjudgedRecords } from './recordsProtocol.ts';
+import type { FilterError, RecordsFilter, UnevaluatedRecords } from './recordsProtocol.ts';
 
-const toldReasons = 3;
+const maxReasons = 3;
 
-export class FilterInForce {
+export class ActiveFilter {
   /** Why the filter that was asked for last is not the one in force. */
   error: FilterError | null = null;
   /** It is being asked about what has been read. */
-  isAsked = false;
+  isFiltering = false;
   #test: RecordTest | undefined;
-  #onlyUnjudged = false;
+  #onlyUnevaluated = false;
   #reasons = new WeakMap<StoredRecord, Unjudged>();
-  #hasUnjudged = false;
+  #hasUnevaluated = false;
   /** The last answer, and of what: lists are replaced, never changed. */
-  #counted: { readonly of: readonly StoredRecord[]; readonly records: UnjudgedRecords | null } | undefined;
+  #cachedCount:
+    | { readonly input: readonly StoredRecord[]; readonly records: UnevaluatedRecords | null }
+    | undefined;
 
   /** What a list shows: those that pass, or those alone that could not be judged; undefined = everything. */
   get test(): RecordTest | undefined {
     const test = this.#test;
     const reasons = this.#reasons;
-    const only = this.#onlyUnjudged;
+    const only = this.#onlyUnevaluated;
     return (
       test &&
       ((record) => {
-        const verdict = test(record);
-        if (typeof verdict === 'object') {
-          reasons.set(record, verdict);
-          this.#hasUnjudged = true;
+        const result = test(record);
+        if (typeof result === 'object') {
+          reasons.set(record, result);
+          this.#hasUnevaluated = true;
           return only;
         }
-        return verdict && !only;
+        return result && !only;
       })
     );
   }
@@ -46,48 +48,48 @@ export class FilterInForce {
     this.error = 'error' in compiled ? compiled.error : null;
     if ('error' in compiled) return false;
     this.#test = compiled.test;
-    this.#begin(false);
+    this.#reset(false);
     return true;
   }
 
-  showUnjudged(only: boolean): void {
-    this.#begin(only);
+  showUnevaluated(only: boolean): void {
+    this.#reset(only);
   }
 
   /** Of the records in a list; null when it could judge them all. */
-  unjudged(records: readonly StoredRecord[]): UnjudgedRecords | null {
-    if (this.isAsked) return this.#count(records);
-    if (this.#counted?.of !== records) {
-      this.#counted = { of: records, records: this.#count(records) };
+  summarizeUnevaluated(records: readonly StoredRecord[]): UnevaluatedRecords | null {
+    if (this.isFiltering) return this.#count(records);
+    if (this.#cachedCount?.input !== records) {
+      this.#cachedCount = { input: records, records: this.#count(records) };
     }
-    return this.#counted.records;
+    return this.#cachedCount.records;
   }
 
-  #begin(onlyUnjudged: boolean): void {
-    this.#onlyUnjudged = onlyUnjudged;
+  #reset(onlyUnevaluated: boolean): void {
+    this.#onlyUnevaluated = onlyUnevaluated;
     this.#reasons = new WeakMap();
-    this.#hasUnjudged = false;
-    this.#counted = undefined;
+    this.#hasUnevaluated = false;
+    this.#cachedCount = undefined;
   }
 
-  #count(records: readonly StoredRecord[]): UnjudgedRecords | null {
-    const found = new Map<string, { readonly reason: Unjudged; count: number }>();
+  #count(records: readonly StoredRecord[]): UnevaluatedRecords | null {
+    const byReason = new Map<string, { readonly reason: Unjudged; count: number }>();
     let count = 0;
-    for (const record of this.#hasUnjudged ? records : []) {
+    for (const record of this.#hasUnevaluated ? records : []) {
       const reason = this.#reasons.get(record);
       if (reason === undefined) continue;
       count++;
-      const same = found.get(reason.reason);
-      if (same === undefined) found.set(reason.reason, { reason, count: 1 });
-      else same.count++;
+      const entry = byReason.get(reason.reason);
+      if (entry === undefined) byReason.set(reason.reason, { reason, count: 1 });
+      else entry.count++;
     }
-    const commonest = [...found.values()].toSorted((one, other) => other.count - one.count);
-    return count === 0 && !this.#onlyUnjudged
+    const mostCommon = [...byReason.values()].toSorted((a, b) => b.count - a.count);
+    return count === 0 && !this.#onlyUnevaluated
       ? null
       : {
           count,
-          reasons: commonest.slice(0, toldReasons).map(({ reason }) => reason),
-          only: this.#onlyUnjudged,
+          reasons: mostCommon.slice(0, maxReasons).map(({ reason }) => reason),
+          only: this.#onlyUnevaluated,
         };
   }
 }

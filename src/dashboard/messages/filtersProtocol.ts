@@ -2,19 +2,19 @@
 import * as z from 'zod/mini';
 import type { RecordsFilter } from '../../messages/filter.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
-import { recordsFilter } from './recordsRequests.ts';
+import { messagesFilter } from './recordsRequests.ts';
 
 /** From the webview. */
 export type FiltersRequest = Infer<typeof filtersRequest>;
 export const filtersRequest = z.discriminatedUnion('type', [
   // Adds the filter to the recently used ones.
-  request('rememberFilter', { topic: resourceName, filter: recordsFilter }),
+  request('rememberFilter', { topic: resourceName, filter: messagesFilter }),
   // Prompts for one of the topic's filters, and offers to save the current one.
-  request('chooseFilter', { topic: resourceName, filter: recordsFilter }),
+  request('chooseFilter', { topic: resourceName, filter: messagesFilter }),
 ]);
 
 /** To the webview. */
-export interface FiltersNews {
+export interface FiltersUpdate {
   readonly type: 'filterChosen';
   readonly filter: RecordsFilter;
 }

@@ -5,13 +5,13 @@
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { HistogramQuestion } from './histogramSampler.ts';
-import { offsetsAt, type ReadingService } from './readingEnds.ts';
+import type { HistogramQuery } from './histogramSampler.ts';
+import { fetchOffsetsForTime, type ReaderService } from './readingEnds.ts';
 import type { TimeRange } from './recordsProtocol.ts';
 import type { TimedCount, TimeSamples } from './timeSamples.ts';
 
 /** Records whose timestamps are far too late. Behind the first one Kafka's offsets for times tell nothing. */
-export interface Late {
+export interface FutureOutliers {
   /** From here on it is too late. */
   readonly limit: number;
   /** The first one of each partition that has any. */
@@ -22,147 +22,154 @@ export interface Late {
   readonly before: readonly number[];
 }
 
-interface Charted {
+interface ChartRange {
   readonly range: TimeRange;
   readonly live: boolean;
-  readonly late: Late;
+  readonly future: FutureOutliers;
   /** Records before the range that are far from all others. */
   readonly early: number;
 }
 
-type Border = (time: number) => Promise<ReadonlyMap<number, number>>;
+type BoundaryLookup = (time: number) => Promise<ReadonlyMap<number, number>>;
 
 /** A topic that is written to is shown for so long (ms). */
-export const recent = 5 * 60_000;
+export const recentWindowMs = 5 * 60_000;
 /** Clocks of producers may be wrong by so much (ms). */
-const wrongClock = 24 * 3_600_000;
+const maxClockSkewMs = 24 * 3_600_000;
 /** So much of the topic may lie outside. */
-const few = 0.01;
-const leastRecords = 10;
+const maxOutlierRatio = 0.01;
+const minRecords = 10;
 /**
  * Each look divides the range into so many parts, and leaves those out at its beginning that hold next to
  * nothing.
  */
-const parts = 8;
-const mostLooks = 12;
+const partsPerRound = 8;
+const maxRounds = 12;
 
 /** undefined when the partitions hold no record. */
-export async function chartedRange(
-  service: ReadingService,
+export async function findChartRange(
+  service: ReaderService,
   samples: TimeSamples,
-  question: HistogramQuestion,
+  query: HistogramQuery,
   offsets: readonly PartitionOffsets[],
-  border: Border,
-): Promise<Charted | undefined> {
-  const { topic, partitions, now, range, live } = question;
-  const asked = partitions.map((partition) => ({ topic, partition }));
+  offsetsAtTime: BoundaryLookup,
+): Promise<ChartRange | undefined> {
+  const { topic, partitions, now, range, live } = query;
+  const topicPartitions = partitions.map((partition) => ({ topic, partition }));
   const [first, last] = await Promise.all([
-    service.admin.offsetsForTimes(asked, 0),
-    service.admin.offsetsForTimes(asked, 'max-timestamp'),
+    service.admin.offsetsForTimes(topicPartitions, 0),
+    service.admin.offsetsForTimes(topicPartitions, 'max-timestamp'),
   ]);
-  const times = timesOf(first.items);
+  const times = collectTimestamps(first.items);
   if (times.length === 0) return undefined;
-  const late = await lateOf(service, samples, question, offsets, timesOf(last.items));
+  const future = await findFutureOutliers(service, samples, query, offsets, collectTimestamps(last.items));
   const isAll = range?.from === 0;
-  if (range !== null && !isAll) return { range, live: live && range.until >= now, late, early: 0 };
-  const behind = late.hidden.map(({ timestamp }) => timestamp);
-  const known = [...times, ...timesOf(last.items), ...late.before, ...behind].filter(
-    (time) => time >= 0 && time < late.limit,
+  if (range !== null && !isAll) return { range, live: live && range.until >= now, future, early: 0 };
+  const hiddenTimes = future.hidden.map(({ timestamp }) => timestamp);
+  const known = [...times, ...collectTimestamps(last.items), ...future.before, ...hiddenTimes].filter(
+    (time) => time >= 0 && time < future.limit,
   );
-  const from = known.reduce((least, time) => Math.min(least, time), now);
-  const latest = known.reduce((most, time) => Math.max(most, time), from);
-  const until = last.items.length === 0 ? await latestOf(service, question, late, latest) : latest;
-  if (live && !isAll && now - until < recent && until <= now + recent) {
+  const from = known.reduce((min, time) => Math.min(min, time), now);
+  const latest = known.reduce((max, time) => Math.max(max, time), from);
+  const until = last.items.length === 0 ? await estimateMaxTimestamp(service, query, future, latest) : latest;
+  if (live && !isAll && now - until < recentWindowMs && until <= now + recentWindowMs) {
     const end = Math.max(now, until);
-    return { range: { from: Math.max(from, end - recent), until: end }, live: true, late, early: 0 };
+    return {
+      range: { from: Math.max(from, end - recentWindowMs), until: end },
+      live: true,
+      future,
+      early: 0,
+    };
   }
-  const trimmed = await withoutEarly({ from, until: until + 1 }, offsets, late, border);
-  return { ...trimmed, live: false, late };
+  const trimmed = await trimEarlyOutliers({ from, until: until + 1 }, offsets, future, offsetsAtTime);
+  return { ...trimmed, live: false, future };
 }
 
-async function lateOf(
-  service: ReadingService,
+async function findFutureOutliers(
+  service: ReaderService,
   samples: TimeSamples,
-  { topic, partitions, now, records }: HistogramQuestion,
+  { topic, partitions, now, records }: HistogramQuery,
   offsets: readonly PartitionOffsets[],
-  lasts: readonly number[],
-): Promise<Late> {
-  const limit = now + wrongClock;
-  const isUsual = (time: number): boolean => time >= 0 && time < limit;
-  const areMost = records.filter(({ timestamp }) => timestamp >= limit).length > records.length / 2;
-  if (areMost || (lasts.length > 0 && lasts.every((time) => time < limit))) {
+  maxTimestamps: readonly number[],
+): Promise<FutureOutliers> {
+  const limit = now + maxClockSkewMs;
+  const isPlausible = (time: number): boolean => time >= 0 && time < limit;
+  const isMostlyFuture = records.filter(({ timestamp }) => timestamp >= limit).length > records.length / 2;
+  if (isMostlyFuture || (maxTimestamps.length > 0 && maxTimestamps.every((time) => time < limit))) {
     return { limit: Number.POSITIVE_INFINITY, offsets: new Map(), hidden: [], before: [] };
   }
-  const first = await offsetsAt(service, topic, partitions, limit);
+  const first = await fetchOffsetsForTime(service, topic, partitions, limit);
   const hidden: TimedCount[] = [];
   const before: number[] = [];
   for (const { partition, low, high } of offsets) {
-    const late = first.get(partition) ?? high;
-    if (late > low && late < high) {
-      before.push((await samples.timeAt(topic, partition, late - 1, high)) ?? now);
+    const future = first.get(partition) ?? high;
+    if (future > low && future < high) {
+      before.push((await samples.getTimestamp(topic, partition, future - 1, high)) ?? now);
     }
-    const read = records.filter((record) => record.partition === partition && record.offset > late);
-    if (read.length === high - late - 1) {
-      hidden.push(...read.filter(({ timestamp }) => isUsual(timestamp)).map(one));
-    } else if (late + 1 < high) {
-      hidden.push(...(await samples.between(topic, partition, late + 1, high, isUsual)));
+    const read = records.filter((record) => record.partition === partition && record.offset > future);
+    if (read.length === high - future - 1) {
+      hidden.push(...read.filter(({ timestamp }) => isPlausible(timestamp)).map(toTimedCount));
+    } else if (future + 1 < high) {
+      hidden.push(...(await samples.estimateRange(topic, partition, future + 1, high, isPlausible)));
     }
   }
   return { limit, offsets: first, hidden, before };
 }
 
-function one({ timestamp }: StoredRecord): TimedCount {
+function toTimedCount({ timestamp }: StoredRecord): TimedCount {
   return { timestamp, count: 1 };
 }
 
 /** Where the cluster does not tell the last timestamp (before Kafka 3.0): none is later than this. */
-async function latestOf(
-  service: ReadingService,
-  { topic, partitions, now }: HistogramQuestion,
-  { offsets: late }: Late,
+async function estimateMaxTimestamp(
+  service: ReaderService,
+  { topic, partitions, now }: HistogramQuery,
+  { offsets: future }: FutureOutliers,
   latest: number,
 ): Promise<number> {
-  const found = await offsetsAt(service, topic, partitions, now - recent);
-  const isOfLate = [...found].some(([partition, offset]) => offset !== late.get(partition));
-  return isOfLate ? now : Math.max(latest, now - recent);
+  const recentOffsets = await fetchOffsetsForTime(service, topic, partitions, now - recentWindowMs);
+  const hasRecentRecords = [...recentOffsets].some(([partition, offset]) => offset !== future.get(partition));
+  return hasRecentRecords ? now : Math.max(latest, now - recentWindowMs);
 }
 
-async function withoutEarly(
+async function trimEarlyOutliers(
   range: TimeRange,
   offsets: readonly PartitionOffsets[],
-  late: Late,
-  border: Border,
+  future: FutureOutliers,
+  offsetsAtTime: BoundaryLookup,
 ): Promise<{ readonly range: TimeRange; readonly early: number }> {
-  const placed = offsets.map(({ partition, low, high }) => (late.offsets.get(partition) ?? high) - low);
-  const total = placed.reduce((sum, count) => sum + count, countOf(late.hidden));
-  const most = total < leastRecords ? 0 : Math.max(1, Math.floor(total * few));
+  const indexedCounts = offsets.map(
+    ({ partition, low, high }) => (future.offsets.get(partition) ?? high) - low,
+  );
+  const total = indexedCounts.reduce((sum, count) => sum + count, sumCounts(future.hidden));
+  const maxOutliers = total < minRecords ? 0 : Math.max(1, Math.floor(total * maxOutlierRatio));
   const countBefore = async (time: number): Promise<number> => {
-    const at = await border(time);
-    const hidden = countOf(late.hidden.filter(({ timestamp }) => timestamp < time));
+    const at = await offsetsAtTime(time);
+    const hidden = sumCounts(future.hidden.filter(({ timestamp }) => timestamp < time));
     return offsets.reduce((sum, { partition, low }) => sum + (at.get(partition) ?? low) - low, hidden);
   };
   let { from } = range;
   let early = 0;
-  for (let looks = 0; most > 0 && looks < mostLooks; looks++) {
-    const part = Math.floor((range.until - from) / parts);
-    let [next, left] = [from, early];
-    for (let index = 1; part > 0 && index < parts; index++) {
+  for (let round = 0; maxOutliers > 0 && round < maxRounds; round++) {
+    const part = Math.floor((range.until - from) / partsPerRound);
+    let [next, skipped] = [from, early];
+    for (let index = 1; part > 0 && index < partsPerRound; index++) {
       const before = await countBefore(from + index * part);
-      if (before > most) break;
-      [next, left] = [from + index * part, before];
+      if (before > maxOutliers) break;
+      [next, skipped] = [from + index * part, before];
     }
     // Unless nearly all the time is empty, it is a slow beginning and no outlier.
-    const isGap = next > from + (parts - 2) * part;
-    if (isGap || from !== range.from) [from, early] = [next, left];
+    const isGap = next > from + (partsPerRound - 2) * part;
+    if (isGap || from !== range.from) [from, early] = [next, skipped];
     if (!isGap) break;
   }
   return { range: { from, until: range.until }, early };
 }
 
-function timesOf(items: readonly { readonly timestamp?: number | undefined }[]): readonly number[] {
+function collectTimestamps(items: readonly { readonly timestamp?: number | undefined }[]): readonly number[] {
   return items.flatMap(({ timestamp }) => (timestamp === undefined ? [] : [timestamp]));
 }
 
-export function countOf(counts: readonly TimedCount[]): number {
+export function sumCounts(counts: readonly TimedCount[]): number {
   return counts.reduce((sum, { count }) => sum + count, 0);
 }

@@ -6,12 +6,12 @@
 import type { PartitionOffsets } from '../../client/model.ts';
 import { bordersOf, countsOf, stepFor } from '../../messages/buckets.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { chartedRange, countOf, type Late, recent } from './histogramRange.ts';
-import type { ReadingService } from './readingEnds.ts';
+import { type FutureOutliers, findChartRange, recentWindowMs, sumCounts } from './histogramRange.ts';
+import type { ReaderService } from './readingEnds.ts';
 import type { Histogram, TimeRange } from './recordsProtocol.ts';
 import { TimeSamples } from './timeSamples.ts';
 
-export interface HistogramQuestion {
+export interface HistogramQuery {
   readonly topic: string;
   readonly partitions: readonly number[];
   /** null = the last minutes of a topic that is written to, else all of it, as from 0. */
@@ -24,102 +24,109 @@ export interface HistogramQuestion {
 }
 
 /** A border this far back (ms) gets no more records before it, unless clocks are wrong. */
-const settled = 10_000;
-const together = 6;
-const keptBorders = 600;
+const settleTimeMs = 10_000;
+const maxConcurrentRequests = 6;
+const maxCachedBoundaries = 600;
 
-interface Sample {
-  readonly of: string;
+interface CachedHistogram {
+  readonly key: string;
   readonly at: number;
   readonly histogram: Histogram | null;
 }
 
 export class HistogramSampler {
-  readonly #service: ReadingService;
+  readonly #service: ReaderService;
   /** Offsets at a time by partition; the key says which partitions, too. */
-  readonly #borders = new Map<string, ReadonlyMap<number, number>>();
+  readonly #boundaries = new Map<string, ReadonlyMap<number, number>>();
   readonly #samples: TimeSamples;
-  #last: Sample | undefined;
+  #last: CachedHistogram | undefined;
 
-  constructor(service: ReadingService) {
+  constructor(service: ReaderService) {
     this.#service = service;
     this.#samples = new TimeSamples(service);
   }
 
   /** null when the partitions hold no record. */
-  async sample(question: HistogramQuestion): Promise<Histogram | null> {
-    const { topic, partitions, now, records } = question;
-    const wanted = new Set(partitions);
-    const offsets = (await this.#service.offsets([topic])).filter(({ partition }) => wanted.has(partition));
-    const of = JSON.stringify([{ ...question, now: 0, records: records.length }, offsets]);
-    const isOld = this.#last?.histogram?.live === true && now - this.#last.at >= recent;
-    if (this.#last?.of !== of || isOld) {
-      this.#last = { of, at: now, histogram: await this.#count(question, offsets) };
+  async sample(query: HistogramQuery): Promise<Histogram | null> {
+    const { topic, partitions, now, records } = query;
+    const requested = new Set(partitions);
+    const offsets = (await this.#service.offsets([topic])).filter(({ partition }) =>
+      requested.has(partition),
+    );
+    const key = JSON.stringify([{ ...query, now: 0, records: records.length }, offsets]);
+    const isStale = this.#last?.histogram?.live === true && now - this.#last.at >= recentWindowMs;
+    if (this.#last?.key !== key || isStale) {
+      this.#last = { key, at: now, histogram: await this.#count(query, offsets) };
     }
     return this.#last.histogram;
   }
 
-  async #count(question: HistogramQuestion, offsets: readonly PartitionOffsets[]): Promise<Histogram | null> {
-    const { topic, partitions, now } = question;
-    const border = (time: number) => this.#border(question, time, offsets);
-    const charted = await chartedRange(this.#service, this.#samples, question, offsets, border);
-    if (charted === undefined) return null;
-    const { range, live, late, early } = charted;
-    const step = stepFor(range);
-    const times = bordersOf(range, step);
-    const borders: ReadonlyMap<number, number>[] = [];
-    for (let at = 0; at < times.length; at += together) {
-      borders.push(...(await Promise.all(times.slice(at, at + together).map(border))));
+  async #count(query: HistogramQuery, offsets: readonly PartitionOffsets[]): Promise<Histogram | null> {
+    const { topic, partitions, now } = query;
+    const offsetsAtTime = (time: number) => this.#fetchBoundary(query, time, offsets);
+    const chartRange = await findChartRange(this.#service, this.#samples, query, offsets, offsetsAtTime);
+    if (chartRange === undefined) return null;
+    const { range, live, future, early } = chartRange;
+    const stepMs = stepFor(range);
+    const times = bordersOf(range, stepMs);
+    const boundaries: ReadonlyMap<number, number>[] = [];
+    for (let start = 0; start < times.length; start += maxConcurrentRequests) {
+      boundaries.push(
+        ...(await Promise.all(times.slice(start, start + maxConcurrentRequests).map(offsetsAtTime))),
+      );
     }
-    this.#forget();
+    this.#evictBoundaries();
     const from = times[0] ?? now;
-    const counts = [...countsOf(borders, partitions)];
-    for (const { timestamp, count } of late.hidden) {
-      const index = Math.floor((timestamp - from) / step);
+    const counts = [...countsOf(boundaries, partitions)];
+    for (const { timestamp, count } of future.hidden) {
+      const index = Math.floor((timestamp - from) / stepMs);
       if (index in counts) counts[index] = (counts[index] ?? 0) + count;
     }
-    return { topic, from, step, counts, live, outside: early + tooLate(late, offsets) };
+    return { topic, from, stepMs, counts, live, outliers: early + countFutureOutliers(future, offsets) };
   }
 
-  async #border(
-    { topic, partitions, now }: HistogramQuestion,
+  async #fetchBoundary(
+    { topic, partitions, now }: HistogramQuery,
     time: number,
     offsets: readonly PartitionOffsets[],
   ): Promise<ReadonlyMap<number, number>> {
     const ends = new Map(offsets.map(({ partition, high }) => [partition, high]));
     const key = `${time} ${partitions.join()} ${topic}`;
-    const known = this.#borders.get(key);
-    if (known !== undefined) {
-      return known;
+    const cached = this.#boundaries.get(key);
+    if (cached !== undefined) {
+      return cached;
     }
-    const asked = partitions.map((partition) => ({ topic, partition }));
-    const { items } = await this.#service.admin.offsetsForTimes(asked, time);
-    const at = new Map<number, number>();
-    let isPast = time < now - settled;
+    const topicPartitions = partitions.map((partition) => ({ topic, partition }));
+    const { items } = await this.#service.admin.offsetsForTimes(topicPartitions, time);
+    const boundary = new Map<number, number>();
+    let isPast = time < now - settleTimeMs;
     for (const { partition, offset } of items) {
       isPast &&= offset !== undefined;
-      const there = offset ?? ends.get(partition);
-      if (there !== undefined) {
-        at.set(partition, there);
+      const resolved = offset ?? ends.get(partition);
+      if (resolved !== undefined) {
+        boundary.set(partition, resolved);
       }
     }
     if (isPast) {
-      this.#borders.set(key, at);
+      this.#boundaries.set(key, boundary);
     }
-    return at;
+    return boundary;
   }
 
-  #forget(): void {
-    const keys = [...this.#borders.keys()];
-    for (const key of keys.slice(0, Math.max(0, keys.length - keptBorders))) {
-      this.#borders.delete(key);
+  #evictBoundaries(): void {
+    const keys = [...this.#boundaries.keys()];
+    for (const key of keys.slice(0, Math.max(0, keys.length - maxCachedBoundaries))) {
+      this.#boundaries.delete(key);
     }
   }
 }
 
-function tooLate({ offsets: late, hidden }: Late, offsets: readonly PartitionOffsets[]): number {
+function countFutureOutliers(
+  { offsets: future, hidden }: FutureOutliers,
+  offsets: readonly PartitionOffsets[],
+): number {
   return offsets.reduce(
-    (sum, { partition, high }) => sum + high - (late.get(partition) ?? high),
-    -countOf(hidden),
+    (sum, { partition, high }) => sum + high - (future.get(partition) ?? high),
+    -sumCounts(hidden),
   );
 }

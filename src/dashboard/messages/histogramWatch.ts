@@ -1,51 +1,51 @@
 /** Keeps the webview's histogram up to date, never with two questions at once. */
 import { toKafkaError } from '../../client/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { PanelFrame, SessionConnection } from '../viewSession.ts';
-import { recent } from './histogramRange.ts';
-import { type HistogramQuestion, HistogramSampler } from './histogramSampler.ts';
+import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
+import { recentWindowMs } from './histogramRange.ts';
+import { type HistogramQuery, HistogramSampler } from './histogramSampler.ts';
 import type { Histogram, TimeRange } from './recordsProtocol.ts';
 
 /** Milliseconds between two counts of a topic that is written to. */
-const lookEvery = 2_000;
+const refreshIntervalMs = 2_000;
 
-type Wish = Omit<HistogramQuestion, 'range' | 'now' | 'records'>;
+type HistogramTarget = Omit<HistogramQuery, 'range' | 'now' | 'records'>;
 
 /** What the view has read of the topic. */
-interface Seen {
+interface ReadProgress {
   readonly records: readonly StoredRecord[];
   /** How many there were so far; undefined when it does not notice what comes. */
   readonly count: number | undefined;
 }
 
-export class HistogramWatch {
-  readonly #frame: PanelFrame;
+export class HistogramUpdater {
+  readonly #frame: DashboardFrame;
   #connection: SessionConnection | undefined;
   #sampler: HistogramSampler | undefined;
   #range: TimeRange | null = null;
   /** What was counted last, and when. */
-  #wish = '';
+  #targetKey = '';
   #count: number | undefined;
-  #at = Number.NEGATIVE_INFINITY;
-  #looking = false;
+  #refreshedAt = Number.NEGATIVE_INFINITY;
+  #isRefreshing = false;
   #histogram: Histogram | null = null;
   #error: { readonly name: string; readonly message: string } | null = null;
 
-  constructor(frame: PanelFrame) {
+  constructor(frame: DashboardFrame) {
     this.#frame = frame;
   }
 
   /** null = chosen by what there is. */
   set range(range: TimeRange | null) {
     this.#range = range;
-    this.#at = Number.NEGATIVE_INFINITY;
+    this.#refreshedAt = Number.NEGATIVE_INFINITY;
   }
 
   /** The topic is another one, also when it has the same name. */
-  forget(): void {
+  reset(): void {
     this.#connection = undefined;
     this.#range = null;
-    this.#wish = '';
+    this.#targetKey = '';
     this.#histogram = null;
     this.#error = null;
     this.resend();
@@ -56,45 +56,49 @@ export class HistogramWatch {
   }
 
   /** Counts anew when it is time to and something has changed, in the background. */
-  look(wish: Wish, { records, count }: Seen): void {
+  refreshIfDue(target: HistogramTarget, { records, count }: ReadProgress): void {
     const now = this.#frame.now();
-    const said = JSON.stringify(wish);
-    const rests = count !== undefined && count === this.#count && this.#error === null;
-    const isDue = now - this.#at >= (rests ? recent : lookEvery);
-    if ((said !== this.#wish || isDue) && !this.#looking) {
-      this.#wish = said;
+    const targetKey = JSON.stringify(target);
+    const isIdle = count !== undefined && count === this.#count && this.#error === null;
+    const isDue = now - this.#refreshedAt >= (isIdle ? recentWindowMs : refreshIntervalMs);
+    if ((targetKey !== this.#targetKey || isDue) && !this.#isRefreshing) {
+      this.#targetKey = targetKey;
       this.#count = count;
-      this.#at = now;
-      void this.#look(wish, records, now);
+      this.#refreshedAt = now;
+      void this.#refresh(target, records, now);
     }
   }
 
-  async #look(wish: Wish, records: readonly StoredRecord[], now: number): Promise<void> {
-    const sampler = this.#samplerOf(this.#frame.connection);
+  async #refresh(target: HistogramTarget, records: readonly StoredRecord[], now: number): Promise<void> {
+    const sampler = this.#getSampler(this.#frame.connection);
     if (sampler === undefined) {
       return;
     }
-    this.#looking = true;
+    this.#isRefreshing = true;
     try {
-      const histogram = await sampler.sample({ ...wish, range: this.#range, now, records });
-      this.#tell(wish, histogram, null);
-    } catch (thrown) {
-      const { name, message } = toKafkaError(thrown);
-      this.#tell(wish, this.#histogram, { name, message });
+      const histogram = await sampler.sample({ ...target, range: this.#range, now, records });
+      this.#postResult(target, histogram, null);
+    } catch (error) {
+      const { name, message } = toKafkaError(error);
+      this.#postResult(target, this.#histogram, { name, message });
     } finally {
-      this.#looking = false;
+      this.#isRefreshing = false;
     }
   }
 
-  #tell(wish: Wish, histogram: Histogram | null, error: { name: string; message: string } | null): void {
-    if (JSON.stringify(wish) === this.#wish) {
+  #postResult(
+    target: HistogramTarget,
+    histogram: Histogram | null,
+    error: { name: string; message: string } | null,
+  ): void {
+    if (JSON.stringify(target) === this.#targetKey) {
       this.#histogram = histogram;
       this.#error = error;
-      this.#frame.postChanges({ type: 'histogram', histogram, error });
+      this.#frame.postIfChanged({ type: 'histogram', histogram, error });
     }
   }
 
-  #samplerOf(connection: SessionConnection | undefined): HistogramSampler | undefined {
+  #getSampler(connection: SessionConnection | undefined): HistogramSampler | undefined {
     if (connection !== this.#connection) {
       this.#connection = connection;
       this.#sampler = connection && new HistogramSampler(connection.service);

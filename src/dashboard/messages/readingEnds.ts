@@ -1,13 +1,13 @@
 /** Where the partitions of a reading begin and end, as their leaders say it. */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
-import type { RecordsQuery } from './recordsRequests.ts';
+import type { MessagesQuery } from './recordsRequests.ts';
 
-export type ReadingService = Pick<ClusterService, 'offsets' | 'read'> & {
+export type ReaderService = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;
 };
 
-export interface Ends extends PartitionOffsets {
+export interface PartitionBounds extends PartitionOffsets {
   /** Where committed records end. */
   readonly stable: number;
   /** Where the records end that are asked for. */
@@ -15,36 +15,36 @@ export interface Ends extends PartitionOffsets {
 }
 
 /** By partition; one that has no leader is left out. */
-export async function endsOf(
-  service: ReadingService,
-  { topic, uncommitted }: RecordsQuery,
+export async function fetchPartitionBounds(
+  service: ReaderService,
+  { topic, uncommitted }: MessagesQuery,
   partitions: readonly number[],
-): Promise<ReadonlyMap<number, Ends>> {
+): Promise<ReadonlyMap<number, PartitionBounds>> {
   const [all, committed] = await Promise.all([
     service.offsets([topic]),
     service.offsets([topic], { isolation: 'read_committed' }),
   ]);
-  const wanted = new Set(partitions);
+  const requested = new Set(partitions);
   const stableEnds = new Map(committed.map(({ partition, high }) => [partition, high]));
-  const found = new Map<number, Ends>();
-  for (const known of all) {
-    const stable = stableEnds.get(known.partition);
-    if (stable !== undefined && wanted.has(known.partition)) {
-      found.set(known.partition, { ...known, stable, end: uncommitted ? known.high : stable });
+  const bounds = new Map<number, PartitionBounds>();
+  for (const offsets of all) {
+    const stable = stableEnds.get(offsets.partition);
+    if (stable !== undefined && requested.has(offsets.partition)) {
+      bounds.set(offsets.partition, { ...offsets, stable, end: uncommitted ? offsets.high : stable });
     }
   }
-  return found;
+  return bounds;
 }
 
 /** The first offset at or after a time, for the partitions that have one. */
-export async function offsetsAt(
-  service: ReadingService,
+export async function fetchOffsetsForTime(
+  service: ReaderService,
   topic: string,
   partitions: readonly number[],
   time: number,
 ): Promise<ReadonlyMap<number, number>> {
-  const asked = partitions.map((partition) => ({ topic, partition }));
-  const { items } = await service.admin.offsetsForTimes(asked, time);
+  const topicPartitions = partitions.map((partition) => ({ topic, partition }));
+  const { items } = await service.admin.offsetsForTimes(topicPartitions, time);
   return new Map(
     items.flatMap(({ partition, offset }) => (offset === undefined ? [] : [[partition, offset]])),
   );

@@ -4,7 +4,7 @@ import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts
 import type { Stretch } from '../../client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 
-export interface Position {
+export interface ReadPosition {
   readonly partition: number;
   /** The next offset to read. */
   next: number;
@@ -17,37 +17,41 @@ export interface Position {
 }
 
 /** Every partition with the same isolation. */
-export interface Part {
+export interface ReadStep {
   readonly isolation: Isolation;
   readonly ranges: readonly ReadRange[];
 }
 
 /** Takes what is read; false = that is enough. */
-export type Take = (records: readonly StoredRecord[]) => Promise<boolean>;
+export type RecordsHandler = (records: readonly StoredRecord[]) => Promise<boolean>;
 
 /** `over`: it was interrupted, or has failed for good. */
-export type Outcome = 'read' | 'enough' | 'over';
+export type ReadStepResult = 'read' | 'enough' | 'over';
 
-export type ReadPart = (part: Part, take: Take, transactions?: OpenTransactions) => Promise<Outcome>;
+export type RunReadStep = (
+  step: ReadStep,
+  onRecords: RecordsHandler,
+  transactions?: OpenTransactions,
+) => Promise<ReadStepResult>;
 
 /** First what is committed or aborted, then what lies behind. */
-export function partsOf(
+export function splitByIsolation(
   topic: string,
-  stretches: readonly Stretch[],
-  positions: readonly Position[],
-): readonly Part[] {
-  const stables = new Map(positions.map(({ partition, stable }) => [partition, stable]));
-  const cut = stretches.map(({ partition, offset, until }) => {
-    const border = Math.min(until, Math.max(offset, stables.get(partition) ?? until));
+  offsetRanges: readonly Stretch[],
+  positions: readonly ReadPosition[],
+): readonly ReadStep[] {
+  const stableOffsets = new Map(positions.map(({ partition, stable }) => [partition, stable]));
+  const split = offsetRanges.map(({ partition, offset, until }) => {
+    const boundary = Math.min(until, Math.max(offset, stableOffsets.get(partition) ?? until));
     return {
-      settled: { topic, partition, offset, until: border },
-      open: { topic, partition, offset: border, until },
+      settled: { topic, partition, offset, until: boundary },
+      open: { topic, partition, offset: boundary, until },
     };
   });
-  const isFilled = ({ offset, until }: Stretch): boolean => offset < until;
-  const parts: readonly Part[] = [
-    { isolation: 'read_committed', ranges: cut.map(({ settled }) => settled).filter(isFilled) },
-    { isolation: 'read_uncommitted', ranges: cut.map(({ open }) => open).filter(isFilled) },
+  const isNonEmpty = ({ offset, until }: Stretch): boolean => offset < until;
+  const steps: readonly ReadStep[] = [
+    { isolation: 'read_committed', ranges: split.map(({ settled }) => settled).filter(isNonEmpty) },
+    { isolation: 'read_uncommitted', ranges: split.map(({ open }) => open).filter(isNonEmpty) },
   ];
-  return parts.filter(({ ranges }) => ranges.length > 0);
+  return steps.filter(({ ranges }) => ranges.length > 0);
 }

@@ -3,29 +3,29 @@ import { compilePart } from '../../messages/expression.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { pathOf, pathsIn } from '../../messages/partPath.ts';
 import { type ColumnsRequest, columnPath } from './recordsRequests.ts';
-import type { Memory } from './savedFilters.ts';
+import type { WorkspaceState } from './savedFilters.ts';
 
 export interface ColumnsDependencies {
-  readonly memory: Memory;
+  readonly workspaceState: WorkspaceState;
   /** Asks for a column: one of these paths, or any expression; undefined = none. */
   pickColumn(paths: readonly string[]): Promise<string | undefined>;
 }
 
-const mostColumns = 20;
-const longestCell = 120;
+const maxColumns = 20;
+const maxCellLength = 120;
 /** Records that are looked at for fields to offer. */
-const examined = 50;
+const sampleSize = 50;
 
 export class RecordColumns {
-  readonly #to: ColumnsDependencies;
+  readonly #deps: ColumnsDependencies;
   #topic = '';
   #paths: readonly string[] = [];
-  #read: readonly ((record: StoredRecord) => unknown)[] = [];
+  #accessors: readonly ((record: StoredRecord) => unknown)[] = [];
   /** Rows are told many times over, and most of them are the same. */
   #cells = new WeakMap<StoredRecord, readonly (string | null)[]>();
 
   constructor(dependencies: ColumnsDependencies) {
-    this.#to = dependencies;
+    this.#deps = dependencies;
   }
 
   get paths(): readonly string[] {
@@ -35,31 +35,33 @@ export class RecordColumns {
   set topic(topic: string) {
     if (topic !== this.#topic) {
       this.#topic = topic;
-      const stored = this.#to.memory.get(this.#key);
-      this.#take(Array.isArray(stored) ? stored.filter((path) => columnPath.safeParse(path).success) : []);
+      const stored = this.#deps.workspaceState.get(this.#key);
+      this.#setPaths(
+        Array.isArray(stored) ? stored.filter((path) => columnPath.safeParse(path).success) : [],
+      );
     }
   }
 
   cells(record: StoredRecord): readonly (string | null)[] {
-    const known = this.#cells.get(record);
-    const cells = known ?? this.#read.map((read) => cellText(read(record)));
-    if (known === undefined) this.#cells.set(record, cells);
+    const cached = this.#cells.get(record);
+    const cells = cached ?? this.#accessors.map((read) => formatCell(read(record)));
+    if (cached === undefined) this.#cells.set(record, cells);
     return cells;
   }
 
   /** @param records where fields may be found */
   async change(request: ColumnsRequest, records: readonly StoredRecord[]): Promise<void> {
     if (request.type === 'removeColumn') {
-      return await this.#keep(this.#paths.filter((path) => path !== request.path));
+      return await this.#save(this.#paths.filter((path) => path !== request.path));
     }
     const path =
       request.type === 'addColumn'
         ? pathOf(request.names)
-        : await this.#to.pickColumn(
-            pathsIn(records.slice(-examined)).filter((each) => !this.#paths.includes(each)),
+        : await this.#deps.pickColumn(
+            pathsIn(records.slice(-sampleSize)).filter((candidate) => !this.#paths.includes(candidate)),
           );
     if (path !== undefined && !this.#paths.includes(path)) {
-      await this.#keep([...this.#paths, path].slice(-mostColumns));
+      await this.#save([...this.#paths, path].slice(-maxColumns));
     }
   }
 
@@ -67,31 +69,31 @@ export class RecordColumns {
     return `eddy.messages.columns.${this.#topic}`;
   }
 
-  async #keep(paths: readonly string[]): Promise<void> {
-    this.#take(paths);
-    await this.#to.memory.update(this.#key, this.#paths);
+  async #save(paths: readonly string[]): Promise<void> {
+    this.#setPaths(paths);
+    await this.#deps.workspaceState.update(this.#key, this.#paths);
   }
 
-  #take(paths: readonly string[]): void {
+  #setPaths(paths: readonly string[]): void {
     const compiled = paths.flatMap((path) => {
       const part = compilePart(path);
       return 'read' in part ? [{ path, read: part.read }] : [];
     });
     this.#paths = compiled.map(({ path }) => path);
-    this.#read = compiled.map(({ read }) => read);
+    this.#accessors = compiled.map(({ read }) => read);
     this.#cells = new WeakMap();
   }
 }
 
 /** null for what is missing. */
-function cellText(value: unknown): string | null {
+function formatCell(value: unknown): string | null {
   if (value === null || value === undefined) {
     return null;
   }
-  const text = typeof value === 'object' ? JSON.stringify(value, plain) : String(value);
-  return text.slice(0, longestCell).replace(/\s+/g, ' ');
+  const text = typeof value === 'object' ? JSON.stringify(value, jsonReplacer) : String(value);
+  return text.slice(0, maxCellLength).replace(/\s+/g, ' ');
 }
 
-function plain(_name: string, value: unknown): unknown {
+function jsonReplacer(_name: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value instanceof Map ? Object.fromEntries(value) : value;
 }

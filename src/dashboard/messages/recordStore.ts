@@ -9,7 +9,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { byTime, type RecordBounds, RecordList, type RecordOrder } from '../../messages/recordList.ts';
 
 /** Milliseconds for which a record that came is new. */
-const newFor = 10_000;
+const newRecordMs = 10_000;
 
 /** The same records in the same order, with what schemas make of them. It never rejects. */
 type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
@@ -20,14 +20,14 @@ export class RecordStore {
   readonly #now: () => number;
   readonly #decode: Decode;
   /** When records came into the list that were not there before. */
-  readonly #arrivals = new WeakMap<StoredRecord, number>();
-  #waiting = new RecordList();
+  readonly #arrivalTimes = new WeakMap<StoredRecord, number>();
+  #buffered = new RecordList();
   #test: RecordTest | undefined;
   /** Filters that were asked for; only the last one counts. */
-  #wish = 0;
+  #filterVersion = 0;
   /** Records are added and filters asked one after the other. */
-  #turn: Promise<void> = Promise.resolve();
-  #held = false;
+  #queue: Promise<void> = Promise.resolve();
+  #isPaused = false;
   #newer = 0;
   #read = 0;
 
@@ -50,8 +50,8 @@ export class RecordStore {
     return this.#read;
   }
 
-  get held(): boolean {
-    return this.#held;
+  get isPaused(): boolean {
+    return this.#isPaused;
   }
 
   /** Records that have come since it is held and that the filter lets through. */
@@ -60,131 +60,131 @@ export class RecordStore {
   }
 
   /** How many more records there is room for, by their number. */
-  get room(): number {
-    return Math.max(0, this.bounds.records - this.list.all.length - this.#waiting.all.length);
+  get remainingCapacity(): number {
+    return Math.max(0, this.bounds.records - this.list.all.length - this.#buffered.all.length);
   }
 
   /** True when the next record makes another leave. */
   get isFull(): boolean {
-    return this.room === 0 || this.isFullOfBytes;
+    return this.remainingCapacity === 0 || this.isFullOfBytes;
   }
 
   get isFullOfBytes(): boolean {
-    return this.list.bytes + this.#waiting.bytes >= this.bounds.bytes;
+    return this.list.bytes + this.#buffered.bytes >= this.bounds.bytes;
   }
 
   /** Whether it has come just now: its place in the list may be anywhere. */
   isNew(record: StoredRecord): boolean {
-    return this.#now() - (this.#arrivals.get(record) ?? Number.NEGATIVE_INFINITY) < newFor;
+    return this.#now() - (this.#arrivalTimes.get(record) ?? Number.NEGATIVE_INFINITY) < newRecordMs;
   }
 
   /**
    * Takes records in any order. At the bounds those leave that are in their partition, or came, before the
    * others.
-   * @param came false for what was there before
+   * @param isLive false for what was there before
    */
-  async add(records: readonly StoredRecord[], came = true): Promise<void> {
-    const turn = this.#turn.then(async () => this.#add(await this.#decode(records), came));
-    this.#turn = turn;
-    await turn;
+  async add(records: readonly StoredRecord[], isLive = true): Promise<void> {
+    const task = this.#queue.then(async () => this.#add(await this.#decode(records), isLive));
+    this.#queue = task;
+    await task;
   }
 
-  /** Nothing moves until `release`. */
-  hold(): void {
-    this.#held = true;
+  /** Nothing moves until `resume`. */
+  pause(): void {
+    this.#isPaused = true;
   }
 
   /** Takes in what has come meanwhile. */
-  release(): void {
-    this.#held = false;
+  resume(): void {
+    this.#isPaused = false;
     this.#newer = 0;
-    this.#welcome(this.#waiting.all);
-    this.list.append(this.#waiting);
+    this.#markNew(this.#buffered.all);
+    this.list.append(this.#buffered);
     this.list.bound(this.bounds);
-    this.#waiting = new RecordList();
+    this.#buffered = new RecordList();
   }
 
   /** Lets all go that are not to be kept. */
-  keep(test: (record: StoredRecord) => boolean): void {
+  retain(test: (record: StoredRecord) => boolean): void {
     this.list.keep(test);
-    this.#waiting.keep(test);
-    this.#newer = this.#waiting.shown.length;
+    this.#buffered.keep(test);
+    this.#newer = this.#buffered.shown.length;
   }
 
   /**
    * Shows what another filter lets through, as soon as it has been asked about everything; true when it was.
    */
   async refilter(test: RecordTest | undefined): Promise<boolean> {
-    const wish = ++this.#wish;
-    const turn = this.#turn.then(() => this.#refilter(test, wish));
-    this.#turn = turn.then(() => undefined);
-    return await turn;
+    const filterVersion = ++this.#filterVersion;
+    const task = this.#queue.then(() => this.#refilter(test, filterVersion));
+    this.#queue = task.then(() => undefined);
+    return await task;
   }
 
   /** Decodes all that is here anew. The filter is to be asked again afterwards. */
   async decodeAgain(): Promise<void> {
-    this.#turn = this.#turn.then(async () => {
-      const before = [...this.list.all, ...this.#waiting.all];
+    this.#queue = this.#queue.then(async () => {
+      const before = [...this.list.all, ...this.#buffered.all];
       const after = await this.#decode(before);
-      const others = new Map(before.map((record, index) => [record, after[index] ?? record]));
-      for (const list of [this.list, this.#waiting]) {
-        list.replace(others);
+      const replacements = new Map(before.map((record, index) => [record, after[index] ?? record]));
+      for (const list of [this.list, this.#buffered]) {
+        list.replace(replacements);
         list.bound(this.bounds);
       }
     });
-    await this.#turn;
+    await this.#queue;
   }
 
-  async #refilter(test: RecordTest | undefined, wish: number): Promise<boolean> {
+  async #refilter(test: RecordTest | undefined, filterVersion: number): Promise<boolean> {
     for (;;) {
       const all = this.list.all;
-      const waiting = this.#waiting.all;
-      const shown = await this.#passing(all, test, wish);
-      const shownOfWaiting = await this.#passing(waiting, test, wish);
-      if (wish !== this.#wish) {
+      const buffered = this.#buffered.all;
+      const shown = await this.#applyFilter(all, test, filterVersion);
+      const shownBuffered = await this.#applyFilter(buffered, test, filterVersion);
+      if (filterVersion !== this.#filterVersion) {
         return false;
       }
       // A release in between has moved what waited into the list.
-      if (this.list.all === all && this.#waiting.all === waiting) {
+      if (this.list.all === all && this.#buffered.all === buffered) {
         this.#test = test;
         this.list.shown = shown;
-        this.#waiting.shown = shownOfWaiting;
-        this.#newer = shownOfWaiting.length;
+        this.#buffered.shown = shownBuffered;
+        this.#newer = shownBuffered.length;
         return true;
       }
     }
   }
 
-  async #add(records: readonly StoredRecord[], came: boolean): Promise<void> {
-    const shown = await this.#passing(records, this.#test, this.#wish);
-    const list = this.#held ? this.#waiting : this.list;
-    if (came && !this.#held) this.#welcome(records);
-    list.add(records, shown, came);
+  async #add(records: readonly StoredRecord[], isLive: boolean): Promise<void> {
+    const shown = await this.#applyFilter(records, this.#test, this.#filterVersion);
+    const list = this.#isPaused ? this.#buffered : this.list;
+    if (isLive && !this.#isPaused) this.#markNew(records);
+    list.add(records, shown, isLive);
     list.bound(this.bounds);
     this.#read += records.length;
-    this.#newer += this.#held ? shown.length : 0;
+    this.#newer += this.#isPaused ? shown.length : 0;
   }
 
-  #welcome(records: readonly StoredRecord[]): void {
+  #markNew(records: readonly StoredRecord[]): void {
     const now = this.#now();
-    for (const record of records) this.#arrivals.set(record, now);
+    for (const record of records) this.#arrivalTimes.set(record, now);
   }
 
-  async #passing(
+  async #applyFilter(
     records: readonly StoredRecord[],
     test: RecordTest | undefined,
-    wish: number,
+    filterVersion: number,
   ): Promise<readonly StoredRecord[]> {
     if (test === undefined) {
       return records;
     }
-    const passing: StoredRecord[] = [];
-    const take = (record: StoredRecord): void => {
+    const matches: StoredRecord[] = [];
+    const visit = (record: StoredRecord): void => {
       if (test(record) === true) {
-        passing.push(record);
+        matches.push(record);
       }
     };
-    await forEachInSlices(records, take, () => wish === this.#wish);
-    return passing;
+    await forEachInSlices(records, visit, () => filterVersion === this.#filterVersion);
+    return matches;
   }
 }

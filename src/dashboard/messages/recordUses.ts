@@ -8,62 +8,62 @@ import type { StoredRecord } from '../../messages/message.ts';
 import { producerTextOf, withDecoded } from '../../messages/producerForm.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
-import type { PanelFrame } from '../viewSession.ts';
-import { type ExportOffer, exportChosen, type OpenExport } from './exportChosen.ts';
-import type { InspectedSides, RecordsDecoding } from './recordsDecoding.ts';
-import type { RecordsResult } from './recordsProtocol.ts';
+import type { DashboardFrame } from '../viewSession.ts';
+import { type ExportChoices, type OpenExport, runExport } from './exportChosen.ts';
+import type { InspectedSides, MessagesDecoder } from './recordsDecoding.ts';
+import type { MessagesActionResult } from './recordsProtocol.ts';
 import type { RecordPart } from './recordsRequests.ts';
 
-export interface UsesDependencies {
+export interface RecordActionsDependencies {
   copyText(text: string): Promise<void>;
   /** Asks what to export and where to; undefined = given up. */
-  chooseExport(offer: ExportOffer): Promise<OpenExport | undefined>;
+  chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
 
 /** A record that is asked for may have left the list: then it is undefined, and that is said. */
-export class RecordUses {
-  readonly #frame: PanelFrame;
-  readonly #to: UsesDependencies;
-  readonly #decoding: RecordsDecoding;
+export class RecordActions {
+  readonly #frame: DashboardFrame;
+  readonly #deps: RecordActionsDependencies;
+  readonly #decoding: MessagesDecoder;
 
-  constructor(frame: PanelFrame, dependencies: UsesDependencies, decoding: RecordsDecoding) {
+  constructor(frame: DashboardFrame, dependencies: RecordActionsDependencies, decoding: MessagesDecoder) {
     this.#decoding = decoding;
     this.#frame = frame;
-    this.#to = dependencies;
+    this.#deps = dependencies;
   }
 
   async copy(record: StoredRecord | undefined, part: RecordPart): Promise<void> {
     if (record === undefined) {
-      return this.#say({ kind: 'gone' });
+      return this.#report({ kind: 'gone' });
     }
-    await this.#to.copyText(copiedText(record, part, await this.#decoding.inspect(record)));
-    this.#say({ kind: 'copied', part });
+    await this.#deps.copyText(formatForClipboard(record, part, await this.#decoding.inspect(record)));
+    this.#report({ kind: 'copied', part });
   }
 
   async resend(record: StoredRecord | undefined): Promise<void> {
     if (record === undefined) {
-      this.#say({ kind: 'gone' });
+      this.#report({ kind: 'gone' });
     } else {
-      const text = editableText(record, await this.#decoding.inspect(record));
+      const text = toEditableText(record, await this.#decoding.inspect(record));
       this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
     }
   }
 
   async export(topic: string, { all, shown }: RecordList, selected: StoredRecord | undefined): Promise<void> {
-    await exportChosen(
+    await runExport(
       { topic, all, shown, selected },
-      (choice) => this.#to.chooseExport(choice),
-      (result) => this.#say(result),
+      (choice) => this.#deps.chooseExport(choice),
+      (result) => this.#report(result),
     );
   }
 
-  #say(result: RecordsResult): void {
+  #report(result: MessagesActionResult): void {
     this.#frame.post({ type: 'recordsResult', result });
   }
 }
 
 /** JSON with its schema, where Publish makes the same message of that; else the bytes. */
-function editableText(record: StoredRecord, inspected: InspectedSides): ProducerText {
+function toEditableText(record: StoredRecord, inspected: InspectedSides): ProducerText {
   let text = producerTextOf(record);
   for (const side of ['key', 'value'] as const) {
     const { decoded, origin, messages = [] } = inspected[side] ?? {};
@@ -77,7 +77,7 @@ function editableText(record: StoredRecord, inspected: InspectedSides): Producer
 }
 
 /** Bytes that are no text are in hex, as they are shown and as the Publish form takes them. */
-function copiedText(record: StoredRecord, part: RecordPart, inspected: InspectedSides): string {
+function formatForClipboard(record: StoredRecord, part: RecordPart, inspected: InspectedSides): string {
   if (part === 'kafka') return writeProducerText(producerTextOf(record));
   const bytes = record[part];
   return bytes === null

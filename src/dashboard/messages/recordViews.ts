@@ -4,57 +4,72 @@ import { originalTopicOf } from '../../messages/deadLetter.ts';
 import type { Decoded } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { InspectedSides } from './recordsDecoding.ts';
-import type { RecordBytes, RecordDetail, RecordRow, Uncommitted, ValueKind } from './recordsProtocol.ts';
+import type {
+  RecordBytes,
+  RecordDetail,
+  RecordRow,
+  UncommittedStatus,
+  ValueKind,
+} from './recordsProtocol.ts';
 
-const shownKey = 120;
-const shownValue = 320;
-const shownHex = 24;
+const maxKeyLength = 120;
+const maxValueLength = 320;
+const maxHexBytes = 24;
 /** Bytes of a key or value that are sent unless all are asked for. */
-export const firstBytes = 256 * 1024;
+export const previewBytes = 256 * 1024;
 /** More of one value is not sent at all: a string in a webview has its limits. */
-const mostBytes = 64 * 1024 * 1024;
-const mostHeaders = 500;
-const longestHeader = 8 * 1024;
+const maxDetailBytes = 64 * 1024 * 1024;
+const maxHeaders = 500;
+const maxHeaderBytes = 8 * 1024;
 
-export function rowOf(
+export function toRecordRow(
   record: StoredRecord,
   isNew = false,
   cells: readonly (string | null)[] = [],
   sentBack = false,
 ): RecordRow {
   const { partition, offset, timestamp, headers, size, decoded } = record;
-  const key = beginningOf(decoded?.key) ?? record.key;
-  const value = beginningOf(decoded?.value) ?? record.value;
+  const key = previewDecoded(decoded?.key) ?? record.key;
+  const value = previewDecoded(decoded?.value) ?? record.value;
   const undecoded = { key: decoded?.key?.reason, value: decoded?.value?.reason };
   const binaryKey = key !== null && !isReadable(key);
-  const kind = kindOf(value);
+  const kind = classifyValue(value);
   return {
     partition,
     offset,
     isNew,
     timestamp,
-    key: key === null ? null : binaryKey ? hexOf(key, shownHex) : oneLine(key, shownKey),
+    key: key === null ? null : binaryKey ? hexOf(key, maxHexBytes) : toSingleLine(key, maxKeyLength),
     binaryKey,
-    value: value === null ? '' : kind === 'binary' ? hexOf(value, shownHex) : oneLine(value, shownValue),
+    value:
+      value === null
+        ? ''
+        : kind === 'binary'
+          ? hexOf(value, maxHexBytes)
+          : toSingleLine(value, maxValueLength),
     kind,
     ...((undecoded.key ?? undecoded.value) && { undecoded }),
     cells,
     sentBack,
     headers: headers.length,
     size,
-    uncommitted: uncommittedOf(record),
+    uncommitted: getUncommittedStatus(record),
   };
 }
 
 /** As it is now: a transaction that was open may have ended since the record was read. */
-export function uncommittedOf({ transaction }: StoredRecord): Uncommitted | null {
+export function getUncommittedStatus({ transaction }: StoredRecord): UncommittedStatus | null {
   return transaction === undefined || transaction.outcome === 'committed' ? null : transaction.outcome;
 }
 
 /** `all` = more than the first 256 KB of key and value. */
-export function detailOf(record: StoredRecord, all: boolean, inspected: InspectedSides = {}): RecordDetail {
+export function toRecordDetail(
+  record: StoredRecord,
+  all: boolean,
+  inspected: InspectedSides = {},
+): RecordDetail {
   const { batch, headers } = record;
-  const most = all ? mostBytes : firstBytes;
+  const maxBytes = all ? maxDetailBytes : previewBytes;
   return {
     partition: record.partition,
     offset: record.offset,
@@ -66,53 +81,53 @@ export function detailOf(record: StoredRecord, all: boolean, inspected: Inspecte
     codec: batch.compression,
     leaderEpoch: batch.leaderEpoch,
     transactional: batch.transactional,
-    key: record.key && sideOf(record.key, inspected.key, most),
+    key: record.key && toFieldBytes(record.key, inspected.key, maxBytes),
     headers: headers
-      .slice(0, mostHeaders)
-      .map(({ key, value }) => ({ key, value: value && headerText(value) })),
+      .slice(0, maxHeaders)
+      .map(({ key, value }) => ({ key, value: value && formatHeaderValue(value) })),
     originalTopic: originalTopicOf(record) ?? null,
-    moreHeaders: Math.max(0, headers.length - mostHeaders),
-    value: record.value && sideOf(record.value, inspected.value, most),
+    moreHeaders: Math.max(0, headers.length - maxHeaders),
+    value: record.value && toFieldBytes(record.value, inspected.value, maxBytes),
   };
 }
 
-function beginningOf(decoded: Decoded | undefined): Uint8Array | undefined {
-  return decoded?.json === undefined ? undefined : Buffer.from(decoded.json.slice(0, shownValue));
+function previewDecoded(decoded: Decoded | undefined): Uint8Array | undefined {
+  return decoded?.json === undefined ? undefined : Buffer.from(decoded.json.slice(0, maxValueLength));
 }
 
-function sideOf(bytes: Uint8Array, inspected: InspectedSides['key'], most: number): RecordBytes {
-  if (inspected === undefined) return bytesOf(bytes, most);
+function toFieldBytes(bytes: Uint8Array, inspected: InspectedSides['key'], maxBytes: number): RecordBytes {
+  if (inspected === undefined) return copyBytes(bytes, maxBytes);
   const { schema = null, reason = null, json: text } = inspected.decoded;
-  const json = text === undefined ? null : bytesOf(Buffer.from(text), most);
+  const json = text === undefined ? null : copyBytes(Buffer.from(text), maxBytes);
   return {
-    ...bytesOf(bytes, most),
+    ...copyBytes(bytes, maxBytes),
     decoding: { schema, json, reason, unknownFields: inspected.unknownFields },
   };
 }
 
 /** The text of a header's value, or its bytes in hex. */
-function headerText(value: Uint8Array): string {
+function formatHeaderValue(value: Uint8Array): string {
   return isReadable(value)
-    ? textOf(wholeCharacters(value.subarray(0, longestHeader)))
-    : hexOf(value, longestHeader);
+    ? textOf(wholeCharacters(value.subarray(0, maxHeaderBytes)))
+    : hexOf(value, maxHeaderBytes);
 }
 
 /** A copy: the record's own bytes lie in a buffer with its neighbours', all of which would travel. */
-function bytesOf(bytes: Uint8Array, most: number): RecordBytes {
-  const text = isReadable(bytes);
-  const part = bytes.subarray(0, most);
-  const cut = part.length < bytes.length && text ? wholeCharacters(part) : part;
-  return { bytes: new Uint8Array(cut), size: bytes.length, text };
+function copyBytes(bytes: Uint8Array, maxBytes: number): RecordBytes {
+  const isText = isReadable(bytes);
+  const part = bytes.subarray(0, maxBytes);
+  const truncated = part.length < bytes.length && isText ? wholeCharacters(part) : part;
+  return { bytes: new Uint8Array(truncated), size: bytes.length, text: isText };
 }
 
-function kindOf(value: Uint8Array | null): ValueKind {
+function classifyValue(value: Uint8Array | null): ValueKind {
   if (value === null) {
     return 'tombstone';
   }
   return value.length === 0 ? 'empty' : isReadable(value) ? 'text' : 'binary';
 }
 
-function oneLine(bytes: Uint8Array, most: number): string {
-  const text = textOf(wholeCharacters(bytes.subarray(0, most * 3)));
-  return text.slice(0, most).replace(/\s+/g, ' ');
+function toSingleLine(bytes: Uint8Array, maxLength: number): string {
+  const text = textOf(wholeCharacters(bytes.subarray(0, maxLength * 3)));
+  return text.slice(0, maxLength).replace(/\s+/g, ' ');
 }

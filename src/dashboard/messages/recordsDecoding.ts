@@ -16,7 +16,7 @@ export interface TopicDecoder {
 
 export interface TopicSchemas {
   /** A new one, with the registry and the choices of this moment. Never rejects. */
-  decoderFor(topic: string): Promise<TopicDecoder>;
+  createDecoder(topic: string): Promise<TopicDecoder>;
   /** Asks how to decode; false = nothing has changed. @param messages those of the Protobuf schema in use */
   choose(topic: string, side: Side, messages: readonly string[]): Promise<boolean>;
   open(schema: SchemaInfo): Promise<void>;
@@ -26,7 +26,7 @@ export interface TopicSchemas {
 
 export type InspectedSides = { readonly [side in Side]?: Inspected | undefined };
 
-export class RecordsDecoding {
+export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
   #current: TopicDecoder | undefined;
   /** Of the records in view, which stay when their reading has ended. */
@@ -37,18 +37,18 @@ export class RecordsDecoding {
   }
 
   /** What keeps more than one message from being decoded. */
-  get trouble(): string | null {
+  get problem(): string | null {
     return this.#current?.decoder.trouble ?? this.#current?.problems[0] ?? null;
   }
 
   /** Forgets all schemas and failures. */
-  async begin(topic: string): Promise<void> {
-    this.#current = await this.#schemas.decoderFor(topic);
+  async start(topic: string): Promise<void> {
+    this.#current = await this.#schemas.createDecoder(topic);
     this.#last = this.#current.decoder;
   }
 
   /** What is being decoded stays as it is. */
-  end(): void {
+  stop(): void {
     this.#current = undefined;
   }
 

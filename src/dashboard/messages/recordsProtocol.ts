@@ -5,7 +5,7 @@ import type { FilterError } from '../../messages/filter.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';
 import type { Side } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
-import type { RecordPart, RecordPlace, RecordsQuery } from './recordsRequests.ts';
+import type { MessagesQuery, RecordPart, RecordPosition } from './recordsRequests.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
@@ -14,8 +14,8 @@ export type { Unjudged } from '../../messages/unjudged.ts';
 export type { Side } from '../../schema/wire.ts';
 
 /** To the webview. */
-export type RecordsNews =
-  | { readonly type: 'records'; readonly records: RecordsState }
+export type MessagesUpdate =
+  | { readonly type: 'records'; readonly records: MessagesState }
   | { readonly type: 'recordRows'; readonly rows: RecordRows }
   | { readonly type: 'recordDetail'; readonly detail: RecordDetail | null }
   /** null = nothing to count, or why it could not be counted. */
@@ -27,9 +27,9 @@ export type RecordsNews =
   /** A record as the Publish form takes it. */
   | { readonly type: 'draft'; readonly draft: Draft }
   /** What became of a copy, an export or the like; null = nothing to say. */
-  | { readonly type: 'recordsResult'; readonly result: RecordsResult | null };
+  | { readonly type: 'recordsResult'; readonly result: MessagesActionResult | null };
 
-export type RecordsPhase =
+export type MessagesPhase =
   /** Nothing is asked for. */
   | 'idle'
   /** The topic does not exist yet. */
@@ -48,13 +48,13 @@ export type RecordsPhase =
   | 'failed';
 
 /** How far the reading is, and how much of it is shown. */
-export interface RecordsState {
-  readonly query: RecordsQuery;
-  readonly phase: RecordsPhase;
+export interface MessagesState {
+  readonly query: MessagesQuery;
+  readonly phase: MessagesPhase;
   /** Records that have been read, those that have left the list included. */
   readonly read: number;
   /** Records in the list, before the filter. */
-  readonly kept: number;
+  readonly retained: number;
   /** Records in the list that the filter lets through. */
   readonly shown: number;
   /** While loading: the most records there can have been to read when it began. */
@@ -65,8 +65,8 @@ export interface RecordsState {
   readonly limit: number;
   readonly limitBytes: number;
   /** Records have left the list, or were not read, because of the bound on bytes. */
-  readonly byBytes: boolean;
-  readonly held: boolean;
+  readonly isLimitedByBytes: boolean;
+  readonly isPaused: boolean;
   /** Held: records that have come since and that the filter lets through. */
   readonly newer: number;
   readonly selected: SelectedRecord | null;
@@ -77,16 +77,16 @@ export interface RecordsState {
   /** The filter is being asked about what has been read. */
   readonly filtering: boolean;
   /** null when the filter could judge all that is kept. */
-  readonly unjudged: UnjudgedRecords | null;
+  readonly unevaluated: UnevaluatedRecords | null;
   /** The earliest and the latest timestamp in the list. */
   readonly span: TimeRange | null;
   /** What could not be read as asked, one for each partition at most. */
-  readonly problems: readonly RecordsProblem[];
+  readonly problems: readonly MessagesProblem[];
   /** What is wrong with the schema registry or with `.eddy/schemas.json`. */
-  readonly schemaTrouble: string | null;
+  readonly schemaProblem: string | null;
 }
 
-export interface UnjudgedRecords {
+export interface UnevaluatedRecords {
   readonly count: number;
   /** The commonest first, and not all of them. */
   readonly reasons: readonly Unjudged[];
@@ -94,16 +94,16 @@ export interface UnjudgedRecords {
   readonly only: boolean;
 }
 
-export interface SelectedRecord extends RecordPlace {
+export interface SelectedRecord extends RecordPosition {
   /** Where it stands among those shown; -1 when the filter hides it. */
   readonly index: number;
-  readonly uncommitted: Uncommitted | null;
+  readonly uncommitted: UncommittedStatus | null;
 }
 
 /** The transaction of a record was aborted, or has not ended yet. */
-export type Uncommitted = 'aborted' | 'open';
+export type UncommittedStatus = 'aborted' | 'open';
 
-export interface RecordsProblem {
+export interface MessagesProblem {
   /** null = all of them. */
   readonly partition: number | null;
   /** Kafka's error name. */
@@ -122,7 +122,7 @@ export interface RecordRows {
   readonly items: readonly RecordRow[];
 }
 
-export interface RecordRow extends RecordPlace {
+export interface RecordRow extends RecordPosition {
   /** It came a moment ago. */
   readonly isNew: boolean;
   /** -1 = none, as everywhere. */
@@ -142,12 +142,12 @@ export interface RecordRow extends RecordPlace {
   readonly headers: number;
   /** Bytes of key, value and headers. */
   readonly size: number;
-  readonly uncommitted: Uncommitted | null;
+  readonly uncommitted: UncommittedStatus | null;
 }
 
 export type ValueKind = 'text' | 'binary' | 'tombstone' | 'empty';
 
-export interface RecordDetail extends RecordPlace {
+export interface RecordDetail extends RecordPosition {
   readonly timestamp: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
   readonly size: number;
@@ -191,15 +191,15 @@ export interface Histogram {
   readonly topic: string;
   readonly from: number;
   /** Milliseconds of a bucket. */
-  readonly step: number;
+  readonly stepMs: number;
   readonly counts: readonly number[];
   /** The right edge is now, and moves. */
   readonly live: boolean;
   /** Records that are not in it because their timestamps are far from the others. */
-  readonly outside: number;
+  readonly outliers: number;
 }
 
-export type RecordsResult =
+export type MessagesActionResult =
   | { readonly kind: 'copied'; readonly part: RecordPart }
   | { readonly kind: 'gone' }
   | { readonly kind: 'exporting'; readonly done: number; readonly total: number }

@@ -12,15 +12,26 @@ import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterS
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { readNewest } from './newestReading.ts';
-import { type Ends, endsOf, offsetsAt, type ReadingService } from './readingEnds.ts';
-import { type Outcome, type Part, type Position, partsOf, type Take } from './readingParts.ts';
+import {
+  fetchOffsetsForTime,
+  fetchPartitionBounds,
+  type PartitionBounds,
+  type ReaderService,
+} from './readingEnds.ts';
+import {
+  type ReadPosition,
+  type ReadStep,
+  type ReadStepResult,
+  type RecordsHandler,
+  splitByIsolation,
+} from './readingParts.ts';
 import type { RecordStore } from './recordStore.ts';
-import type { RecordsPhase, RecordsProblem } from './recordsProtocol.ts';
-import type { RecordsQuery } from './recordsRequests.ts';
+import type { MessagesPhase, MessagesProblem } from './recordsProtocol.ts';
+import type { MessagesQuery } from './recordsRequests.ts';
 
-export interface ReadingOptions {
-  readonly service: ReadingService;
-  readonly query: RecordsQuery;
+export interface MessagesReaderOptions {
+  readonly service: ReaderService;
+  readonly query: MessagesQuery;
   /** Those of the topic that the query is about. */
   readonly partitions: readonly number[];
   readonly store: RecordStore;
@@ -29,45 +40,45 @@ export interface ReadingOptions {
 }
 
 /** Bytes of one answer: it is decoded without a pause. */
-const answerBytes = 512 * 1024;
-const partitionBytes = 128 * 1024;
+const maxResponseBytes = 512 * 1024;
+const maxPartitionBytes = 128 * 1024;
 
 /** Milliseconds between looks for partitions that have no leader. */
-const leaderInterval = 500;
+const leaderPollIntervalMs = 500;
 
 /** Bytes that are searched behind a range of time for records whose timestamps lie in it. */
-const searchedBytes = 128 * 1024 * 1024;
+const maxSearchBytes = 128 * 1024 * 1024;
 
-export class RecordsReading {
-  readonly #options: ReadingOptions;
+export class MessagesReader {
+  readonly #options: MessagesReaderOptions;
   readonly #transactions: OpenTransactions = new Map();
   /** Partitions whose brokers stamp the records: there timestamps are in order. */
-  readonly #stamped = new Set<number>();
-  #positions: Position[] = [];
-  #phase: RecordsPhase = 'loading';
-  #problems = new Map<number | null, RecordsProblem>();
+  readonly #logAppendTimePartitions = new Set<number>();
+  #positions: ReadPosition[] = [];
+  #phase: MessagesPhase = 'loading';
+  #problems = new Map<number | null, MessagesProblem>();
   #total = 0;
-  #searched = 0;
+  #searchedBytes = 0;
   #reading: Reading | undefined;
   /** Of the reading that counts; one that was interrupted says nothing any more. */
-  #turn = 0;
-  #begun = false;
+  #runId = 0;
+  #hasStarted = false;
   /**
    * Records on their way into the store, which may wait for a schema: the positions are behind them only
    * afterwards.
    */
-  #taking: Promise<unknown> = Promise.resolve();
+  #pendingAdd: Promise<unknown> = Promise.resolve();
 
-  constructor(options: ReadingOptions) {
+  constructor(options: MessagesReaderOptions) {
     this.#options = options;
   }
 
-  get phase(): RecordsPhase {
+  get phase(): MessagesPhase {
     return this.#phase;
   }
 
   /** There is more to come, unless it is interrupted. */
-  get goesOn(): boolean {
+  get isActive(): boolean {
     return this.#phase === 'loading' || this.#phase === 'searching' || this.#phase === 'live';
   }
 
@@ -78,34 +89,37 @@ export class RecordsReading {
 
   /** Offsets behind a range of time where records of it may be, and which were not looked at. */
   get unsearched(): number {
-    return this.#endsThere && this.#phase !== 'loading' ? this.#left : 0;
+    return this.#hasEndTime && this.#phase !== 'loading' ? this.#remainingOffsets : 0;
   }
 
-  get problems(): readonly RecordsProblem[] {
+  get problems(): readonly MessagesProblem[] {
     return [...this.#problems.values()];
   }
 
   /** Begins, or goes on after `interrupt`. Failures are told as problems, never thrown. */
   async run(): Promise<void> {
-    const turn = ++this.#turn;
+    const runId = ++this.#runId;
     try {
-      await this.#taking;
-      const ends = await this.#ends();
-      if (!this.#begun) await this.#begin(ends);
-      if (turn !== this.#turn) return;
-      this.#begun = true;
+      await this.#pendingAdd;
+      const ends = await this.#fetchBounds();
+      if (!this.#hasStarted) await this.#initPositions(ends);
+      if (runId !== this.#runId) return;
+      this.#hasStarted = true;
       this.#problems.delete(null); // What still fails will be told again.
-      if (this.#isTail) this.#positions = this.#positions.map((one) => moved(one, ends.get(one.partition)));
+      if (this.#isTail)
+        this.#positions = this.#positions.map((position) =>
+          extendToEnd(position, ends.get(position.partition)),
+        );
       this.#options.onChange();
-      void this.#readOn(turn).catch((error: unknown) => this.#fail(error, turn));
+      void this.#continueReading(runId).catch((error: unknown) => this.#fail(error, runId));
     } catch (error) {
-      this.#fail(error, turn);
+      this.#fail(error, runId);
     }
   }
 
   /** Reads no further until `run`. */
   async interrupt(): Promise<void> {
-    this.#turn++;
+    this.#runId++;
     const reading = this.#reading;
     this.#reading = undefined;
     await reading?.close();
@@ -118,32 +132,38 @@ export class RecordsReading {
     this.#options.onChange();
   }
 
-  async #begin(ends: ReadonlyMap<number, Ends>): Promise<void> {
+  async #initPositions(ends: ReadonlyMap<number, PartitionBounds>): Promise<void> {
     const { service, query, partitions, store } = this.#options;
     const { from, topic } = query;
-    const starts = await this.#timedStarts();
+    const starts = await this.#fetchStartOffsets();
     for (const partition of partitions) {
       if (!ends.has(partition)) {
-        this.#problem({ partition, name: 'LEADER_NOT_AVAILABLE', message: '', offset: null });
+        this.#setProblem({ partition, name: 'LEADER_NOT_AVAILABLE', message: '', offset: null });
       }
     }
     const isRange = from.kind === 'time' && from.until !== null;
-    const untils = isRange ? await offsetsAt(service, topic, partitions, from.until) : undefined;
-    this.#positions = [...ends.values()].map((known) => {
-      const position = this.#positionOf(known, starts);
-      const until = Math.min(untils?.get(known.partition) ?? known.end, known.end);
+    const endOffsets = isRange
+      ? await fetchOffsetsForTime(service, topic, partitions, from.until)
+      : undefined;
+    this.#positions = [...ends.values()].map((bounds) => {
+      const position = this.#createPosition(bounds, starts);
+      const until = Math.min(endOffsets?.get(bounds.partition) ?? bounds.end, bounds.end);
       return { ...position, end: Math.max(position.next, until) };
     });
-    this.#total = from.kind === 'tail' ? Math.min(this.#left, store.bounds.records) : this.#left;
+    this.#total =
+      from.kind === 'tail' ? Math.min(this.#remainingOffsets, store.bounds.records) : this.#remainingOffsets;
   }
 
-  #positionOf(known: Ends, starts: ReadonlyMap<number, number> | undefined): Position {
-    const { partition, end, stable } = known;
-    const next = this.#startOf(known, starts);
+  #createPosition(bounds: PartitionBounds, starts: ReadonlyMap<number, number> | undefined): ReadPosition {
+    const { partition, end, stable } = bounds;
+    const next = this.#resolveStartOffset(bounds, starts);
     return { partition, next, end, last: end, stable };
   }
 
-  #startOf({ partition, low, high, end }: Ends, starts: ReadonlyMap<number, number> | undefined): number {
+  #resolveStartOffset(
+    { partition, low, high, end }: PartitionBounds,
+    starts: ReadonlyMap<number, number> | undefined,
+  ): number {
     const { from } = this.#options.query;
     switch (from.kind) {
       case 'tail': // As far back as it takes: see `#readNewest`.
@@ -156,23 +176,23 @@ export class RecordsReading {
       case 'offset': {
         const offset = Math.min(high, Math.max(low, from.offset));
         if (offset !== from.offset) {
-          this.#problem({ partition, name: 'OFFSET_OUT_OF_RANGE', message: '', offset });
+          this.#setProblem({ partition, name: 'OFFSET_OUT_OF_RANGE', message: '', offset });
         }
         return offset;
       }
     }
   }
 
-  async #readOn(turn: number): Promise<void> {
+  async #continueReading(runId: number): Promise<void> {
     const { store, query } = this.#options;
-    const isMuch = this.#isTail && this.#left > store.bounds.records;
-    if (!(await (isMuch ? this.#readNewest(turn) : this.#readForward(turn)))) return;
-    if (this.#endsThere) {
-      if (await this.#searchFurther(turn)) this.#change('ended');
+    const exceedsLimit = this.#isTail && this.#remainingOffsets > store.bounds.records;
+    if (!(await (exceedsLimit ? this.#readNewest(runId) : this.#readForward(runId)))) return;
+    if (this.#hasEndTime) {
+      if (await this.#searchAfterRange(runId)) this.#setPhase('ended');
       return;
     }
-    this.#change('live');
-    void this.#awaitLeaders(turn);
+    this.#setPhase('live');
+    void this.#awaitLeaders(runId);
     const isolation = query.uncommitted ? 'read_uncommitted' : 'read_committed';
     const ranges = this.#positions.map(({ partition, next }) => ({
       topic: query.topic,
@@ -180,52 +200,56 @@ export class RecordsReading {
       offset: next,
     }));
     if (ranges.length === 0) return;
-    const outcome = await this.#read({ isolation, ranges }, turn, async (records) => {
+    const result = await this.#read({ isolation, ranges }, runId, async (records) => {
       await store.add(records);
       this.#advance(records);
       return true;
     });
-    if (outcome === 'read') this.#change('failed'); // It does not end by itself.
+    if (result === 'read') this.#setPhase('failed'); // It does not end by itself.
   }
 
   /** Reads what was there from the first to the last; false when it did not get there. */
-  async #readForward(turn: number): Promise<boolean> {
+  async #readForward(runId: number): Promise<boolean> {
     const { store, query } = this.#options;
-    const left = this.#positions.map(({ partition, next, end }) => ({ partition, offset: next, until: end }));
-    for (const part of partsOf(query.topic, left, this.#positions)) {
-      const outcome = await this.#read(part, turn, (records) => this.#take(records));
-      if (outcome === 'over') return false;
-      if (outcome === 'enough' && store.isFull) {
-        this.#change('full');
+    const remaining = this.#positions.map(({ partition, next, end }) => ({
+      partition,
+      offset: next,
+      until: end,
+    }));
+    for (const step of splitByIsolation(query.topic, remaining, this.#positions)) {
+      const result = await this.#read(step, runId, (records) => this.#addRecords(records));
+      if (result === 'over') return false;
+      if (result === 'enough' && store.isFull) {
+        this.#setPhase('full');
         return false;
       }
-      if (outcome === 'enough') return true;
-      this.#finish(part.ranges);
+      if (result === 'enough') return true;
+      this.#finish(step.ranges);
     }
     return true;
   }
 
-  async #readNewest(turn: number): Promise<boolean> {
+  async #readNewest(runId: number): Promise<boolean> {
     const { store, query } = this.#options;
     return await readNewest({
       topic: query.topic,
       store,
       positions: this.#positions,
       transactions: this.#transactions,
-      read: (part, take, transactions) => this.#read(part, turn, take, transactions),
+      read: (step, handleRecords, transactions) => this.#read(step, runId, handleRecords, transactions),
     });
   }
 
-  async #take(records: readonly StoredRecord[]): Promise<boolean> {
+  async #addRecords(records: readonly StoredRecord[]): Promise<boolean> {
     const { store, query } = this.#options;
-    const wanted = records.filter((record) => !isOutside(record, query));
-    const taken = this.#isTail ? wanted : wanted.slice(0, store.room); // What was read first stays.
-    await store.add(taken, false);
-    this.#advance(taken.length < wanted.length ? taken : records);
+    const inRange = records.filter((record) => !isOutsideTimeRange(record, query));
+    const accepted = this.#isTail ? inRange : inRange.slice(0, store.remainingCapacity); // What was read first stays.
+    await store.add(accepted, false);
+    this.#advance(accepted.length < inRange.length ? accepted : records);
     if (this.#phase === 'searching') {
-      this.#searched += records.reduce((sum, { storedSize }) => sum + storedSize, 0);
-      this.#passStamped();
-      if (this.#left === 0 || this.#searched >= searchedBytes) return false;
+      this.#searchedBytes += records.reduce((sum, { storedSize }) => sum + storedSize, 0);
+      this.#skipLogAppendTimePartitions();
+      if (this.#remainingOffsets === 0 || this.#searchedBytes >= maxSearchBytes) return false;
     }
     return this.#isTail || !store.isFull;
   }
@@ -235,33 +259,34 @@ export class RecordsReading {
    * timestamps: their clocks differ, and some send late. Only the end of the partition is the end of that, or
    * when it gets too much.
    */
-  async #searchFurther(turn: number): Promise<boolean> {
+  async #searchAfterRange(runId: number): Promise<boolean> {
     for (const position of this.#positions) position.end = position.last;
-    this.#passStamped();
-    if (this.#left === 0) return true;
-    this.#change('searching');
-    return await this.#readForward(turn);
+    this.#skipLogAppendTimePartitions();
+    if (this.#remainingOffsets === 0) return true;
+    this.#setPhase('searching');
+    return await this.#readForward(runId);
   }
 
   /** Where brokers set the timestamps, nothing of the range comes behind its end. */
-  #passStamped(): void {
+  #skipLogAppendTimePartitions(): void {
     for (const position of this.#positions) {
-      if (this.#stamped.has(position.partition)) position.end = position.next;
+      if (this.#logAppendTimePartitions.has(position.partition)) position.end = position.next;
     }
   }
 
   /** Partitions without a leader when it began are read as soon as they have one. */
-  async #awaitLeaders(turn: number): Promise<void> {
-    const isRead = (partition: number): boolean => this.#positions.some((one) => one.partition === partition);
-    while (turn === this.#turn && !this.#options.partitions.every(isRead)) {
-      await pause(leaderInterval, undefined, { ref: false });
-      const ends = await this.#ends().catch(() => new Map<number, Ends>());
-      const found = [...ends.values()].filter(({ partition }) => !isRead(partition));
-      if (turn !== this.#turn || found.length === 0) continue;
-      const starts = await this.#timedStarts().catch(() => undefined);
-      for (const known of found) {
-        this.#problems.delete(known.partition);
-        this.#positions.push(this.#positionOf(known, starts));
+  async #awaitLeaders(runId: number): Promise<void> {
+    const isRead = (partition: number): boolean =>
+      this.#positions.some((position) => position.partition === partition);
+    while (runId === this.#runId && !this.#options.partitions.every(isRead)) {
+      await pause(leaderPollIntervalMs, undefined, { ref: false });
+      const ends = await this.#fetchBounds().catch(() => new Map<number, PartitionBounds>());
+      const recovered = [...ends.values()].filter(({ partition }) => !isRead(partition));
+      if (runId !== this.#runId || recovered.length === 0) continue;
+      const starts = await this.#fetchStartOffsets().catch(() => undefined);
+      for (const bounds of recovered) {
+        this.#problems.delete(bounds.partition);
+        this.#positions.push(this.#createPosition(bounds, starts));
       }
       await this.interrupt();
       await this.run();
@@ -269,29 +294,29 @@ export class RecordsReading {
   }
 
   async #read(
-    part: Part,
-    turn: number,
-    take: Take,
+    step: ReadStep,
+    runId: number,
+    handleRecords: RecordsHandler,
     transactions: OpenTransactions = this.#transactions,
-  ): Promise<Outcome> {
+  ): Promise<ReadStepResult> {
     const { service, query, onChange } = this.#options;
-    const isCurrent = (): boolean => turn === this.#turn;
+    const isCurrent = (): boolean => runId === this.#runId;
     let isEnough = false;
-    const options = { ...part, maxBytes: answerBytes, maxPartitionBytes: partitionBytes };
+    const options = { ...step, maxBytes: maxResponseBytes, maxPartitionBytes };
     const reading = await service.read(query.uncommitted ? { ...options, transactions } : options, {
       onRecords: async (records) => {
         if (!isCurrent() || isEnough) return;
         for (const { partition, batch } of records) {
-          if (batch.timestampType === 'LogAppendTime') this.#stamped.add(partition);
+          if (batch.timestampType === 'LogAppendTime') this.#logAppendTimePartitions.add(partition);
         }
-        const taking = take(records);
-        this.#taking = taking;
-        isEnough = !(await taking);
+        const pendingAdd = handleRecords(records);
+        this.#pendingAdd = pendingAdd;
+        isEnough = !(await pendingAdd);
         this.#problems.delete(null); // It works again.
         onChange();
         if (isEnough) void this.#reading?.close(); // It cannot wait for its end within itself.
       },
-      onError: (error) => isCurrent() && this.#note(error),
+      onError: (error) => isCurrent() && this.#reportError(error),
       onRecovered: () => {
         if (isCurrent() && this.#problems.delete(null)) onChange();
       },
@@ -303,7 +328,7 @@ export class RecordsReading {
     this.#reading = undefined;
     if (isEnough) return 'enough';
     // One that ended without having read everything has failed for good; why, it has said.
-    if (this.#problems.has(null)) this.#change('failed');
+    if (this.#problems.has(null)) this.#setPhase('failed');
     return this.#phase === 'failed' ? 'over' : 'read';
   }
 
@@ -312,13 +337,13 @@ export class RecordsReading {
     return kind === 'tail' || kind === 'latest';
   }
 
-  get #endsThere(): boolean {
+  get #hasEndTime(): boolean {
     const { from } = this.#options.query;
     return from.kind === 'time' && from.until !== null;
   }
 
   /** Offsets between what was read and where that ends. */
-  get #left(): number {
+  get #remainingOffsets(): number {
     return this.#positions.reduce((sum, { next, end }) => sum + end - next, 0);
   }
 
@@ -332,53 +357,55 @@ export class RecordsReading {
 
   /** The last offsets may hold no records. */
   #finish(ranges: readonly ReadRange[]): void {
-    const untils = new Map(ranges.map(({ partition, until }) => [partition, until]));
+    const endOffsets = new Map(ranges.map(({ partition, until }) => [partition, until]));
     for (const position of this.#positions) {
-      position.next = Math.max(position.next, untils.get(position.partition) ?? 0);
+      position.next = Math.max(position.next, endOffsets.get(position.partition) ?? 0);
     }
   }
 
-  async #ends(): Promise<ReadonlyMap<number, Ends>> {
+  async #fetchBounds(): Promise<ReadonlyMap<number, PartitionBounds>> {
     const { service, query, partitions } = this.#options;
-    return await endsOf(service, query, partitions);
+    return await fetchPartitionBounds(service, query, partitions);
   }
 
-  async #timedStarts(): Promise<ReadonlyMap<number, number> | undefined> {
+  async #fetchStartOffsets(): Promise<ReadonlyMap<number, number> | undefined> {
     const { service, query, partitions } = this.#options;
     const { from } = query;
-    return from.kind === 'time' ? await offsetsAt(service, query.topic, partitions, from.at) : undefined;
+    return from.kind === 'time'
+      ? await fetchOffsetsForTime(service, query.topic, partitions, from.at)
+      : undefined;
   }
 
-  #change(phase: RecordsPhase): void {
+  #setPhase(phase: MessagesPhase): void {
     this.#phase = phase;
     this.#options.onChange();
   }
 
-  #note({ name, message }: KafkaError): void {
-    this.#problem({ partition: null, name, message, offset: null });
+  #reportError({ name, message }: KafkaError): void {
+    this.#setProblem({ partition: null, name, message, offset: null });
     this.#options.onChange();
   }
 
-  #fail(error: unknown, turn: number): void {
-    if (turn === this.#turn) {
+  #fail(error: unknown, runId: number): void {
+    if (runId === this.#runId) {
       this.#phase = 'failed';
-      this.#note(toKafkaError(error));
+      this.#reportError(toKafkaError(error));
     }
   }
 
-  #problem(problem: RecordsProblem): void {
+  #setProblem(problem: MessagesProblem): void {
     this.#problems.set(problem.partition, problem);
   }
 }
 
 /** As it is after an interruption: a tail reads again to where the partition ends now. */
-function moved(position: Position, ends: Ends | undefined): Position {
+function extendToEnd(position: ReadPosition, ends: PartitionBounds | undefined): ReadPosition {
   if (ends === undefined) return position;
   const end = Math.max(position.next, ends.end);
   return { ...position, end, last: end, stable: ends.stable };
 }
 
 /** Whether a range of time was asked for and the record is of another time. */
-function isOutside({ timestamp }: StoredRecord, { from }: RecordsQuery): boolean {
+function isOutsideTimeRange({ timestamp }: StoredRecord, { from }: MessagesQuery): boolean {
   return from.kind === 'time' && from.until !== null && !(timestamp >= from.at && timestamp < from.until);
 }

@@ -13,23 +13,23 @@ const timestamp = integer(0, maxDateMs);
 export const columnPath = text(500);
 
 /** Also validates the saved filters in the workspace state. */
-export const recordsFilter = z.object({
+export const messagesFilter = z.object({
   text: text(2_000),
   mode: z.enum(['text', 'regex', 'expression']),
   matchCase: z.boolean(),
 });
 
-export type RecordPlace = Infer<typeof place>;
-const place = z.object({ partition, offset });
+export type RecordPosition = Infer<typeof position>;
+const position = z.object({ partition, offset });
 
 /** The sort key of the list. The highest value is at the top. */
-export type RecordsOrder = Infer<typeof order>;
+export type MessagesOrder = Infer<typeof order>;
 const order = z.enum(['time', 'offset']);
 
 export type RecordPart = Infer<typeof part>;
 const part = z.enum(['key', 'value', 'kafka']);
 
-export type RecordsFrom = Infer<typeof from>;
+export type MessagesFrom = Infer<typeof from>;
 const from = z.discriminatedUnion('kind', [
   // The newest existing records, and new ones.
   z.object({ kind: z.literal('tail') }),
@@ -41,7 +41,7 @@ const from = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('time'), at: timestamp, until: z.nullable(timestamp) }),
 ]);
 
-export type RecordsQuery = Infer<typeof query>;
+export type MessagesQuery = Infer<typeof query>;
 const query = z.object({
   /** If empty, nothing is read. */
   topic: resourceName,
@@ -71,11 +71,11 @@ const columnsRequest = z.discriminatedUnion('type', [
   request('removeColumn', { path: columnPath }),
 ]);
 
-export type RecordsRequest = Infer<typeof recordsRequest>;
-export const recordsRequest = z.discriminatedUnion('type', [
+export type MessagesRequest = Infer<typeof messagesRequest>;
+export const messagesRequest = z.discriminatedUnion('type', [
   // Starts reading, unless the same query is already running.
   request('readRecords', { query }),
-  request('filterRecords', { filter: recordsFilter }),
+  request('filterRecords', { filter: messagesFilter }),
   // Switches between the records that the filter could not evaluate and those that match it.
   request('showUnjudged', { only: z.boolean() }),
   request('orderRecords', { order }),
@@ -85,15 +85,15 @@ export const recordsRequest = z.discriminatedUnion('type', [
   request('holdRecords', { held: z.boolean() }),
   // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the
   // first 256 KB.
-  request('selectRecord', { place: z.nullable(place), all: z.boolean() }),
+  request('selectRecord', { place: z.nullable(position), all: z.boolean() }),
   request('cancelRecords', {}),
   // The time range of the histogram. If null, the host picks one.
   request('recordsRange', { range: z.nullable(timeRange) }),
-  request('copyRecord', { place, part }),
-  request('resendRecord', { place }),
+  request('copyRecord', { place: position, part }),
+  request('resendRecord', { place: position }),
   request('exportRecords', {}),
   // Sends a dead letter to the topic in its headers. null = all records that are shown.
-  request('sendBack', { place: z.nullable(place) }),
+  request('sendBack', { place: z.nullable(position) }),
   // Prompts for another schema for the selected record's topic, or opens the current one.
   request(['decodeAs', 'openSchema'], { side }),
   // Loads the schemas again.

@@ -7,25 +7,28 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byOffset, byTime, type RecordBounds, type RecordOrder } from '../../messages/recordList.ts';
 import type { PanelView } from '../panelProtocol.ts';
-import type { ShownInPanel } from '../shownInPanel.ts';
-import type { PanelFrame, ViewSession } from '../viewSession.ts';
+import type { DashboardViewState } from '../shownInPanel.ts';
+import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
-import { FilterInForce } from './filterInForce.ts';
-import { HistogramWatch } from './histogramWatch.ts';
-import { identityOf, partitionsOf } from './queriedTopic.ts';
+import { ActiveFilter } from './filterInForce.ts';
+import { HistogramUpdater } from './histogramWatch.ts';
+import { getQueriedPartitions, getTopicIdentity } from './queriedTopic.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore } from './recordStore.ts';
-import { type InspectedSides, RecordsDecoding, type TopicSchemas } from './recordsDecoding.ts';
-import type { RecordsState } from './recordsProtocol.ts';
-import { RecordsReading } from './recordsReading.ts';
-import type { RecordPlace, RecordsOrder, RecordsQuery, RecordsRequest } from './recordsRequests.ts';
-import { recordsRequest } from './recordsRequests.ts';
-import { summaryOf } from './recordsSummary.ts';
-import { RecordUses, type UsesDependencies } from './recordUses.ts';
-import { detailOf, rowOf } from './recordViews.ts';
+import { type InspectedSides, MessagesDecoder, type TopicSchemas } from './recordsDecoding.ts';
+import type { MessagesState } from './recordsProtocol.ts';
+import { MessagesReader } from './recordsReading.ts';
+import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './recordsRequests.ts';
+import { messagesRequest } from './recordsRequests.ts';
+import { summarizeMessages } from './recordsSummary.ts';
+import { RecordActions, type RecordActionsDependencies } from './recordUses.ts';
+import { toRecordDetail, toRecordRow } from './recordViews.ts';
 
-export interface RecordsDependencies extends UsesDependencies, ColumnsDependencies, DeadLetterDependencies {
-  readonly shown: ShownInPanel;
+export interface MessagesDependencies
+  extends RecordActionsDependencies,
+    ColumnsDependencies,
+    DeadLetterDependencies {
+  readonly shown: DashboardViewState;
   readonly topicSchemas: TopicSchemas;
 }
 
@@ -34,186 +37,186 @@ const megabyte = 1024 * 1024;
 const tailBounds = { records: 5_000, bytes: 64 * megabyte };
 const rangeBounds = { records: 100_000, bytes: 192 * megabyte };
 /** Milliseconds between two messages about a list that changes by itself. */
-const postEvery = 100;
+const postIntervalMs = 100;
 
-const orders: Readonly<Record<RecordsOrder, RecordOrder>> = { time: byTime, offset: byOffset };
+const orders: Readonly<Record<MessagesOrder, RecordOrder>> = { time: byTime, offset: byOffset };
 
-const noQuery: RecordsQuery = {
+const noQuery: MessagesQuery = {
   topic: '',
   from: { kind: 'tail' },
   partitions: null,
   uncommitted: false,
 };
 
-export class RecordsSession implements ViewSession {
-  readonly #frame: PanelFrame;
-  readonly #shown: ShownInPanel;
-  readonly #decoding: RecordsDecoding;
-  readonly #saves: Disposable;
-  readonly #uses: RecordUses;
+export class MessagesSession implements ViewSession {
+  readonly #frame: DashboardFrame;
+  readonly #viewState: DashboardViewState;
+  readonly #decoder: MessagesDecoder;
+  readonly #saveSubscription: Disposable;
+  readonly #actions: RecordActions;
   readonly #deadLetters: DeadLetters;
-  readonly #histogram: HistogramWatch;
+  readonly #histogram: HistogramUpdater;
   #query = noQuery;
   #store: RecordStore;
   /** What was shown before, until something has been read. */
-  #previous: RecordStore | undefined;
-  #reading: RecordsReading | undefined;
+  #previousStore: RecordStore | undefined;
+  #reader: MessagesReader | undefined;
   /** Which topic, as it was created, and how many partitions of it are being read. */
-  #readingOf = '';
+  #topicIdentity = '';
   /** It does not exist yet, and is waited for. */
-  #isMissing = false;
-  #order: RecordsOrder = 'time';
-  readonly #filter = new FilterInForce();
+  #isTopicMissing = false;
+  #order: MessagesOrder = 'time';
+  readonly #filter = new ActiveFilter();
   readonly #columns: RecordColumns;
   #selected: StoredRecord | undefined;
   #window = { first: 0, count: 0 };
   /** Rows in view are marked as new: soon they are not. */
-  #showsNew = false;
-  #inFront = false;
+  #hasNewRows = false;
+  #isActive = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Beginnings and interruptions follow one another. */
-  #work: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
-  constructor(frame: PanelFrame, dependencies: RecordsDependencies) {
+  constructor(frame: DashboardFrame, dependencies: MessagesDependencies) {
     this.#frame = frame;
-    this.#shown = dependencies.shown;
-    this.#decoding = new RecordsDecoding(dependencies.topicSchemas);
-    this.#saves = dependencies.topicSchemas.onDidSave(() => void this.#decodeAgain());
-    this.#uses = new RecordUses(frame, dependencies, this.#decoding);
+    this.#viewState = dependencies.shown;
+    this.#decoder = new MessagesDecoder(dependencies.topicSchemas);
+    this.#saveSubscription = dependencies.topicSchemas.onDidSave(() => void this.#decodeAgain());
+    this.#actions = new RecordActions(frame, dependencies, this.#decoder);
     this.#deadLetters = new DeadLetters(frame, dependencies);
-    this.#histogram = new HistogramWatch(frame);
+    this.#histogram = new HistogramUpdater(frame);
     this.#columns = new RecordColumns(dependencies);
     this.#store = this.#newStore(tailBounds);
   }
 
-  receive(arrived: unknown): Promise<void> | undefined {
-    const request = recordsRequest.safeParse(arrived).data;
+  receive(message: unknown): Promise<void> | undefined {
+    const request = messagesRequest.safeParse(message).data;
     return request && this.#handle(request);
   }
 
-  attend(view: PanelView | null): void {
-    const inFront = view === 'messages';
-    if (inFront === this.#inFront) {
+  setActiveView(view: PanelView | null): void {
+    const isActive = view === 'messages';
+    if (isActive === this.#isActive) {
       return;
     }
-    this.#inFront = inFront;
-    const reading = this.#reading;
-    if (reading === undefined || reading.goesOn) {
-      this.#inTurn(async () => {
-        if (this.#inFront) {
-          await (this.#reading === undefined ? this.#begin() : this.#reading.run());
+    this.#isActive = isActive;
+    const reader = this.#reader;
+    if (reader === undefined || reader.isActive) {
+      this.#enqueue(async () => {
+        if (this.#isActive) {
+          await (this.#reader === undefined ? this.#startReader() : this.#reader.run());
         } else {
-          await this.#reading?.interrupt();
+          await this.#reader?.interrupt();
         }
       });
     }
   }
 
-  greet(): void {
+  sendInitialState(): void {
     this.#postAll();
     this.#postDetail(false);
     this.#histogram.resend();
   }
 
   async reconnect(): Promise<void> {
-    this.#readingOf = '';
-    await this.#inTurn(() => this.#end());
-    this.#histogram.forget();
+    this.#topicIdentity = '';
+    await this.#enqueue(() => this.#stopReader());
+    this.#histogram.reset();
   }
 
   /** The topic may be there now, or have other partitions, or be another one of the same name. */
   listed(): void {
-    if (this.#inFront && this.#identity() !== this.#readingOf) {
-      this.#histogram.forget();
+    if (this.#isActive && this.#getTopicIdentity() !== this.#topicIdentity) {
+      this.#histogram.reset();
       this.#restart();
     }
   }
 
   async poll(): Promise<void> {
-    if (this.#inFront && this.#query.uncommitted) {
+    if (this.#isActive && this.#query.uncommitted) {
       this.#postAll(); // Transactions end without a record.
-    } else if (this.#showsNew) {
+    } else if (this.#hasNewRows) {
       this.#postRows();
     }
-    if (this.#inFront && this.#readingOf !== '') {
-      const { list, read } = this.#list;
-      this.#histogram.look(
+    if (this.#isActive && this.#topicIdentity !== '') {
+      const { list, read } = this.#visibleStore;
+      this.#histogram.refreshIfDue(
         {
           topic: this.#query.topic,
-          partitions: partitionsOf(this.#frame.cluster, this.#query),
+          partitions: getQueriedPartitions(this.#frame.cluster, this.#query),
           live: this.#query.from.kind !== 'time' || this.#query.from.until === null,
         },
-        { records: list.all, count: this.#reading?.phase === 'live' ? read : undefined },
+        { records: list.all, count: this.#reader?.phase === 'live' ? read : undefined },
       );
     }
   }
 
   async close(): Promise<void> {
-    this.#saves.dispose();
+    this.#saveSubscription.dispose();
     clearTimeout(this.#timer);
-    await this.#inTurn(() => this.#end());
+    await this.#enqueue(() => this.#stopReader());
   }
 
-  async #handle(request: RecordsRequest): Promise<void> {
+  async #handle(request: MessagesRequest): Promise<void> {
     switch (request.type) {
       case 'readRecords':
-        this.#shown.topic = request.query.topic;
+        this.#viewState.topic = request.query.topic;
         return this.#read(request.query);
       case 'filterRecords':
         return this.#filter.change(request.filter) ? this.#refilter() : this.#postAll();
       case 'showUnjudged':
-        this.#filter.showUnjudged(request.only);
+        this.#filter.showUnevaluated(request.only);
         return this.#refilter();
       case 'orderRecords':
         this.#order = request.order;
-        this.#list.list.sort(orders[request.order]);
+        this.#visibleStore.list.sort(orders[request.order]);
         return this.#postAll();
       case 'recordsWindow':
         this.#window = { first: request.first, count: request.count };
         return this.#postRows();
       case 'holdRecords':
-        return this.#hold(request.held);
+        return this.#setPaused(request.held);
       case 'selectRecord':
         return this.#select(request.place, request.all);
       case 'cancelRecords':
-        return this.#inTurn(async () => {
-          await this.#reading?.cancel();
+        return this.#enqueue(async () => {
+          await this.#reader?.cancel();
         });
       case 'recordsRange':
         this.#histogram.range = request.range;
         return this.poll();
       case 'copyRecord':
-        return await this.#uses.copy(this.#find(request.place), request.part);
+        return await this.#actions.copy(this.#find(request.place), request.part);
       case 'resendRecord':
-        return this.#uses.resend(this.#find(request.place));
+        return this.#actions.resend(this.#find(request.place));
       case 'exportRecords':
-        return await this.#uses.export(this.#query.topic, this.#list.list, this.#selected);
+        return await this.#actions.export(this.#query.topic, this.#visibleStore.list, this.#selected);
       case 'sendBack':
-        await this.#deadLetters.sendBack(request.place, this.#list.list, this.#state());
+        await this.#deadLetters.sendBack(request.place, this.#visibleStore.list, this.#buildState());
         return this.#postRows();
       case 'decodeAs':
-        return (await this.#decoding.choose(this.#selected, request.side)) ? this.#decodeAgain() : undefined;
+        return (await this.#decoder.choose(this.#selected, request.side)) ? this.#decodeAgain() : undefined;
       case 'decodeAgain':
         return await this.#decodeAgain();
       case 'openSchema':
-        return await this.#decoding.open(this.#selected, request.side);
+        return await this.#decoder.open(this.#selected, request.side);
       case 'addColumn':
       case 'chooseColumn':
       case 'removeColumn':
-        await this.#columns.change(request, this.#list.list.shown);
+        await this.#columns.change(request, this.#visibleStore.list.shown);
         return this.#postAll();
     }
   }
 
-  #read(query: RecordsQuery): void {
+  #read(query: MessagesQuery): void {
     const isSame = JSON.stringify(query) === JSON.stringify(this.#query);
-    if (isSame && this.#reading?.goesOn) {
+    if (isSame && this.#reader?.isActive) {
       return;
     }
     if (query.topic !== this.#query.topic) {
-      this.#isMissing = false;
-      this.#histogram.forget();
-      this.#frame.forgetTrouble();
+      this.#isTopicMissing = false;
+      this.#histogram.reset();
+      this.#frame.clearActionError();
     }
     this.#query = query;
     this.#columns.topic = query.topic;
@@ -222,70 +225,70 @@ export class RecordsSession implements ViewSession {
 
   /** Reads what is asked for from its beginning. */
   #restart(): void {
-    this.#readingOf = this.#identity();
+    this.#topicIdentity = this.#getTopicIdentity();
     this.#selected = undefined;
     this.#postDetail(false);
-    this.#inTurn(async () => {
-      const before = this.#list;
-      await this.#end();
-      const isOfThisTopic = before.list.all[0]?.topic === this.#query.topic;
+    this.#enqueue(async () => {
+      const before = this.#visibleStore;
+      await this.#stopReader();
+      const isSameTopic = before.list.all[0]?.topic === this.#query.topic;
       this.#store = this.#newStore(tailBounds);
-      this.#previous = isOfThisTopic ? before : undefined;
-      await this.#begin();
+      this.#previousStore = isSameTopic ? before : undefined;
+      await this.#startReader();
     });
   }
 
-  async #begin(): Promise<void> {
+  async #startReader(): Promise<void> {
     const { connection, cluster } = this.#frame;
     const { topic, from } = this.#query;
-    this.#readingOf = this.#identity();
-    const hasWaited = this.#isMissing;
-    this.#isMissing = false;
-    if (connection === undefined || cluster === undefined || topic === '' || !this.#inFront) {
-      return this.#changed();
+    this.#topicIdentity = this.#getTopicIdentity();
+    const hasWaited = this.#isTopicMissing;
+    this.#isTopicMissing = false;
+    if (connection === undefined || cluster === undefined || topic === '' || !this.#isActive) {
+      return this.#schedulePost();
     }
-    if (this.#readingOf === '') {
-      this.#previous = undefined;
-      this.#isMissing = true;
-      return this.#changed();
+    if (this.#topicIdentity === '') {
+      this.#previousStore = undefined;
+      this.#isTopicMissing = true;
+      return this.#schedulePost();
     }
     const { service } = connection;
     this.#store = this.#newStore(from.kind === 'tail' || from.kind === 'latest' ? tailBounds : rangeBounds);
-    const reading = new RecordsReading({
+    const reader = new MessagesReader({
       service,
       // All that a topic has that was waited for has come since.
       query: hasWaited && from.kind === 'latest' ? { ...this.#query, from: { kind: 'tail' } } : this.#query,
-      partitions: partitionsOf(this.#frame.cluster, this.#query),
+      partitions: getQueriedPartitions(this.#frame.cluster, this.#query),
       store: this.#store,
-      onChange: () => this.#changed(),
+      onChange: () => this.#schedulePost(),
     });
-    this.#reading = reading;
-    this.#changed();
-    await this.#decoding.begin(topic);
-    await reading.run();
+    this.#reader = reader;
+    this.#schedulePost();
+    await this.#decoder.start(topic);
+    await reader.run();
   }
 
   #newStore(bounds: RecordBounds): RecordStore {
-    const decode = (records: readonly StoredRecord[]) => this.#decoding.decode(records);
+    const decode = (records: readonly StoredRecord[]) => this.#decoder.decode(records);
     return new RecordStore(bounds, this.#filter.test, orders[this.#order], () => this.#frame.now(), decode);
   }
 
-  async #end(): Promise<void> {
-    const reading = this.#reading;
-    this.#reading = undefined;
-    this.#decoding.end();
-    await reading?.interrupt();
-    this.#changed();
+  async #stopReader(): Promise<void> {
+    const reader = this.#reader;
+    this.#reader = undefined;
+    this.#decoder.stop();
+    await reader?.interrupt();
+    this.#schedulePost();
   }
 
   /** Empty while the topic is not known. */
-  #identity(): string {
-    return identityOf(this.#frame.cluster, this.#query);
+  #getTopicIdentity(): string {
+    return getTopicIdentity(this.#frame.cluster, this.#query);
   }
 
   /** The list and the selection stay. */
   async #decodeAgain(): Promise<void> {
-    await this.#inTurn(() => this.#decoding.begin(this.#query.topic));
+    await this.#enqueue(() => this.#decoder.start(this.#query.topic));
     await this.#store.decodeAgain();
     this.#selected &&= this.#find(this.#selected);
     this.#postDetail(false);
@@ -293,96 +296,98 @@ export class RecordsSession implements ViewSession {
   }
 
   async #refilter(): Promise<void> {
-    this.#filter.isAsked = true;
-    this.#changed();
-    const isLast = await this.#list.refilter(this.#filter.test);
-    if (isLast) {
-      this.#filter.isAsked = false;
+    this.#filter.isFiltering = true;
+    this.#schedulePost();
+    const isLatest = await this.#visibleStore.refilter(this.#filter.test);
+    if (isLatest) {
+      this.#filter.isFiltering = false;
       this.#postAll();
     }
   }
 
-  #hold(held: boolean): void {
-    if (held) {
-      this.#store.hold();
+  #setPaused(isPaused: boolean): void {
+    if (isPaused) {
+      this.#store.pause();
     } else {
       this.#selected = undefined;
-      this.#store.release();
+      this.#store.resume();
       this.#postDetail(false);
     }
     this.#postAll();
   }
 
-  #select(place: RecordPlace | null, all: boolean): void {
-    this.#selected = place === null ? undefined : this.#find(place);
+  #select(position: RecordPosition | null, all: boolean): void {
+    this.#selected = position === null ? undefined : this.#find(position);
     if (this.#selected !== undefined) {
-      this.#store.hold();
+      this.#store.pause();
     }
     this.#postDetail(all);
     this.#postAll();
   }
 
-  #find({ partition, offset }: RecordPlace): StoredRecord | undefined {
-    return this.#list.list.find(partition, offset);
+  #find({ partition, offset }: RecordPosition): StoredRecord | undefined {
+    return this.#visibleStore.list.find(partition, offset);
   }
 
   /** The records that are in view. */
-  get #list(): RecordStore {
-    return this.#previous ?? this.#store;
+  get #visibleStore(): RecordStore {
+    return this.#previousStore ?? this.#store;
   }
 
   /** Tells the webview soon. */
-  #changed(): void {
-    const reading = this.#reading;
-    if (this.#store.read > 0 || (reading !== undefined && reading.phase !== 'loading')) {
-      this.#previous = undefined;
+  #schedulePost(): void {
+    const reader = this.#reader;
+    if (this.#store.read > 0 || (reader !== undefined && reader.phase !== 'loading')) {
+      this.#previousStore = undefined;
     }
-    this.#timer ??= setTimeout(() => this.#postAll(), postEvery);
+    this.#timer ??= setTimeout(() => this.#postAll(), postIntervalMs);
   }
 
   #postAll(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    this.#frame.postChanges({ type: 'records', records: this.#state() });
+    this.#frame.postIfChanged({ type: 'records', records: this.#buildState() });
     this.#postRows();
   }
 
   #postRows(): void {
-    const { list } = this.#list;
+    const { list } = this.#visibleStore;
     const { first, count } = this.#window;
-    const isSent = this.#deadLetters.sentFrom(this.#query.topic);
+    const isSent = this.#deadLetters.createSentCheck(this.#query.topic);
     const items = list
       .rows(first, count)
-      .map((one) => rowOf(one, this.#list.isNew(one), this.#columns.cells(one), isSent(one)));
-    this.#showsNew = items.some(({ isNew }) => isNew);
-    this.#frame.postChanges({ type: 'recordRows', rows: { first, total: list.shown.length, items } });
+      .map((record) =>
+        toRecordRow(record, this.#visibleStore.isNew(record), this.#columns.cells(record), isSent(record)),
+      );
+    this.#hasNewRows = items.some(({ isNew }) => isNew);
+    this.#frame.postIfChanged({ type: 'recordRows', rows: { first, total: list.shown.length, items } });
   }
 
   #postDetail(all: boolean): void {
     const record = this.#selected;
     const post = (inspected?: InspectedSides): void => {
-      const detail = record === undefined ? null : detailOf(record, all, inspected);
+      const detail = record === undefined ? null : toRecordDetail(record, all, inspected);
       if (record === this.#selected) this.#frame.post({ type: 'recordDetail', detail });
     };
     if (record?.decoded === undefined) post();
-    else void this.#decoding.inspect(record).then(post);
+    else void this.#decoder.inspect(record).then(post);
   }
 
-  #state(): RecordsState {
-    return summaryOf({
+  #buildState(): MessagesState {
+    return summarizeMessages({
       query: this.#query,
-      reading: this.#reading,
-      isMissing: this.#isMissing,
-      store: this.#list,
+      reader: this.#reader,
+      isTopicMissing: this.#isTopicMissing,
+      store: this.#visibleStore,
       selected: this.#selected,
       filter: this.#filter,
       columns: this.#columns.paths,
-      schemaTrouble: this.#decoding.trouble,
+      schemaProblem: this.#decoder.problem,
     });
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    this.#work = this.#work.then(work, work);
-    return this.#work;
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(work, work);
+    return this.#queue;
   }
 }

@@ -1,11 +1,11 @@
 /** The words of the Messages view. */
 import type { Localizer } from '../../base/localizer.ts';
 
-export function recordsStrings(l10n: Localizer) {
-  return { ...choosing(l10n), ...listing(l10n), ...detail(l10n), ...states(l10n) };
+export function messagesStrings(l10n: Localizer) {
+  return { ...toolbar(l10n), ...table(l10n), ...detail(l10n), ...states(l10n) };
 }
 
-function choosing(l10n: Localizer) {
+function toolbar(l10n: Localizer) {
   return {
     recordsToolbar: l10n.t('Messages to read'),
     recordsFrom: l10n.t('Start position'),
@@ -60,7 +60,7 @@ function choosing(l10n: Localizer) {
   };
 }
 
-function listing(l10n: Localizer) {
+function table(l10n: Localizer) {
   return {
     records: l10n.t('Messages'),
     columnTime: l10n.t('Time'),

@@ -1,42 +1,42 @@
 /** How far a reading is and how much of it is shown, as the webview gets it. */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
-import type { FilterInForce } from './filterInForce.ts';
+import type { ActiveFilter } from './filterInForce.ts';
 import type { RecordStore } from './recordStore.ts';
-import type { RecordsState, TimeRange } from './recordsProtocol.ts';
-import type { RecordsReading } from './recordsReading.ts';
-import type { RecordsQuery } from './recordsRequests.ts';
-import { uncommittedOf } from './recordViews.ts';
+import type { MessagesState, TimeRange } from './recordsProtocol.ts';
+import type { MessagesReader } from './recordsReading.ts';
+import type { MessagesQuery } from './recordsRequests.ts';
+import { getUncommittedStatus } from './recordViews.ts';
 
-interface Summarized {
-  readonly query: RecordsQuery;
+interface SummaryInput {
+  readonly query: MessagesQuery;
   /** undefined before anything is read. */
-  readonly reading: RecordsReading | undefined;
+  readonly reader: MessagesReader | undefined;
   /** The topic does not exist yet. */
-  readonly isMissing: boolean;
+  readonly isTopicMissing: boolean;
   /** The records that are in view. */
   readonly store: RecordStore;
   readonly selected: StoredRecord | undefined;
-  readonly filter: FilterInForce;
+  readonly filter: ActiveFilter;
   readonly columns: readonly string[];
-  readonly schemaTrouble: string | null;
+  readonly schemaProblem: string | null;
 }
 
-export function summaryOf(parts: Summarized): RecordsState {
-  const { query, reading, isMissing, store, selected, filter, columns, schemaTrouble } = parts;
+export function summarizeMessages(input: SummaryInput): MessagesState {
+  const { query, reader, isTopicMissing, store, selected, filter, columns, schemaProblem } = input;
   const { list } = store;
   return {
     query,
-    phase: isMissing ? 'waiting' : (reading?.phase ?? 'idle'),
+    phase: isTopicMissing ? 'waiting' : (reader?.phase ?? 'idle'),
     read: store.read,
-    kept: list.all.length,
+    retained: list.all.length,
     shown: list.shown.length,
-    total: reading?.total ?? 0,
-    unsearched: reading?.unsearched ?? 0,
+    total: reader?.total ?? 0,
+    unsearched: reader?.unsearched ?? 0,
     limit: store.bounds.records,
     limitBytes: store.bounds.bytes,
-    byBytes: list.byBytes || store.isFullOfBytes,
-    held: store.held,
+    isLimitedByBytes: list.byBytes || store.isFullOfBytes,
+    isPaused: store.isPaused,
     newer: store.newer,
     selected:
       selected === undefined
@@ -45,29 +45,29 @@ export function summaryOf(parts: Summarized): RecordsState {
             partition: selected.partition,
             offset: selected.offset,
             index: list.indexOf(selected),
-            uncommitted: uncommittedOf(selected),
+            uncommitted: getUncommittedStatus(selected),
           },
     columns,
     filterError: filter.error,
-    filtering: filter.isAsked,
-    unjudged: filter.unjudged(list.all),
-    span: spanOf(list),
-    problems: reading?.problems ?? [],
-    schemaTrouble,
+    filtering: filter.isFiltering,
+    unevaluated: filter.summarizeUnevaluated(list.all),
+    span: getTimeSpan(list),
+    problems: reader?.problems ?? [],
+    schemaProblem,
   };
 }
 
 /** Whether all messages of the topic are in the list, before the filter. */
-export function hasWholeTopic(state: RecordsState): boolean {
-  const { query, phase, read, kept, limit, byBytes, problems } = state;
+export function hasWholeTopic(state: MessagesState): boolean {
+  const { query, phase, read, retained, limit, isLimitedByBytes, problems } = state;
   const { kind } = query.from;
-  const fromBeginning = kind === 'earliest' || (kind === 'tail' && read < limit && !byBytes);
-  const isRead = phase === 'live' && read === kept && problems.length === 0;
+  const fromBeginning = kind === 'earliest' || (kind === 'tail' && read < limit && !isLimitedByBytes);
+  const isRead = phase === 'live' && read === retained && problems.length === 0;
   return fromBeginning && isRead && query.partitions === null;
 }
 
 /** The earliest and the latest timestamp; null where there is none. */
-function spanOf({ all }: RecordList): TimeRange | null {
+function getTimeSpan({ all }: RecordList): TimeRange | null {
   let from = Number.POSITIVE_INFINITY;
   let until = Number.NEGATIVE_INFINITY;
   for (const { timestamp } of all) {

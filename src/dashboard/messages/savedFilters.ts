@@ -5,37 +5,37 @@
 import * as z from 'zod/mini';
 import { type Infer, text } from '../requestSchema.ts';
 import type { RecordsFilter } from './recordsProtocol.ts';
-import { recordsFilter } from './recordsRequests.ts';
+import { messagesFilter } from './recordsRequests.ts';
 
 /** What VS Code keeps for a workspace. */
-export interface Memory {
+export interface WorkspaceState {
   get(key: string): unknown;
   update(key: string, value: unknown): PromiseLike<void>;
 }
 
-const mostNamed = 100;
-const mostRecent = 10;
-export const longestName = 100;
+const maxNamedFilters = 100;
+const maxRecentFilters = 10;
+export const maxFilterNameLength = 100;
 
 export type SavedFilter = Infer<typeof savedFilter>;
 const savedFilter = z.object({
   /** null for a recently used filter. */
-  name: z.nullable(text(longestName)),
-  filter: recordsFilter,
+  name: z.nullable(text(maxFilterNameLength)),
+  filter: messagesFilter,
 });
 
 export class SavedFilters {
-  readonly #memory: Memory;
+  readonly #workspaceState: WorkspaceState;
   readonly #key: string;
 
-  constructor(memory: Memory, topic: string) {
-    this.#memory = memory;
+  constructor(workspaceState: WorkspaceState, topic: string) {
+    this.#workspaceState = workspaceState;
     this.#key = `eddy.messages.filters.${topic}`;
   }
 
   /** Those with a name by their names, then the others, the last one first. */
   get all(): readonly SavedFilter[] {
-    const stored = this.#memory.get(this.#key);
+    const stored = this.#workspaceState.get(this.#key);
     return Array.isArray(stored) ? stored.flatMap((entry) => savedFilter.safeParse(entry).data ?? []) : [];
   }
 
@@ -43,39 +43,42 @@ export class SavedFilters {
   async remember(filter: RecordsFilter): Promise<void> {
     if (
       filter.text.trim() !== '' &&
-      !this.all.some((one) => one.name !== null && isSame(one.filter, filter))
+      !this.all.some((entry) => entry.name !== null && isSameFilter(entry.filter, filter))
     ) {
-      await this.#store([{ name: null, filter }, ...this.all.filter((one) => !isSame(one.filter, filter))]);
+      await this.#store([
+        { name: null, filter },
+        ...this.all.filter((entry) => !isSameFilter(entry.filter, filter)),
+      ]);
     }
   }
 
   /** Another one of the same name gives way. */
   async save(name: string, filter: RecordsFilter): Promise<void> {
     const others = this.all.filter(
-      (one) => one.name !== name && !(one.name === null && isSame(one.filter, filter)),
+      (entry) => entry.name !== name && !(entry.name === null && isSameFilter(entry.filter, filter)),
     );
     await this.#store([...others, { name, filter }]);
   }
 
-  async rename({ name, filter }: SavedFilter, to: string): Promise<void> {
-    await this.#store(this.all.filter((one) => one.name !== name));
-    await this.save(to, filter);
+  async rename({ name, filter }: SavedFilter, newName: string): Promise<void> {
+    await this.#store(this.all.filter((entry) => entry.name !== name));
+    await this.save(newName, filter);
   }
 
   async remove({ name, filter }: SavedFilter): Promise<void> {
-    await this.#store(this.all.filter((one) => one.name !== name || !isSame(one.filter, filter)));
+    await this.#store(this.all.filter((entry) => entry.name !== name || !isSameFilter(entry.filter, filter)));
   }
 
   async #store(filters: readonly SavedFilter[]): Promise<void> {
-    const named = filters.flatMap((one) => (one.name === null ? [] : [{ ...one, name: one.name }]));
+    const named = filters.flatMap((entry) => (entry.name === null ? [] : [{ ...entry, name: entry.name }]));
     const recent = filters.filter(({ name }) => name === null);
-    await this.#memory.update(this.#key, [
-      ...named.toSorted((one, other) => one.name.localeCompare(other.name)).slice(0, mostNamed),
-      ...recent.slice(0, mostRecent),
+    await this.#workspaceState.update(this.#key, [
+      ...named.toSorted((a, b) => a.name.localeCompare(b.name)).slice(0, maxNamedFilters),
+      ...recent.slice(0, maxRecentFilters),
     ]);
   }
 }
 
-export function isSame(one: RecordsFilter, other: RecordsFilter): boolean {
-  return one.text === other.text && one.mode === other.mode && one.matchCase === other.matchCase;
+export function isSameFilter(a: RecordsFilter, b: RecordsFilter): boolean {
+  return a.text === b.text && a.mode === b.mode && a.matchCase === b.matchCase;
 }

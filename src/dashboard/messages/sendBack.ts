@@ -11,7 +11,7 @@ import type { SessionConnection } from '../viewSession.ts';
 
 type Service = SessionConnection['service'];
 
-export interface Route {
+export interface SendBackRoute {
   readonly topic: string;
   readonly count: number;
 }
@@ -19,121 +19,129 @@ export interface Route {
 /** What is asked about before the first message is sent. */
 export interface SendBackPlan {
   readonly cluster: string;
-  readonly routes: readonly Route[];
+  readonly routes: readonly SendBackRoute[];
   /** Topics that do not exist: what is from them stays here. */
-  readonly missing: readonly Route[];
+  readonly missing: readonly SendBackRoute[];
   /** Messages that stay here because nobody knows where they are from. */
-  readonly homeless: number;
+  readonly unknownOriginCount: number;
   /** Messages that were sent before. They stay here, unless there are no others. */
-  readonly already: number;
-  readonly again: boolean;
+  readonly alreadySentCount: number;
+  readonly isResend: boolean;
   /** The list is not all of its topic. */
-  readonly isPart: boolean;
+  readonly isPartial: boolean;
   /** Some have headers about the error. */
-  readonly tellsOfError: boolean;
+  readonly hasErrorHeaders: boolean;
 }
 
-export interface SendBackOutcome extends Outcome {
+export interface SendBackResult extends Outcome {
   readonly topic: string;
   readonly count: number;
 }
 
 export interface SendBackDialogs {
   /** False, and says so, where the cluster is read-only. */
-  mayWrite(service: Service): boolean;
+  checkWritable(service: Service): boolean;
   /**
    * For messages that do not say where they are from: null = they stay here, undefined = nothing is sent at
    * all.
    */
-  chooseTopic(count: number, all: number, topics: readonly string[]): Promise<string | null | undefined>;
+  chooseTopic(count: number, total: number, topics: readonly string[]): Promise<string | null | undefined>;
   /** undefined = nothing is sent. */
   confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined>;
   /** Shows how far it is, and may stop it. */
-  whileSending<Result>(
+  withProgress<Result>(
     count: number,
     work: (signal: AbortSignal, onProgress: (sent: number) => void) => Promise<Result>,
   ): Promise<Result>;
-  saySentBack(outcomes: readonly SendBackOutcome[]): void;
+  showResults(results: readonly SendBackResult[]): void;
 }
 
-export interface Letters {
+export interface DeadLetterSelection {
   readonly records: readonly StoredRecord[];
-  readonly isPart: boolean;
+  readonly isPartial: boolean;
   wasSent(record: StoredRecord): boolean;
   /** They are there now. */
   onSent(records: readonly StoredRecord[]): void;
 }
 
-export async function sendBack(letters: Letters, service: Service, dialogs: SendBackDialogs): Promise<void> {
-  if (!dialogs.mayWrite(service)) return;
-  const { records, isPart } = letters;
-  const fresh = records.filter((record) => !letters.wasSent(record));
-  const again = fresh.length === 0;
-  const chosen = byAge(again ? records : fresh);
-  const homeless = chosen.filter((record) => originalTopicOf(record) === undefined);
-  const topics = await topicsOf(service);
-  let home: string | null | undefined = null;
-  if (homeless.length > 0) {
-    const others = topics.filter((topic) => topic !== homeless[0]?.topic);
-    home = await dialogs.chooseTopic(homeless.length, chosen.length, others);
-    if (home === undefined) return;
+export async function sendBack(
+  selection: DeadLetterSelection,
+  service: Service,
+  dialogs: SendBackDialogs,
+): Promise<void> {
+  if (!dialogs.checkWritable(service)) return;
+  const { records, isPartial } = selection;
+  const unsent = records.filter((record) => !selection.wasSent(record));
+  const isResend = unsent.length === 0;
+  const chosen = byAge(isResend ? records : unsent);
+  const unknownOrigin = chosen.filter((record) => originalTopicOf(record) === undefined);
+  const topics = await fetchTopicNames(service);
+  let fallbackTopic: string | null | undefined = null;
+  if (unknownOrigin.length > 0) {
+    const others = topics.filter((topic) => topic !== unknownOrigin[0]?.topic);
+    fallbackTopic = await dialogs.chooseTopic(unknownOrigin.length, chosen.length, others);
+    if (fallbackTopic === undefined) return;
   }
-  const routes = routesOf(chosen, home);
-  const known = routes.filter(({ topic }) => topics.includes(topic));
-  const answer = await dialogs.confirmSendBack({
+  const routes = groupByOriginalTopic(chosen, fallbackTopic);
+  const existingRoutes = routes.filter(({ topic }) => topics.includes(topic));
+  const confirmation = await dialogs.confirmSendBack({
     cluster: service.profile.name,
-    routes: known.map(counted),
-    missing: routes.filter((route) => !known.includes(route)).map(counted),
-    homeless: home === null ? homeless.length : 0,
-    already: records.length - fresh.length,
-    again,
-    isPart,
-    tellsOfError: known.some((route) => route.records.some(tellsOfError)),
+    routes: existingRoutes.map(toRoute),
+    missing: routes.filter((route) => !existingRoutes.includes(route)).map(toRoute),
+    unknownOriginCount: fallbackTopic === null ? unknownOrigin.length : 0,
+    alreadySentCount: records.length - unsent.length,
+    isResend,
+    isPartial,
+    hasErrorHeaders: existingRoutes.some((route) => route.records.some(tellsOfError)),
   });
-  if (answer === undefined) return;
-  const still = await topicsOf(service);
+  if (confirmation === undefined) return;
+  const currentTopics = await fetchTopicNames(service);
   // One was deleted during the questions, and sending might create it.
-  if (!known.every(({ topic }) => still.includes(topic))) return await sendBack(letters, service, dialogs);
-  dialogs.saySentBack(await sendAll(known, answer.keepsError, letters, service, dialogs));
+  if (!existingRoutes.every(({ topic }) => currentTopics.includes(topic)))
+    return await sendBack(selection, service, dialogs);
+  dialogs.showResults(await sendAll(existingRoutes, confirmation.keepsError, selection, service, dialogs));
 }
 
-interface Routed {
+interface RouteRecords {
   readonly topic: string;
   readonly records: readonly StoredRecord[];
 }
 
 /** `home` = for those that do not say where they are from. */
-function routesOf(records: readonly StoredRecord[], home: string | null): readonly Routed[] {
+function groupByOriginalTopic(
+  records: readonly StoredRecord[],
+  fallbackTopic: string | null,
+): readonly RouteRecords[] {
   const routes = new Map<string, StoredRecord[]>();
   for (const record of records) {
-    const topic = originalTopicOf(record) ?? home;
+    const topic = originalTopicOf(record) ?? fallbackTopic;
     if (topic === null) continue;
     const route = routes.get(topic) ?? [];
     route.push(record);
     routes.set(topic, route);
   }
-  return [...routes].map(([topic, of]) => ({ topic, records: of }));
+  return [...routes].map(([topic, topicRecords]) => ({ topic, records: topicRecords }));
 }
 
-function counted({ topic, records }: Routed): Route {
+function toRoute({ topic, records }: RouteRecords): SendBackRoute {
   return { topic, count: records.length };
 }
 
 /** A topic that fails does not keep the others from theirs. */
 async function sendAll(
-  routes: readonly Routed[],
+  routes: readonly RouteRecords[],
   keepsError: boolean,
-  letters: Letters,
+  selection: DeadLetterSelection,
   service: Service,
   dialogs: SendBackDialogs,
-): Promise<readonly SendBackOutcome[]> {
-  const all = routes.reduce((sum, { records }) => sum + records.length, 0);
-  return await dialogs.whileSending(all, async (signal, onProgress) => {
-    const outcomes: SendBackOutcome[] = [];
+): Promise<readonly SendBackResult[]> {
+  const total = routes.reduce((sum, { records }) => sum + records.length, 0);
+  return await dialogs.withProgress(total, async (signal, onProgress) => {
+    const results: SendBackResult[] = [];
     let done = 0;
     for (const { topic, records } of routes) {
       const acknowledged = new Set<number>();
-      const outcome = await sendMessages({
+      const result = await sendMessages({
         service,
         topic,
         messages: records.map((record) => sentBack(record, keepsError)),
@@ -142,15 +150,15 @@ async function sendAll(
         onProgress: (sent) => onProgress(done + sent),
         onAcknowledged: (index) => acknowledged.add(index),
       });
-      letters.onSent(records.filter((_, index) => acknowledged.has(index)));
-      outcomes.push({ topic, count: records.length, ...outcome });
+      selection.onSent(records.filter((_, index) => acknowledged.has(index)));
+      results.push({ topic, count: records.length, ...result });
       done += records.length;
     }
-    return outcomes;
+    return results;
   });
 }
 
-async function topicsOf(service: Service): Promise<readonly string[]> {
+async function fetchTopicNames(service: Service): Promise<readonly string[]> {
   const { topics } = await service.metadata();
   return topics.filter(({ internal }) => !internal).map(({ name }) => name);
 }

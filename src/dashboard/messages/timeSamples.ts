@@ -4,7 +4,7 @@
  * between.
  */
 import type { StoredRecord } from '../../messages/message.ts';
-import type { ReadingService } from './readingEnds.ts';
+import type { ReaderService } from './readingEnds.ts';
 
 export interface TimedCount {
   readonly timestamp: number;
@@ -17,57 +17,62 @@ interface Sample {
 }
 
 /** About so many messages are read of a stretch. */
-const wanted = 32;
-const together = 6;
+const targetSampleCount = 32;
+const maxConcurrentReads = 6;
 /** Places among which the messages between two samples are spread. */
-const places = 16;
-const kept = 5_000;
+const maxInterpolationPoints = 16;
+const maxCacheSize = 5_000;
 
 export class TimeSamples {
-  readonly #service: ReadingService;
+  readonly #service: ReaderService;
   /** By partition and offset; a message does not change. */
-  readonly #known = new Map<string, number | undefined>();
+  readonly #cache = new Map<string, number | undefined>();
 
-  constructor(service: ReadingService) {
+  constructor(service: ReaderService) {
     this.#service = service;
   }
 
   /** All messages from an offset to before another; none where no timestamp is usual. */
-  async between(
+  async estimateRange(
     topic: string,
     partition: number,
     from: number,
     end: number,
-    isUsual: (timestamp: number) => boolean,
+    isPlausible: (timestamp: number) => boolean,
   ): Promise<readonly TimedCount[]> {
     // Multiples of one number, so that a partition that grows is not sampled anew.
-    const step = 2 ** Math.ceil(Math.log2(Math.max(1, (end - from) / wanted)));
+    const step = 2 ** Math.ceil(Math.log2(Math.max(1, (end - from) / targetSampleCount)));
     const offsets = [from];
     for (let next = (Math.floor(from / step) + 1) * step; next < end - 1; next += step) offsets.push(next);
     if (end - 1 > from) offsets.push(end - 1);
     const samples: Sample[] = [];
-    for (let at = 0; at < offsets.length; at += together) {
-      const some = offsets.slice(at, at + together).map(async (offset) => {
-        const timestamp = await this.timeAt(topic, partition, offset, end);
-        if (timestamp !== undefined && isUsual(timestamp)) samples.push({ offset, timestamp });
+    for (let start = 0; start < offsets.length; start += maxConcurrentReads) {
+      const reads = offsets.slice(start, start + maxConcurrentReads).map(async (offset) => {
+        const timestamp = await this.getTimestamp(topic, partition, offset, end);
+        if (timestamp !== undefined && isPlausible(timestamp)) samples.push({ offset, timestamp });
       });
-      await Promise.all(some);
+      await Promise.all(reads);
     }
-    return spread(
-      samples.sort((one, other) => one.offset - other.offset),
+    return interpolate(
+      samples.sort((a, b) => a.offset - b.offset),
       from,
       end,
     );
   }
 
   /** The timestamp of the first message at or after an offset. */
-  async timeAt(topic: string, partition: number, offset: number, end: number): Promise<number | undefined> {
+  async getTimestamp(
+    topic: string,
+    partition: number,
+    offset: number,
+    end: number,
+  ): Promise<number | undefined> {
     const key = `${topic}/${partition}/${offset}`;
-    if (!this.#known.has(key)) {
-      if (this.#known.size >= kept) this.#known.clear();
-      this.#known.set(key, await this.#read(topic, partition, offset, end));
+    if (!this.#cache.has(key)) {
+      if (this.#cache.size >= maxCacheSize) this.#cache.clear();
+      this.#cache.set(key, await this.#read(topic, partition, offset, end));
     }
-    return this.#known.get(key);
+    return this.#cache.get(key);
   }
 
   async #read(topic: string, partition: number, offset: number, end: number): Promise<number | undefined> {
@@ -91,12 +96,12 @@ export class TimeSamples {
   }
 }
 
-function spread(samples: readonly Sample[], from: number, end: number): readonly TimedCount[] {
+function interpolate(samples: readonly Sample[], from: number, end: number): readonly TimedCount[] {
   return samples.flatMap((sample, index) => {
     const start = index === 0 ? from : sample.offset;
     const next = samples[index + 1] ?? { offset: end, timestamp: sample.timestamp };
     const count = next.offset - start;
-    const parts = Math.min(count, places);
+    const parts = Math.min(count, maxInterpolationPoints);
     return Array.from({ length: parts }, (_, part) => ({
       timestamp: sample.timestamp + ((next.timestamp - sample.timestamp) * part) / parts,
       count: Math.floor(((part + 1) * count) / parts) - Math.floor((part * count) / parts),

@@ -4,37 +4,37 @@
 import type { ClusterInfo } from '../../client/model.ts';
 import { partitionForKey } from '../../client/produce/partitioner.ts';
 import { isTemplate, literalKey } from '../../kafkaFile/producerText.ts';
-import type { DraftFacts, NameFinding } from '../panelProtocol.ts';
+import type { DraftInfo, TopicNameProblem } from '../panelProtocol.ts';
 
 /** How the linter and the settings judge the name of a topic, among the names there are. */
-export interface NameRules {
+export interface TopicNameRules {
   /** null = nothing to say. */
-  check(name: string, existing: readonly string[]): NameFinding | null;
+  check(name: string, existing: readonly string[]): TopicNameProblem | null;
   /** Why a topic of this name may not be created; undefined when it may. */
-  refusal(name: string, existing: readonly string[]): string | undefined;
+  validateCreation(name: string, existing: readonly string[]): string | undefined;
 }
 
-export interface TopicShape {
+export interface TopicDefaults {
   readonly partitions: number;
   readonly replicas: number;
 }
 
-export interface FactsInput {
+export interface DraftInfoInput {
   readonly topic: string;
   readonly key: string;
   readonly keyFormat: string;
   readonly cluster: ClusterInfo;
-  readonly rules: NameRules;
+  readonly rules: TopicNameRules;
   /** How a topic is made that is created from the form. */
-  readonly defaults: TopicShape;
+  readonly defaults: TopicDefaults;
 }
 
-export function factsAbout(input: FactsInput): DraftFacts {
+export function inspectDraft(input: DraftInfoInput): DraftInfo {
   const { topic: name, key, keyFormat, cluster, rules, defaults } = input;
-  const topic = cluster.topics.find((one) => one.name === name);
-  const existing = cluster.topics.map((one) => one.name);
-  const shape = shapeOn(cluster, defaults);
-  const partitions = topic?.partitions.length ?? shape.partitions;
+  const topic = cluster.topics.find((candidate) => candidate.name === name);
+  const existing = cluster.topics.map((candidate) => candidate.name);
+  const newTopic = limitToCluster(cluster, defaults);
+  const partitions = topic?.partitions.length ?? newTopic.partitions;
   const bytes = name !== '' && partitions > 0 ? literalKey({ key, keyFormat }) : undefined;
   return {
     topic: name,
@@ -42,15 +42,16 @@ export function factsAbout(input: FactsInput): DraftFacts {
     keyFormat,
     exists: topic !== undefined,
     partitions,
-    replicas: topic?.partitions[0]?.replicas.length ?? shape.replicas,
+    replicas: topic?.partitions[0]?.replicas.length ?? newTopic.replicas,
     keyPartition: bytes === undefined ? null : partitionForKey(bytes, partitions),
     keyVaries: isTemplate(key),
-    finding: name === '' ? null : rules.check(name, existing),
-    refusal: name === '' || topic !== undefined ? null : (rules.refusal(name, existing) ?? null),
+    nameProblem: name === '' ? null : rules.check(name, existing),
+    creationError:
+      name === '' || topic !== undefined ? null : (rules.validateCreation(name, existing) ?? null),
   };
 }
 
 /** The defaults as far as the cluster can follow: never more replicas than there are brokers. */
-function shapeOn(cluster: ClusterInfo, defaults: TopicShape): TopicShape {
+function limitToCluster(cluster: ClusterInfo, defaults: TopicDefaults): TopicDefaults {
   return { partitions: defaults.partitions, replicas: Math.min(defaults.replicas, cluster.brokers.length) };
 }

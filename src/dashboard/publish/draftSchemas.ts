@@ -18,8 +18,8 @@ import { parseSchemaFormat, tryEncoding } from '../../kafkaFile/schemaUses.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { formatOfKind, readOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
-import type { PanelFrame } from '../viewSession.ts';
-import type { SchemaFacts } from './publishProtocol.ts';
+import type { DashboardFrame } from '../viewSession.ts';
+import type { SchemaStatus } from './publishProtocol.ts';
 import type { SchemaAction, SchemaField } from './publishRequests.ts';
 
 export interface FormSchemas {
@@ -32,54 +32,54 @@ export interface FormSchemas {
     registry: RegistryService | undefined,
   ): Promise<Omit<SchemaFormat, 'name'> | undefined>;
   open(encoder: TopicEncoder): Promise<void>;
-  register(what: ToRegister): Promise<void>;
+  register(schema: ToRegister): Promise<void>;
 }
 
-type Frame = Pick<PanelFrame, 'connection' | 'post' | 'now'>;
+type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;
 
 export class DraftSchemas {
   readonly #frame: Frame;
-  readonly #to: FormSchemas;
+  readonly #deps: FormSchemas;
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
   readonly #recent = new RecentEncoders();
   /** What was asked last: only that is answered. */
-  readonly #asked = new Map<Side, SchemaField>();
+  readonly #latestFields = new Map<Side, SchemaField>();
 
-  constructor(frame: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
-    this.#frame = frame;
-    this.#to = schemas;
+  constructor(idLabel: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
+    this.#frame = idLabel;
+    this.#deps = schemas;
     this.#loadTemplates = loadTemplates;
   }
 
   async check(field: SchemaField): Promise<void> {
     const { side, topic, format, schema } = field;
-    this.#asked.set(side, field);
-    const facts = await this.#facts(field);
-    if (this.#asked.get(side) === field)
-      this.#frame.post({ type: 'schemaFacts', about: { side, topic, format, schema }, facts });
+    this.#latestFields.set(side, field);
+    const status = await this.#validate(field);
+    if (this.#latestFields.get(side) === field)
+      this.#frame.post({ type: 'schemaFacts', about: { side, topic, format, schema }, facts: status });
   }
 
   /** The registry or a file may have changed. */
-  async checkAnew(): Promise<void> {
+  async recheck(): Promise<void> {
     this.#recent.clear();
-    await Promise.all([...this.#asked.values()].map((field) => this.check({ ...field })));
+    await Promise.all([...this.#latestFields.values()].map((field) => this.check({ ...field })));
   }
 
-  async act(action: SchemaAction, field: SchemaField): Promise<void> {
+  async runAction(action: SchemaAction, field: SchemaField): Promise<void> {
     const { topic, side } = field;
-    if (action === 'retry') return await this.checkAnew();
+    if (action === 'retry') return await this.recheck();
     if (action === 'pick') {
-      const picked = await this.#to.pick(topic, side, this.#frame.connection?.registry);
+      const picked = await this.#deps.pick(topic, side, this.#frame.connection?.registry);
       if (picked !== undefined)
         this.#frame.post({ type: 'schemaPicked', side, ...writeSchemaFormat(picked) });
-      return await this.checkAnew();
+      return await this.recheck();
     }
     const loaded = await this.#load(field);
     const encoder = loaded.failure ? loaded.local : loaded.encoder;
     if (action === 'register' && loaded.failure?.toRegister)
-      await this.#to.register(loaded.failure.toRegister);
-    if (action === 'register' || encoder === undefined) return await this.checkAnew();
-    if (action === 'open') return await this.#to.open(encoder);
+      await this.#deps.register(loaded.failure.toRegister);
+    if (action === 'register' || encoder === undefined) return await this.recheck();
+    if (action === 'open') return await this.#deps.open(encoder);
     this.#frame.post({
       type: 'schemaExample',
       side,
@@ -89,19 +89,19 @@ export class DraftSchemas {
 
   /** For a format without a schema, the topic's own: it is offered. */
   #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
-    const wanted = parseSchemaFormat(format, schema) ?? {
+    const requested = parseSchemaFormat(format, schema) ?? {
       kind: undefined,
       origin: readOrigin(''),
       message: undefined,
     };
-    const request = { ...wanted, topic, side };
+    const request = { ...requested, topic, side };
     const registry = this.#frame.connection?.registry;
     return this.#recent.get([request, registry?.url], this.#frame.now(), () =>
-      this.#to.load(request, registry),
+      this.#deps.load(request, registry),
     );
   }
 
-  async #facts(field: SchemaField): Promise<SchemaFacts> {
+  async #validate(field: SchemaField): Promise<SchemaStatus> {
     const { text } = field;
     const loaded = await this.#load(field);
     const { failure } = loaded;
@@ -110,11 +110,11 @@ export class DraftSchemas {
     const encoded =
       encoder && text !== null ? tryEncoding(text, encoder, this.#frame.now(), functions) : undefined;
     // The form says already that no cluster runs.
-    const isTold = failure?.cause === 'noRegistry' && this.#frame.connection === undefined;
+    const isAlreadyShown = failure?.cause === 'noRegistry' && this.#frame.connection === undefined;
     return {
-      found: encoder === undefined ? null : this.#described(encoder, failure === undefined),
+      resolved: encoder === undefined ? null : this.#describeSchema(encoder, failure === undefined),
       failure:
-        failure === undefined || isTold
+        failure === undefined || isAlreadyShown
           ? null
           : { message: failure.message, canRegister: failure.toRegister !== undefined },
       problems: encoded?.problems ?? [],
@@ -122,19 +122,19 @@ export class DraftSchemas {
     };
   }
 
-  #described(
+  #describeSchema(
     { kind, name, file = '', registered, id }: TopicEncoder,
     isUsable: boolean,
-  ): SchemaFacts['found'] {
-    const { l10n } = this.#to;
-    const frame = id === undefined ? l10n.t('no schema ID') : `ID ${id}`;
+  ): SchemaStatus['resolved'] {
+    const { l10n } = this.#deps;
+    const idLabel = id === undefined ? l10n.t('no schema ID') : `ID ${id}`;
     return {
       format: formatOfKind[kind],
       label:
         registered === undefined
           ? basename(file)
           : l10n.t('{0}, version {1}', registered.subject, registered.version),
-      detail: [name ?? formatOfKind[kind], ...(isUsable ? [frame] : [])].join(' · '),
+      detail: [name ?? formatOfKind[kind], ...(isUsable ? [idLabel] : [])].join(' · '),
     };
   }
 }

@@ -5,16 +5,16 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
-export interface LargeValues {
+export interface LargeValueStore {
   /** Empty when there is none. */
   read(): Promise<string>;
   /** An empty one is forgotten. */
   write(value: string): Promise<void>;
 }
 
-export function largeValueFile(path: string): LargeValues {
-  let written: Promise<unknown> = Promise.resolve();
-  const change = async (value: string): Promise<void> => {
+export function createLargeValueStore(path: string): LargeValueStore {
+  let writeQueue: Promise<unknown> = Promise.resolve();
+  const save = async (value: string): Promise<void> => {
     if (value === '') return await rm(path, { force: true });
     await mkdir(dirname(path), { recursive: true });
     await writeFile(path, value);
@@ -24,8 +24,8 @@ export function largeValueFile(path: string): LargeValues {
     async write(value) {
       // One after another: the last one holds. A disk that takes nothing costs the value only when the window
       // closes.
-      written = written.then(() => change(value)).catch(() => undefined);
-      await written;
+      writeQueue = writeQueue.then(() => save(value)).catch(() => undefined);
+      await writeQueue;
     },
   };
 }

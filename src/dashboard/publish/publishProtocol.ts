@@ -8,9 +8,9 @@ import type { Draft, SchemaField } from './publishRequests.ts';
 export type { ProducerField } from '../../kafkaFile/producerFields.ts';
 
 /** To the webview. */
-export type PublishNews =
-  | { readonly type: 'facts'; readonly facts: DraftFacts }
-  | { readonly type: 'schemaFacts'; readonly about: Omit<SchemaField, 'text'>; readonly facts: SchemaFacts }
+export type PublishUpdate =
+  | { readonly type: 'facts'; readonly facts: DraftInfo }
+  | { readonly type: 'schemaFacts'; readonly about: Omit<SchemaField, 'text'>; readonly facts: SchemaStatus }
   | { readonly type: 'schemaPicked'; readonly side: Side; readonly format: string; readonly schema: string }
   | { readonly type: 'schemaExample'; readonly side: Side; readonly text: string }
   /** For a new page: the long value that an earlier one had in the form. */
@@ -18,15 +18,15 @@ export type PublishNews =
   /** Nothing was sent, for these reasons. */
   | { readonly type: 'draftProblems'; readonly id: string; readonly problems: readonly DraftProblem[] }
   /** null = none runs. */
-  | { readonly type: 'schedule'; readonly schedule: Schedule | null }
+  | { readonly type: 'schedule'; readonly schedule: ScheduleStatus | null }
   | { readonly type: 'progress'; readonly id: string; readonly sent: number; readonly total: number }
   /** The newest first. `finished` is the id of the publish that has just ended. */
-  | { readonly type: 'sends'; readonly sends: readonly Send[]; readonly finished: string | null };
+  | { readonly type: 'sends'; readonly sends: readonly PublishResult[]; readonly finished: string | null };
 
 /** Of the schema that a field names; for a format without one, of the topic's. */
-export interface SchemaFacts {
+export interface SchemaStatus {
   /** `avro`, `orders-value, version 3`, `shop.Order · ID 7`. */
-  readonly found: { readonly format: string; readonly label: string; readonly detail: string } | null;
+  readonly resolved: { readonly format: string; readonly label: string; readonly detail: string } | null;
   readonly failure: { readonly message: string; readonly canRegister: boolean } | null;
   readonly problems: readonly SchemaProblem[];
   /** Once encoded; null when the text was not checked, or does not match. */
@@ -42,12 +42,12 @@ export interface DraftProblem {
 }
 
 /** Publishing that repeats itself. */
-export interface Schedule {
+export interface ScheduleStatus {
   /** Of the send that it adds up to. */
   readonly id: string;
   readonly topic: string;
   /** Milliseconds. */
-  readonly interval: number;
+  readonly intervalMs: number;
   /** Records so far. */
   readonly sent: number;
   /** It ends with the send that is under way. */
@@ -55,7 +55,7 @@ export interface Schedule {
 }
 
 /** What is known about the topic and the key in the form, before anything is sent. */
-export interface DraftFacts {
+export interface DraftInfo {
   readonly topic: string;
   readonly key: string;
   readonly keyFormat: string;
@@ -67,13 +67,13 @@ export interface DraftFacts {
   readonly keyPartition: number | null;
   /** The key is a template: each copy has its own. */
   readonly keyVaries: boolean;
-  readonly finding: NameFinding | null;
+  readonly nameProblem: TopicNameProblem | null;
   /** Why a topic of this name may not be created, translated; null when it may, or is there already. */
-  readonly refusal: string | null;
+  readonly creationError: string | null;
 }
 
 /** The linter's word on a topic name. */
-export interface NameFinding {
+export interface TopicNameProblem {
   /** Kafka itself refuses the name: nothing can be created or sent. */
   readonly blocking: boolean;
   /** Translated; one sentence each. */
@@ -84,8 +84,8 @@ export interface NameFinding {
    * The part of it that only a person knows, such as `<service>`: to be typed over. null when it can be used
    * as it is.
    */
-  readonly gap: { readonly start: number; readonly end: number } | null;
-  readonly ruler: readonly {
+  readonly placeholder: { readonly start: number; readonly end: number } | null;
+  readonly segments: readonly {
     readonly segment: string;
     readonly text: string;
     readonly state: 'kept' | 'added' | 'wrong';
@@ -93,7 +93,7 @@ export interface NameFinding {
 }
 
 /** One press of Publish and what became of it. */
-export interface Send {
+export interface PublishResult {
   readonly id: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
@@ -109,18 +109,18 @@ export interface Send {
     readonly last: number;
     readonly count: number;
   }[];
-  readonly milliseconds: number;
+  readonly durationMs: number;
   readonly acks: Acks;
   /** Of the partition that had fewest in sync when it was sent to; null when nothing was sent. */
   readonly replicas: { readonly inSync: number; readonly all: number } | null;
   /** What failed on the way and was sent again; each reason once. */
   readonly retries: { readonly count: number; readonly reasons: readonly string[] };
-  readonly error: SendError | null;
+  readonly error: PublishError | null;
   /** For the pencil; null when the record was too large to be kept. */
   readonly draft: Draft | null;
 }
 
-export interface SendError {
+export interface PublishError {
   /** As Kafka calls it. */
   readonly name: string;
   readonly message: string;
@@ -129,5 +129,5 @@ export interface SendError {
    * Why acks=all was refused, where that was it: how many replicas were in sync, and how many
    * `min.insync.replicas` wants.
    */
-  readonly shortage?: { readonly inSync: number; readonly needed: number } | undefined;
+  readonly isrShortage?: { readonly inSync: number; readonly needed: number } | undefined;
 }

@@ -12,21 +12,21 @@ import {
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
-import type { Draft, DraftProblem, PanelView, Schedule, Send } from '../panelProtocol.ts';
-import type { PanelFrame, SessionConnection, ViewSession } from '../viewSession.ts';
-import { factsAbout, type NameRules, type TopicShape } from './draftFacts.ts';
+import type { Draft, DraftProblem, PanelView, PublishResult, ScheduleStatus } from '../panelProtocol.ts';
+import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
+import { inspectDraft, type TopicDefaults, type TopicNameRules } from './draftFacts.ts';
 import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
-import type { LargeValues } from './largeValueFile.ts';
-import { added, publish } from './publishing.ts';
-import type { DraftFacts } from './publishProtocol.ts';
+import type { LargeValueStore } from './largeValueFile.ts';
+import { mergePublishResults, publish } from './publishing.ts';
+import type { DraftInfo } from './publishProtocol.ts';
 import type { PublishRequest } from './publishRequests.ts';
 import { publishRequest } from './publishRequests.ts';
-import { explained } from './shortage.ts';
+import { withIsrShortage } from './shortage.ts';
 
 export interface PublishDependencies {
-  readonly rules: NameRules;
+  readonly rules: TopicNameRules;
   /** The settings' partitions and replicas of a new topic. */
-  topicDefaults(): TopicShape;
+  topicDefaults(): TopicDefaults;
   explainNaming(): void;
   readonly formSchemas: FormSchemas;
   /** Functions of templates, loaded when a record first needs them. */
@@ -40,15 +40,15 @@ export interface PublishDependencies {
   openKafkaText(text: string): Promise<void>;
   /** undefined = a topic is asked for. */
   publishFile(topic: string | undefined): Promise<void>;
-  every(milliseconds: number, tick: () => void): () => void;
+  every(intervalMs: number, tick: () => void): () => void;
   readonly activities: Activities;
   /** What the window before had in its form. */
-  readonly largeValues: LargeValues;
+  readonly largeValueStore: LargeValueStore;
 }
 
-type Asked = Extract<PublishRequest, { readonly type: 'publish' | 'schedule' }>;
+type SendRequest = Extract<PublishRequest, { readonly type: 'publish' | 'schedule' }>;
 
-interface Ready {
+interface PreparedSend {
   readonly id: string;
   /** The cluster that was in view when it was asked for: it goes to no other. */
   readonly connection: SessionConnection;
@@ -57,48 +57,48 @@ interface Ready {
   readonly functions: TemplateFunctions | undefined;
 }
 
-const keptSends = 100;
+const maxHistoryEntries = 100;
 const activityId = 'schedule';
 
 export class PublishSession implements ViewSession {
-  readonly #frame: PanelFrame;
-  readonly #to: PublishDependencies;
+  readonly #frame: DashboardFrame;
+  readonly #deps: PublishDependencies;
   readonly #schemas: DraftSchemas;
   #inspected = { topic: '', key: '', keyFormat: '' };
-  #sends: readonly Send[] = [];
-  #schedule: { readonly runs: PublishSchedule; readonly shown: Schedule } | undefined;
+  #history: readonly PublishResult[] = [];
+  #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
   /** Whole once it is as long as it is to be; undefined until this window has had one, or none. */
   #largeValue: { readonly text: string; readonly length: number } | undefined;
   #isClosed = false;
   /** By id, of those that are under way. */
-  readonly #cancels = new Map<string, AbortController>();
+  readonly #abortControllers = new Map<string, AbortController>();
 
-  constructor(frame: PanelFrame, dependencies: PublishDependencies) {
+  constructor(frame: DashboardFrame, dependencies: PublishDependencies) {
     this.#frame = frame;
-    this.#to = dependencies;
+    this.#deps = dependencies;
     this.#schemas = new DraftSchemas(frame, dependencies.formSchemas, () => dependencies.loadTemplates());
   }
 
-  receive(arrived: unknown): Promise<void> | undefined {
-    const request = publishRequest.safeParse(arrived).data;
+  receive(message: unknown): Promise<void> | undefined {
+    const request = publishRequest.safeParse(message).data;
     return request && this.#handle(request);
   }
 
-  greet(): void {
+  sendInitialState(): void {
     void this.#postLargeValue();
-    this.#postSends(null);
+    this.#postHistory(null);
     this.#postSchedule();
   }
 
-  attend(view: PanelView | null): void {
-    if (view === 'publish') void this.#schemas.checkAnew();
+  setActiveView(view: PanelView | null): void {
+    if (view === 'publish') void this.#schemas.recheck();
   }
 
   /** What is sent to one cluster must not go on to another. */
   reconnect(): void {
-    this.#schedule?.runs.stop();
+    this.#schedule?.runner.stop();
     this.#endSchedule();
-    if (!this.#isClosed) void this.#schemas.checkAnew();
+    if (!this.#isClosed) void this.#schemas.recheck();
   }
 
   async close(): Promise<void> {
@@ -107,7 +107,7 @@ export class PublishSession implements ViewSession {
   }
 
   listed(): void {
-    this.#postFacts();
+    this.#postDraftInfo();
   }
 
   async #handle(request: PublishRequest): Promise<void> {
@@ -117,17 +117,17 @@ export class PublishSession implements ViewSession {
       case 'checkSchema':
         return await this.#schemas.check(request.field);
       case 'schemaAction':
-        return await this.#schemas.act(request.action, request.field);
+        return await this.#schemas.runAction(request.action, request.field);
       case 'publish':
         return await this.#publish(request);
       case 'keepValue': {
         const { part, from, length } = request;
         const text = (this.#largeValue?.text ?? '').slice(0, from) + part;
         this.#largeValue = { text, length };
-        return text.length === length ? await this.#to.largeValues.write(text) : undefined;
+        return text.length === length ? await this.#deps.largeValueStore.write(text) : undefined;
       }
       case 'cancelPublish':
-        return this.#cancels.get(request.id)?.abort();
+        return this.#abortControllers.get(request.id)?.abort();
       case 'schedule':
         return await this.#startSchedule(request);
       case 'stopSchedule':
@@ -135,82 +135,82 @@ export class PublishSession implements ViewSession {
       case 'pasteKafka':
         return await this.#paste();
       case 'saveKafka':
-        return await this.#to.openKafkaText(writeProducerText(request.draft));
+        return await this.#deps.openKafkaText(writeProducerText(request.draft));
       case 'publishFile':
-        return await this.#to.publishFile(this.#canSend(request) ? request.topic : undefined);
+        return await this.#deps.publishFile(this.#canSend(request) ? request.topic : undefined);
       case 'clearSends':
-        this.#sends = [];
-        return this.#postSends(null);
+        this.#history = [];
+        return this.#postHistory(null);
       case 'createTopic':
         return await this.#createTopic(request.topic);
       case 'explainNaming':
-        return this.#to.explainNaming();
+        return this.#deps.explainNaming();
     }
   }
 
   async #postLargeValue(): Promise<void> {
-    const { largeValues } = this.#to;
-    const before = this.#largeValue === undefined ? await largeValues.read() : '';
-    this.#largeValue ??= { text: before, length: before.length };
+    const { largeValueStore } = this.#deps;
+    const stored = this.#largeValue === undefined ? await largeValueStore.read() : '';
+    this.#largeValue ??= { text: stored, length: stored.length };
     const { text, length } = this.#largeValue;
     if (length > 0 && text.length === length) this.#frame.post({ type: 'largeValue', value: text });
   }
 
   #inspect({ topic, key, keyFormat }: Extract<PublishRequest, { readonly type: 'inspect' }>): void {
     if (topic !== this.#inspected.topic) {
-      this.#frame.forgetTrouble(); // What failed was about the topic before.
+      this.#frame.clearActionError(); // What failed was about the topic before.
     }
     this.#inspected = { topic, key, keyFormat };
-    this.#postFacts();
+    this.#postDraftInfo();
   }
 
-  async #publish({ id, draft }: Asked): Promise<void> {
-    const ready = await this.#prepare(id, draft);
-    const outcome = ready && (await this.#send(ready));
-    if (outcome !== undefined && 'problem' in outcome) {
-      return this.#postProblems(id, [{ field: null, message: this.#to.problemText(outcome.problem) }]);
+  async #publish({ id, draft }: SendRequest): Promise<void> {
+    const prepared = await this.#prepare(id, draft);
+    const result = prepared && (await this.#send(prepared));
+    if (result !== undefined && 'problem' in result) {
+      return this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
     }
-    if (outcome !== undefined && ready !== undefined) {
-      this.#keep(await explained(ready.connection.service, outcome.send));
+    if (result !== undefined && prepared !== undefined) {
+      this.#addToHistory(await withIsrShortage(prepared.connection.service, result.send));
     }
-    if (ready !== undefined || !this.#canSend(draft)) this.#postSends(id);
-    this.#frame.touched();
+    if (prepared !== undefined || !this.#canSend(draft)) this.#postHistory(id);
+    this.#frame.notifyActivity();
   }
 
   /**
    * undefined when it cannot be sent: what is wrong with the form is posted, and the facts say when the topic
    * has gone.
    */
-  async #prepare(id: string, draft: Draft): Promise<Ready | undefined> {
+  async #prepare(id: string, draft: Draft): Promise<PreparedSend | undefined> {
     const { connection } = this.#frame;
     if (connection === undefined || !this.#canSend(draft)) return undefined;
     const texts = [draft.key, draft.value, ...draft.headers.map(({ value }) => value)];
-    const functions = texts.some(isTemplate) ? await this.#to.loadTemplates() : undefined;
+    const functions = texts.some(isTemplate) ? await this.#deps.loadTemplates() : undefined;
     const planned = planProducerText(draft, functions);
     if ('plan' in planned)
       return await this.#withSchemas({ id, connection, draft, plan: planned.plan, functions });
     const problems = planned.problems.map(({ field, problem }) => ({
       field,
-      message: this.#to.problemText(problem),
+      message: this.#deps.problemText(problem),
     }));
     this.#postProblems(id, problems);
     return undefined;
   }
 
   /** As the registry has them now, which the form then shows, too. Cancel holds while it is asked. */
-  async #withSchemas(ready: Ready): Promise<Ready | undefined> {
-    const { id, plan, connection } = ready;
-    if (plan.keyFormat.name !== 'schema' && plan.valueFormat.name !== 'schema') return ready;
-    const cancel = new AbortController();
-    this.#cancels.set(id, cancel);
-    cancel.signal.addEventListener('abort', () => this.#postProblems(id, []));
+  async #withSchemas(prepared: PreparedSend): Promise<PreparedSend | undefined> {
+    const { id, plan, connection } = prepared;
+    if (plan.keyFormat.name !== 'schema' && plan.valueFormat.name !== 'schema') return prepared;
+    const controller = new AbortController();
+    this.#abortControllers.set(id, controller);
+    controller.signal.addEventListener('abort', () => this.#postProblems(id, []));
     const loaded = await withEncoders(plan, (request) =>
-      this.#to.formSchemas.load(request, connection.registry),
-    ).finally(() => this.#cancels.delete(id));
-    if (cancel.signal.aborted) return undefined;
-    void this.#schemas.checkAnew();
-    if ('plan' in loaded) return { ...ready, plan: loaded.plan };
-    const message = this.#to.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
+      this.#deps.formSchemas.load(request, connection.registry),
+    ).finally(() => this.#abortControllers.delete(id));
+    if (controller.signal.aborted) return undefined;
+    void this.#schemas.recheck();
+    if ('plan' in loaded) return { ...prepared, plan: loaded.plan };
+    const message = this.#deps.formSchemas.l10n.t('No message was published. {0}', loaded.failure.message);
     this.#postProblems(id, [{ field: null, message }]);
     return undefined;
   }
@@ -220,128 +220,128 @@ export class PublishSession implements ViewSession {
     return connection !== undefined && cluster?.topics.some(({ name }) => name === topic) === true;
   }
 
-  async #send(ready: Ready): Promise<Awaited<ReturnType<typeof publish>> | undefined> {
-    const { id, connection, draft } = ready;
+  async #send(prepared: PreparedSend): Promise<Awaited<ReturnType<typeof publish>> | undefined> {
+    const { id, connection, draft } = prepared;
     const topic = this.#frame.cluster?.topics.find(({ name }) => name === draft.topic);
-    if (topic === undefined || !this.#isCurrent(ready)) return undefined;
-    const cancel = new AbortController();
-    this.#cancels.set(id, cancel);
+    if (topic === undefined || !this.#isCurrent(prepared)) return undefined;
+    const controller = new AbortController();
+    this.#abortControllers.set(id, controller);
     return await publish(connection.service, {
-      ...ready,
+      ...prepared,
       partitions: topic.partitions.length,
-      signal: cancel.signal,
+      signal: controller.signal,
       now: () => this.#frame.now(),
       seed: () => Math.floor(Math.random() * 2 ** 31),
-      problemText: (problem) => this.#to.problemText(problem),
+      problemText: (problem) => this.#deps.problemText(problem),
       onProgress: (sent) => this.#frame.post({ type: 'progress', id, sent, total: draft.copies }),
-    }).finally(() => this.#cancels.delete(id));
+    }).finally(() => this.#abortControllers.delete(id));
   }
 
   /** Loading templates takes a while, in which the cluster may become another one and the panel may close. */
-  #isCurrent({ connection }: Ready): boolean {
+  #isCurrent({ connection }: PreparedSend): boolean {
     return !this.#isClosed && this.#frame.connection === connection;
   }
 
   /** The same send, later, takes its own place. */
-  #keep(send: Send): void {
-    const others = this.#sends.filter(({ id }) => id !== send.id);
-    const isNew = others.length === this.#sends.length;
-    this.#sends = isNew
-      ? [send, ...others].slice(0, keptSends)
-      : this.#sends.map((one) => (one.id === send.id ? send : one));
+  #addToHistory(send: PublishResult): void {
+    const others = this.#history.filter(({ id }) => id !== send.id);
+    const isNew = others.length === this.#history.length;
+    this.#history = isNew
+      ? [send, ...others].slice(0, maxHistoryEntries)
+      : this.#history.map((entry) => (entry.id === send.id ? send : entry));
   }
 
-  async #startSchedule({ id, draft }: Asked): Promise<void> {
-    const ready = await this.#prepare(id, draft);
-    const interval = ready?.plan.intervalMs;
-    if (ready === undefined || interval === undefined || this.#schedule !== undefined) return;
-    if (!this.#isCurrent(ready)) return;
-    let total: Send | undefined;
-    const runs: PublishSchedule = new PublishSchedule({
-      intervalMs: interval,
+  async #startSchedule({ id, draft }: SendRequest): Promise<void> {
+    const prepared = await this.#prepare(id, draft);
+    const intervalMs = prepared?.plan.intervalMs;
+    if (prepared === undefined || intervalMs === undefined || this.#schedule !== undefined) return;
+    if (!this.#isCurrent(prepared)) return;
+    let total: PublishResult | undefined;
+    const runner: PublishSchedule = new PublishSchedule({
+      intervalMs,
       stopAfter: draft.stopAfter,
       send: async () => {
-        const outcome = await this.#send(ready);
-        if (outcome === undefined) return undefined;
-        if ('problem' in outcome) {
-          this.#postProblems(id, [{ field: null, message: this.#to.problemText(outcome.problem) }]);
+        const result = await this.#send(prepared);
+        if (result === undefined) return undefined;
+        if ('problem' in result) {
+          this.#postProblems(id, [{ field: null, message: this.#deps.problemText(result.problem) }]);
           return undefined;
         }
-        const send = await explained(ready.connection.service, outcome.send);
-        total = total === undefined ? send : added(total, send);
-        this.#keep(total);
-        this.#postSends(null);
+        const send = await withIsrShortage(prepared.connection.service, result.send);
+        total = total === undefined ? send : mergePublishResults(total, send);
+        this.#addToHistory(total);
+        this.#postHistory(null);
         const sent = total.partitions.reduce((sum, { count }) => sum + count, 0);
-        if (this.#schedule?.runs === runs) {
-          this.#schedule = { runs, shown: { ...this.#schedule.shown, sent } };
+        if (this.#schedule?.runner === runner) {
+          this.#schedule = { runner, status: { ...this.#schedule.status, sent } };
           this.#postSchedule();
         }
-        this.#frame.touched();
+        this.#frame.notifyActivity();
         return send;
       },
       ended: () => {
-        if (this.#schedule?.runs !== runs) return;
+        if (this.#schedule?.runner !== runner) return;
         // While it is still the schedule in view, so that the form shows what it came to, and why it ended.
-        this.#postSends(id);
+        this.#postHistory(id);
         this.#endSchedule();
       },
-      every: this.#to.every,
+      every: this.#deps.every,
     });
-    this.#schedule = { runs, shown: { id, topic: draft.topic, interval, sent: 0, isStopping: false } };
+    this.#schedule = { runner, status: { id, topic: draft.topic, intervalMs, sent: 0, isStopping: false } };
     this.#postSchedule();
-    const activity = { kind: 'schedule', topic: draft.topic, interval } as const;
-    this.#to.activities.begin(activityId, activity, () => this.#stopSchedule());
-    runs.start();
+    const activity = { kind: 'schedule', topic: draft.topic, interval: intervalMs } as const;
+    this.#deps.activities.begin(activityId, activity, () => this.#stopSchedule());
+    runner.start();
   }
 
   /** It is over when its last send is. */
   #stopSchedule(): void {
-    this.#schedule?.runs.stop();
+    this.#schedule?.runner.stop();
     if (this.#schedule === undefined) return;
-    const { runs, shown } = this.#schedule;
-    this.#schedule = { runs, shown: { ...shown, isStopping: true } };
+    const { runner, status } = this.#schedule;
+    this.#schedule = { runner, status: { ...status, isStopping: true } };
     this.#postSchedule();
   }
 
   #endSchedule(): void {
     if (this.#schedule === undefined) return;
     this.#schedule = undefined;
-    this.#to.activities.end(activityId);
+    this.#deps.activities.end(activityId);
     this.#postSchedule();
   }
 
   async #paste(): Promise<void> {
-    const text = readProducerText(await this.#to.readClipboard());
+    const text = readProducerText(await this.#deps.readClipboard());
     if (text === undefined)
-      return this.#postProblems('', [{ field: null, message: this.#to.noProducerText }]);
+      return this.#postProblems('', [{ field: null, message: this.#deps.noProducerText }]);
     this.#frame.post({ type: 'draft', draft: { ...text, copies: 1, stopAfter: null } });
   }
 
   async #createTopic(name: string): Promise<void> {
     const { connection } = this.#frame;
-    const facts = this.#facts(name, '', '');
-    if (connection === undefined || facts === undefined || facts.exists || facts.refusal !== null) {
+    const info = this.#inspectDraft(name, '', '');
+    if (connection === undefined || info === undefined || info.exists || info.creationError !== null) {
       return;
     }
-    const { partitions, replicas } = facts;
+    const { partitions, replicas } = info;
     await connection.service.createTopic({ name, partitions, replicationFactor: replicas });
-    this.#frame.forgetTrouble();
-    await this.#frame.changed();
+    this.#frame.clearActionError();
+    await this.#frame.refreshMetadata();
   }
 
-  #postFacts(): void {
+  #postDraftInfo(): void {
     const { topic, key, keyFormat } = this.#inspected;
-    const facts = this.#facts(topic, key, keyFormat);
-    if (facts !== undefined) {
-      this.#frame.postChanges({ type: 'facts', facts });
+    const info = this.#inspectDraft(topic, key, keyFormat);
+    if (info !== undefined) {
+      this.#frame.postIfChanged({ type: 'facts', facts: info });
     }
   }
 
-  #facts(topic: string, key: string, keyFormat: string): DraftFacts | undefined {
+  #inspectDraft(topic: string, key: string, keyFormat: string): DraftInfo | undefined {
     const { cluster } = this.#frame;
-    const { rules } = this.#to;
+    const { rules } = this.#deps;
     return (
-      cluster && factsAbout({ topic, key, keyFormat, cluster, rules, defaults: this.#to.topicDefaults() })
+      cluster && inspectDraft({ topic, key, keyFormat, cluster, rules, defaults: this.#deps.topicDefaults() })
     );
   }
 
@@ -350,10 +350,10 @@ export class PublishSession implements ViewSession {
   }
 
   #postSchedule(): void {
-    this.#frame.post({ type: 'schedule', schedule: this.#schedule?.shown ?? null });
+    this.#frame.post({ type: 'schedule', schedule: this.#schedule?.status ?? null });
   }
 
-  #postSends(finished: string | null): void {
-    this.#frame.post({ type: 'sends', sends: this.#sends, finished });
+  #postHistory(finished: string | null): void {
+    this.#frame.post({ type: 'sends', sends: this.#history, finished });
   }
 }

@@ -2,7 +2,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 
 export function publishStrings(l10n: Localizer) {
-  return { ...publishing(l10n), ...choosing(l10n), ...sending(l10n), ...schemas(l10n) };
+  return { ...form(l10n), ...options(l10n), ...sending(l10n), ...schemas(l10n) };
 }
 
 function schemas(l10n: Localizer) {
@@ -24,7 +24,7 @@ function schemas(l10n: Localizer) {
   };
 }
 
-function publishing(l10n: Localizer) {
+function form(l10n: Localizer) {
   return {
     publishForm: l10n.t('Publish message'),
     topicPlaceholder: l10n.t('Select or enter a topic'),
@@ -78,7 +78,7 @@ function publishing(l10n: Localizer) {
 }
 
 /** How often, where to and when. */
-function choosing(l10n: Localizer) {
+function options(l10n: Localizer) {
   return {
     options: l10n.t('Options'),
     partitionAuto: l10n.t('Auto (by key)'),

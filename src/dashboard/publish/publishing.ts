@@ -11,10 +11,10 @@ import { renderRecord } from '../../kafkaFile/render.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { RecordToSend } from '../../messages/message.ts';
-import type { Draft, Send } from '../panelProtocol.ts';
+import type { Draft, PublishResult } from '../panelProtocol.ts';
 
-const keptDraftLength = 16 * 1024;
-const shownKeyLength = 100;
+const maxRetainedDraftLength = 16 * 1024;
+const maxKeyLength = 100;
 
 export interface PublishOptions {
   readonly id: string;
@@ -42,11 +42,11 @@ export interface PublishOptions {
 export async function publish(
   service: Pick<ClusterService, 'produce'>,
   options: PublishOptions,
-): Promise<{ readonly send: Send } | { readonly problem: KafkaFileProblem }> {
+): Promise<{ readonly send: PublishResult } | { readonly problem: KafkaFileProblem }> {
   const { draft, now, signal } = options;
-  const started = now();
+  const startMs = now();
   const sent: SentRecord[] = [];
-  let error: Send['error'] = null;
+  let error: PublishResult['error'] = null;
   const retries: string[] = [];
   const acks = options.plan.acks ?? 'all';
   const publisher = new Publisher(service, {
@@ -59,7 +59,7 @@ export async function publish(
     },
   });
   try {
-    await publisher.send(recordsOf(options));
+    await publisher.send(renderCopies(options));
   } catch (thrown) {
     if (!(thrown instanceof RenderError)) throw thrown;
     if (sent.length === 0) return { problem: thrown.problem };
@@ -73,18 +73,18 @@ export async function publish(
   return {
     send: {
       id: options.id,
-      at: started,
+      at: startMs,
       topic: draft.topic,
-      key: draft.keyFormat === emptyFormat ? '""' : draft.key.slice(0, shownKeyLength),
+      key: draft.keyFormat === emptyFormat ? '""' : draft.key.slice(0, maxKeyLength),
       tombstone: draft.tombstone,
       copies: draft.copies,
-      partitions: rangesOf(sent),
-      milliseconds: now() - started,
+      partitions: toOffsetRanges(sent),
+      durationMs: now() - startMs,
       acks,
-      replicas: fewestInSync(sent),
+      replicas: findSmallestIsr(sent),
       retries: { count: retries.length, reasons: [...new Set(retries)] },
       error,
-      draft: draftLength(draft) <= keptDraftLength ? draft : null,
+      draft: draftLength(draft) <= maxRetainedDraftLength ? draft : null,
     },
   };
 }
@@ -93,7 +93,7 @@ export async function publish(
  * Renders the copies lazily. Copies without a key and a partition are dealt out to all partitions in turn: a
  * producer would keep a whole batch together, which looks like a mistake in a form that says "3 partitions".
  */
-export function* recordsOf({
+export function* renderCopies({
   draft,
   plan,
   functions,
@@ -101,12 +101,12 @@ export function* recordsOf({
   seed,
   now,
 }: Omit<PublishOptions, 'id' | 'signal' | 'onProgress' | 'problemText'>): Generator<RecordToSend> {
-  const isDealt =
+  const isRoundRobin =
     plan.partition === undefined && plan.key === undefined && draft.copies > 1 && partitions > 0;
   for (let index = 0; index < draft.copies; index++) {
-    const read = renderRecord(plan, seed(), now(), functions);
-    if ('problem' in read) throw new RenderError(read.problem);
-    yield isDealt ? { ...read.value, partition: index % partitions } : read.value;
+    const rendered = renderRecord(plan, seed(), now(), functions);
+    if ('problem' in rendered) throw new RenderError(rendered.problem);
+    yield isRoundRobin ? { ...rendered.value, partition: index % partitions } : rendered.value;
   }
 }
 
@@ -120,12 +120,12 @@ class RenderError extends Error {
 }
 
 /** What two sends of one record come to, the earlier first. */
-export function added(before: Send, after: Send): Send {
+export function mergePublishResults(before: PublishResult, after: PublishResult): PublishResult {
   return {
     ...before,
     copies: before.copies + after.copies,
-    partitions: joined([...before.partitions, ...after.partitions]),
-    milliseconds: after.milliseconds,
+    partitions: mergeRanges([...before.partitions, ...after.partitions]),
+    durationMs: after.durationMs,
     replicas: after.replicas ?? before.replicas,
     retries: {
       count: before.retries.count + after.retries.count,
@@ -135,19 +135,21 @@ export function added(before: Send, after: Send): Send {
   };
 }
 
-function fewestInSync(sent: readonly SentRecord[]): Send['replicas'] {
+function findSmallestIsr(sent: readonly SentRecord[]): PublishResult['replicas'] {
   const [first, ...others] = sent;
   if (first === undefined) return null;
-  const least = others.reduce((one, other) => (other.inSync < one.inSync ? other : one), first);
-  return { inSync: least.inSync, all: least.replicas };
+  const smallest = others.reduce((a, b) => (b.inSync < a.inSync ? b : a), first);
+  return { inSync: smallest.inSync, all: smallest.replicas };
 }
 
 /** First and last offset per partition, in order of partition. */
-export function rangesOf(sent: readonly SentRecord[]): Send['partitions'] {
-  return joined(sent.map(({ partition, offset }) => ({ partition, first: offset, last: offset, count: 1 })));
+export function toOffsetRanges(sent: readonly SentRecord[]): PublishResult['partitions'] {
+  return mergeRanges(
+    sent.map(({ partition, offset }) => ({ partition, first: offset, last: offset, count: 1 })),
+  );
 }
 
-function joined(parts: Send['partitions']): Send['partitions'] {
+function mergeRanges(parts: PublishResult['partitions']): PublishResult['partitions'] {
   const ranges = new Map<number, { partition: number; first: number; last: number; count: number }>();
   for (const { partition, first, last, count } of parts) {
     const range = ranges.get(partition) ?? { partition, first, last, count: 0 };
@@ -156,7 +158,7 @@ function joined(parts: Send['partitions']): Send['partitions'] {
     range.count += count;
     ranges.set(partition, range);
   }
-  return [...ranges.values()].sort((one, other) => one.partition - other.partition);
+  return [...ranges.values()].sort((a, b) => a.partition - b.partition);
 }
 
 /** The number of characters in the key, the value and the headers. */

@@ -1,9 +1,9 @@
 /** Lesson 10: a name that says whose a topic is and what it holds. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { NameRules } from '../../dashboard/publish/draftFacts.ts';
+import type { TopicNameRules } from '../../dashboard/publish/draftFacts.ts';
 import type { Act, Check, Facts, Lesson, Run, Step } from '../lesson.ts';
 
-export function names(l10n: Localizer, rules: NameRules): Lesson {
+export function names(l10n: Localizer, rules: TopicNameRules): Lesson {
   return {
     id: 'names',
     title: l10n.t('Topic names'),
@@ -20,14 +20,14 @@ export function names(l10n: Localizer, rules: NameRules): Lesson {
   };
 }
 
-function poorName(l10n: Localizer, rules: NameRules): Step {
+function poorName(l10n: Localizer, rules: TopicNameRules): Step {
   return {
     task: ({ start }) => l10n.t('Create a topic with the name {0}.', freeName(start)),
     act: ({ start }) => create(l10n, freeName(start)),
     check: ({ start, now }): Check => {
       const name = freeName(start);
       const existing = topicsIn(now).filter((topic) => topic !== name);
-      const refusal = rules.refusal(name, existing);
+      const refusal = rules.validateCreation(name, existing);
       if (refusal === undefined && !topicsIn(now).includes(name)) {
         return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
       }
@@ -37,7 +37,7 @@ function poorName(l10n: Localizer, rules: NameRules): Step {
   };
 }
 
-function goodName(l10n: Localizer, rules: NameRules): Step {
+function goodName(l10n: Localizer, rules: TopicNameRules): Step {
   return {
     task: () => l10n.t('Create another topic with the suggested name.'),
     act: ({ before }) =>

@@ -1,7 +1,7 @@
 /** Lesson 9: what a new controller had to read while Kafka kept its metadata in ZooKeeper. */
 import type { Localizer } from '../../base/localizer.ts';
-import { compare } from '../../dashboard/comparison/comparison.ts';
-import type { PlayedFault } from '../../dashboard/comparison/comparisonProtocol.ts';
+import { buildComparison } from '../../dashboard/comparison/comparison.ts';
+import type { FaultComparison } from '../../dashboard/comparison/comparisonProtocol.ts';
 import type { Act, Check, Lesson, Run, Step } from '../lesson.ts';
 import { downBrokers, openCluster, startDownBrokers } from './brokers.ts';
 import { killController } from './controller.ts';
@@ -48,10 +48,10 @@ function killAndCompare(l10n: Localizer): Step {
       const killed = check(run);
       const played = killed.kind === 'seen' ? playedIn(run) : undefined;
       if (played === undefined) return killed;
-      const { readsFirst } = played.zookeeper;
+      const { initialReads } = played.zookeeper;
       const text = l10n.t(
         'The new controller read nothing first. With ZooKeeper, it would read {0} entries.',
-        readsFirst,
+        initialReads,
       );
       return { kind: 'seen', text };
     },
@@ -86,10 +86,10 @@ function startAgain(l10n: Localizer): Step {
 }
 
 /** What the comparison says of the last fault in this step. */
-function playedIn({ now, events }: Run): PlayedFault | undefined {
+function playedIn({ now, events }: Run): FaultComparison | undefined {
   const { cluster } = now.reading;
   const wish = { fault: 'latest', partitions: manyPartitions } as const;
-  const { played } = compare(wish, {
+  const { scenario } = buildComparison(wish, {
     cluster,
     events,
     brokers: now.nodes.length,
@@ -97,5 +97,5 @@ function playedIn({ now, events }: Run): PlayedFault | undefined {
     sessionMs: 1_000,
     now: now.at,
   });
-  return played?.kind === 'fault' ? played : undefined;
+  return scenario?.kind === 'fault' ? scenario : undefined;
 }

@@ -2,7 +2,7 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import * as vscode from 'vscode';
-import type { ExportOffer, ExportScope, OpenExport } from '../../dashboard/messages/exportChosen.ts';
+import type { ExportChoices, ExportScope, OpenExport } from '../../dashboard/messages/exportChosen.ts';
 import type { ExportFormat, ExportTarget } from '../../dashboard/messages/exportRecords.ts';
 
 interface Choice extends vscode.QuickPickItem {
@@ -11,7 +11,7 @@ interface Choice extends vscode.QuickPickItem {
 }
 
 /** undefined when the user gives up. */
-export async function chooseExport(offer: ExportOffer): Promise<OpenExport | undefined> {
+export async function chooseExport(offer: ExportChoices): Promise<OpenExport | undefined> {
   const choice = await vscode.window.showQuickPick(choicesOf(offer), {
     title: vscode.l10n.t('Export Messages from {0}', offer.topic),
     placeHolder: vscode.l10n.t('Select what to export and the file format'),
@@ -34,7 +34,7 @@ export async function chooseExport(offer: ExportOffer): Promise<OpenExport | und
   return { ...target, scope, format, name: vscode.workspace.asRelativePath(uri) };
 }
 
-function choicesOf({ shown, all, selected }: ExportOffer): readonly Choice[] {
+function choicesOf({ shown, all, selected }: ExportChoices): readonly Choice[] {
   const scopes: (readonly [ExportScope, string])[] = [
     ['shown', vscode.l10n.t('Messages shown ({0})', shown)],
     ...(all === shown ? [] : [['all', vscode.l10n.t('All loaded messages ({0})', all)] as const]),

@@ -13,14 +13,14 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { Example } from '../../dashboard/example/example.ts';
 import type { ExampleAction } from '../../dashboard/example/exampleProtocol.ts';
-import { panelView } from '../../dashboard/frameRequests.ts';
+import { dashboardViewId } from '../../dashboard/frameRequests.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
-import type { MessagesStart, PanelNews, PanelView } from '../../dashboard/panelProtocol.ts';
-import type { NameRules } from '../../dashboard/publish/draftFacts.ts';
-import { type LargeValues, largeValueFile } from '../../dashboard/publish/largeValueFile.ts';
-import { PanelSession } from '../../dashboard/session.ts';
-import type { ShownInPanel } from '../../dashboard/shownInPanel.ts';
-import { panelStrings } from '../../dashboard/strings.ts';
+import type { DashboardUpdate, MessagesStart, PanelView } from '../../dashboard/panelProtocol.ts';
+import type { TopicNameRules } from '../../dashboard/publish/draftFacts.ts';
+import { createLargeValueStore, type LargeValueStore } from '../../dashboard/publish/largeValueFile.ts';
+import { DashboardSession } from '../../dashboard/session.ts';
+import type { DashboardViewState } from '../../dashboard/shownInPanel.ts';
+import { dashboardStrings } from '../../dashboard/strings.ts';
 import { problemText } from '../../run/recordText.ts';
 import type { Templates } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -44,9 +44,9 @@ export interface PanelDependencies {
   readonly practice: PracticePool;
   readonly example: Example;
   readonly activities: Activities;
-  readonly shown: ShownInPanel;
+  readonly shown: DashboardViewState;
   /** The linter's word on topic names. */
-  readonly names: NameRules;
+  readonly names: TopicNameRules;
   /** Opens the page or setting that explains the naming convention. */
   explainNaming(): void;
   /** Something was created or sent: the tree may look again. */
@@ -78,10 +78,10 @@ export function registerPanel(context: vscode.ExtensionContext, dependencies: Pa
   const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
   let open: OpenPanel | undefined;
   // It stays when the panel is closed, with all that goes on.
-  let session: PanelSession | undefined;
-  const post = (message: PanelNews) => void open?.panel.webview.postMessage(message);
+  let session: DashboardSession | undefined;
+  const post = (message: DashboardUpdate) => void open?.panel.webview.postMessage(message);
   const adopt = (panel: vscode.WebviewPanel): void => {
-    session ??= sessionFor(dependencies, memory, largeValueFile(valuePath), post);
+    session ??= sessionFor(dependencies, memory, createLargeValueStore(valuePath), post);
     const adopted = new OpenPanel(panel, session, clusters);
     panel.onDidDispose(() => {
       open = open === adopted ? undefined : open;
@@ -109,7 +109,7 @@ export function registerPanel(context: vscode.ExtensionContext, dependencies: Pa
   };
   context.subscriptions.push(
     serializer,
-    clusters.onDidChange(() => session?.follow()),
+    clusters.onDidChange(() => session?.syncConnection()),
     { dispose },
   );
   return { 'eddy.panel.open': show } satisfies Handlers;
@@ -118,16 +118,16 @@ export function registerPanel(context: vscode.ExtensionContext, dependencies: Pa
 /** One webview panel, from its opening to its end. */
 class OpenPanel {
   readonly panel: vscode.WebviewPanel;
-  readonly #session: PanelSession;
+  readonly #session: DashboardSession;
   #timer: NodeJS.Timeout | undefined;
   #ready = false;
-  #pending: Extract<PanelNews, { readonly type: 'show' }> | undefined;
+  #pending: Extract<DashboardUpdate, { readonly type: 'show' }> | undefined;
 
-  constructor(panel: vscode.WebviewPanel, session: PanelSession, clusters: ClusterAccess) {
+  constructor(panel: vscode.WebviewPanel, session: DashboardSession, clusters: ClusterAccess) {
     this.panel = panel;
     this.#session = session;
     const glances = setInterval(() => {
-      if (panel.visible) void session.glance();
+      if (panel.visible) void session.pollLocal();
     }, pollEvery);
     const listeners = [
       panel.webview.onDidReceiveMessage((message: unknown) => this.#receive(message)),
@@ -190,18 +190,18 @@ class OpenPanel {
 /** What the panel does in VS Code. */
 function sessionFor(
   dependencies: PanelDependencies,
-  memory: vscode.Memento,
-  largeValues: LargeValues,
-  post: (message: PanelNews) => void,
-): PanelSession {
-  return new PanelSession({
-    strings: panelStrings(vscode.l10n),
+  workspaceState: vscode.Memento,
+  largeValueStore: LargeValueStore,
+  post: (message: DashboardUpdate) => void,
+): DashboardSession {
+  return new DashboardSession({
+    strings: dashboardStrings(vscode.l10n),
     language: vscode.env.language,
     showsUtc,
     live: dependencies.live,
     connection: () => dependencies.clusters.current,
     post,
-    keepPage: async (page) => await memory.update(pageKey, page),
+    savePageState: async (page) => await workspaceState.update(pageKey, page),
     rules: dependencies.names,
     topicDefaults: () => {
       const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
@@ -226,27 +226,27 @@ function sessionFor(
     publishFile,
     every,
     groupAction: async (action, group) => await runCommand(`eddy.group.${action}`, { group }),
-    mayPractise,
+    confirmJoinGroup,
     practice: dependencies.practice,
     example: dependencies.example,
     shown: dependencies.shown,
     activities: dependencies.activities,
-    largeValues,
+    largeValueStore,
     exampleAction: async (action) => await runCommand(exampleCommands[action]),
-    own: () => dependencies.clusters.own,
+    embedded: () => dependencies.clusters.own,
     chooseFault: async (broker) => await runCommand('eddy.broker.injectFault', { broker }),
     abortTransaction: async (transactionalId) =>
       await runCommand('eddy.transaction.abort', { transactionalId }),
     openJson: async (data) => await openDocument('json', JSON.stringify(data, null, 2)),
-    faultWords: (fault) => faultWords(fault, vscode.l10n),
+    formatFault: (fault) => faultWords(fault, vscode.l10n),
     chooseExport,
     sendBackDialogs,
-    memory,
+    workspaceState,
     pickFilter,
     pickColumn,
-    topicSchemas: topicSchemas(memory, () => dependencies.clusters.current?.registry),
+    topicSchemas: topicSchemas(workspaceState, () => dependencies.clusters.current?.registry),
     copyText: async (text) => await vscode.env.clipboard.writeText(text),
-    changed: dependencies.changed,
+    refreshExplorer: dependencies.changed,
     now: () => Date.now(),
   });
 }
@@ -274,7 +274,7 @@ function readOptions(value: unknown): OpenPanelOptions {
     return {};
   }
   const { view, topic, group, partition, offset, time } = value as Readonly<Record<string, unknown>>;
-  const knownView = panelView.safeParse(view).data;
+  const knownView = dashboardViewId.safeParse(view).data;
   return {
     ...(knownView && { view: knownView }),
     ...(typeof topic === 'string' ? { topic } : {}),
@@ -294,7 +294,7 @@ async function openDocument(language: string, content: string): Promise<void> {
 }
 
 /** Prompts before practice consumers join an application's group, which has `waiting` unread messages. */
-async function mayPractise(group: string, waiting: number): Promise<boolean> {
+async function confirmJoinGroup(group: string, waiting: number): Promise<boolean> {
   const { t } = vscode.l10n;
   const question = t('Let practice consumers join {0}?', group);
   const detail = t(

@@ -2,8 +2,8 @@
 import * as vscode from 'vscode';
 import type { RecordsFilter } from '../../dashboard/messages/recordsProtocol.ts';
 import {
-  isSame,
-  longestName,
+  isSameFilter,
+  maxFilterNameLength,
   type SavedFilter,
   type SavedFilters,
 } from '../../dashboard/messages/savedFilters.ts';
@@ -59,8 +59,8 @@ async function askName(value: string, text: string): Promise<string | undefined>
     prompt: text,
     value,
     validateInput: (typed) =>
-      typed.trim() === '' || typed.length > longestName
-        ? vscode.l10n.t('Enter a name of up to {0} characters.', longestName)
+      typed.trim() === '' || typed.length > maxFilterNameLength
+        ? vscode.l10n.t('Enter a name of up to {0} characters.', maxFilterNameLength)
         : undefined,
   });
   return name?.trim();
@@ -94,7 +94,7 @@ function itemsOf(all: readonly SavedFilter[], current: RecordsFilter): readonly 
   const named = all.filter(({ name }) => name !== null);
   const recent = all.filter(({ name }) => name === null);
   const heading = (label: string): FilterItem => ({ label, kind: vscode.QuickPickItemKind.Separator });
-  const isNamed = named.some(({ filter }) => isSame(filter, current));
+  const isNamed = named.some(({ filter }) => isSameFilter(filter, current));
   return [
     ...(current.text.trim() === '' || isNamed
       ? []

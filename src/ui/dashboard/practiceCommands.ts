@@ -7,7 +7,7 @@ import type { Handlers } from '../commands/register.ts';
 export function practiceCommands(practice: PracticePool) {
   return {
     async 'eddy.practice.kill'({ member }) {
-      const name = member === undefined ? undefined : practice.nameOf(member);
+      const name = member === undefined ? undefined : practice.findName(member);
       if (name !== undefined) return await practice.kill(name);
       await vscode.window.showWarningMessage(
         vscode.l10n.t('This window did not start the consumer. Kill it where it runs.'),

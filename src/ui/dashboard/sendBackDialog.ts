@@ -5,10 +5,10 @@
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type {
-  Route,
   SendBackDialogs,
-  SendBackOutcome,
   SendBackPlan,
+  SendBackResult,
+  SendBackRoute,
 } from '../../dashboard/messages/sendBack.ts';
 import { mayWrite } from '../commands/mayWrite.ts';
 import { counting, withProgress } from '../common/progress.ts';
@@ -16,12 +16,12 @@ import { counting, withProgress } from '../common/progress.ts';
 const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
 
 export const sendBackDialogs: SendBackDialogs = {
-  mayWrite,
+  checkWritable: mayWrite,
   chooseTopic,
   confirmSendBack,
-  whileSending: (count, work) =>
+  withProgress: (count, work) =>
     withProgress(l10n.t('Sending back'), (signal, progress) => work(signal, counting(progress, count, l10n))),
-  saySentBack,
+  showResults,
 };
 
 interface TopicItem extends vscode.QuickPickItem {
@@ -51,46 +51,53 @@ async function chooseTopic(
 }
 
 async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined> {
-  const { cluster, routes, again, tellsOfError } = plan;
+  const { cluster, routes, isResend, hasErrorHeaders } = plan;
   const stay = whatStays(plan);
   if (routes.length === 0) {
     void vscode.window.showWarningMessage([l10n.t('Nothing was sent.'), ...stay].join(' '));
     return undefined;
   }
-  const question = again
+  const question = isResend
     ? l10n.t('Already sent back. Send again on {0}?', cluster)
     : l10n.t('Send messages back to their original topics on {0}?', cluster);
   const detail = [
     routes.map(routeText).join('\n'),
     ...(stay.length > 0 ? [stay.join('\n')] : []),
-    ...(plan.isPart ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
-    ...(tellsOfError ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
+    ...(plan.isPartial ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
+    ...(hasErrorHeaders ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
   ].join('\n\n');
   const send = l10n.t('Send Back');
   const keep = l10n.t('Send Back, Keep Error Headers');
-  const actions = tellsOfError ? [send, keep] : [send];
+  const actions = hasErrorHeaders ? [send, keep] : [send];
   const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
   return answer === undefined ? undefined : { keepsError: answer === keep };
 }
 
 /** A sentence for each reason. */
-function whatStays({ missing, homeless, already, again }: SendBackPlan): readonly string[] {
+function whatStays({
+  missing,
+  unknownOriginCount,
+  alreadySentCount,
+  isResend,
+}: SendBackPlan): readonly string[] {
   return [
     ...missing.map(({ topic, count }) =>
       l10n.t('Left out: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic),
     ),
-    ...(homeless > 0
-      ? [l10n.t('Left out: {0}. No header names the original topic.', l10n.count(homeless))]
+    ...(unknownOriginCount > 0
+      ? [l10n.t('Left out: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]
       : []),
-    ...(already > 0 && !again ? [l10n.t('Left out: {0}. Already sent back.', l10n.count(already))] : []),
+    ...(alreadySentCount > 0 && !isResend
+      ? [l10n.t('Left out: {0}. Already sent back.', l10n.count(alreadySentCount))]
+      : []),
   ];
 }
 
-function routeText({ topic, count }: Route): string {
+function routeText({ topic, count }: SendBackRoute): string {
   return l10n.t('{0} to {1}', l10n.count(count), topic);
 }
 
-function saySentBack(outcomes: readonly SendBackOutcome[]): void {
+function showResults(outcomes: readonly SendBackResult[]): void {
   const sent = outcomes.filter((outcome) => outcome.sent > 0);
   const routes = sent.map((outcome) => routeText({ topic: outcome.topic, count: outcome.sent })).join(', ');
   const summary =

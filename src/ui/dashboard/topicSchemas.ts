@@ -13,14 +13,17 @@ import {
   type TopicChoices,
 } from '../../client/schemas/topicChoices.ts';
 import type { TopicSchemas } from '../../dashboard/messages/recordsDecoding.ts';
-import type { Memory } from '../../dashboard/messages/savedFilters.ts';
+import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
 import { anyObject } from '../../dashboard/requestSchema.ts';
 import type { Side } from '../../schema/wire.ts';
 import { shareChoice, workspaceChoices } from '../common/schemaChoices.ts';
 import { openSchema } from '../schemas/openSchema.ts';
 import { pickDecoding } from './pickDecoding.ts';
 
-export function topicSchemas(memory: Memory, registry: () => RegistryService | undefined): TopicSchemas {
+export function topicSchemas(
+  memory: WorkspaceState,
+  registry: () => RegistryService | undefined,
+): TopicSchemas {
   const ownChoice = (topic: string, side: Side): SchemaChoice | undefined =>
     anyObject.safeParse(memory.get(keyOf(topic, side))).data;
   const inForce = (team: TopicChoices, topic: string, side: Side): SchemaChoice | undefined => {
@@ -30,7 +33,7 @@ export function topicSchemas(memory: Memory, registry: () => RegistryService | u
   /** Of the last decoder. */
   let usesFiles = false;
   return {
-    async decoderFor(topic) {
+    async createDecoder(topic) {
       const team = await workspaceChoices();
       const choices = { key: inForce(team, topic, 'key'), value: inForce(team, topic, 'value') };
       usesFiles = (choices.key?.file ?? choices.value?.file) !== undefined;

@@ -5,8 +5,8 @@ import { every } from '../../base/every.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
-import type { NameRules } from '../../dashboard/publish/draftFacts.ts';
-import type { ShownInPanel } from '../../dashboard/shownInPanel.ts';
+import type { TopicNameRules } from '../../dashboard/publish/draftFacts.ts';
+import type { DashboardViewState } from '../../dashboard/shownInPanel.ts';
 import { Learning } from '../../learn/learning.ts';
 import { allLessons } from '../../learn/lessons.ts';
 import type { Clusters } from '../clusters/clusters.ts';
@@ -18,8 +18,8 @@ export interface LearningParts {
   readonly live: LiveCluster;
   readonly practice: PracticePool;
   readonly activities: Activities;
-  readonly shown: ShownInPanel;
-  readonly rules: NameRules;
+  readonly shown: DashboardViewState;
+  readonly rules: TopicNameRules;
   topicsChanged(): Promise<unknown>;
 }
 

@@ -4,8 +4,8 @@
  */
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { NameFinding } from '../../dashboard/panelProtocol.ts';
-import type { NameRules as PanelNameRules } from '../../dashboard/publish/draftFacts.ts';
+import type { TopicNameProblem } from '../../dashboard/panelProtocol.ts';
+import type { TopicNameRules as PanelNameRules } from '../../dashboard/publish/draftFacts.ts';
 import { ruler } from '../../naming/check.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { isDeparture } from '../../naming/policy.ts';
@@ -48,7 +48,7 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
   }
 
   /** The linter's word on a name for the panel's form; null = nothing to say. */
-  check(name: string, existing: readonly string[]): NameFinding | null {
+  check(name: string, existing: readonly string[]): TopicNameProblem | null {
     const findings = this.#conventions.check(name, existing).filter(isDeparture);
     // A name that is still being completed is not judged.
     if (name === '' || findings.length === 0 || gapIn(name) !== undefined) {
@@ -59,13 +59,13 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
       blocking: findings.some((finding) => finding.level !== 'convention'),
       messages: findings.map((finding) => findingText(finding)),
       suggestion: suggestion ?? null,
-      gap: gapIn(suggestion ?? '') ?? null,
-      ruler: ruler(name, this.#conventions.of(), this.#conventions.context(name, existing)),
+      placeholder: gapIn(suggestion ?? '') ?? null,
+      segments: ruler(name, this.#conventions.of(), this.#conventions.context(name, existing)),
     };
   }
 
   /** Why a topic of this name may not be created; undefined when it may. */
-  refusal(name: string, existing: readonly string[]): string | undefined {
+  validateCreation(name: string, existing: readonly string[]): string | undefined {
     return this.#conventions.refusalOf(name, existing);
   }
 

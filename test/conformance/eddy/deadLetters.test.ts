@@ -55,17 +55,17 @@ describe('Dead letters', () => {
     const records = await contentOf(client, letters);
     const sent: StoredRecord[] = [];
     await sendBack(
-      { records, isPart: false, wasSent: () => false, onSent: (some) => void sent.push(...some) },
+      { records, isPartial: false, wasSent: () => false, onSent: (some) => void sent.push(...some) },
       client,
       {
-        mayWrite: () => true,
+        checkWritable: () => true,
         chooseTopic: async () => assert.fail('all say where they are from'),
         confirmSendBack: async (plan) => {
           plans.push(plan);
           return { keepsError: false };
         },
-        whileSending: (_count, work) => work(new AbortController().signal, () => undefined),
-        saySentBack: (outcomes) =>
+        withProgress: (_count, work) => work(new AbortController().signal, () => undefined),
+        showResults: (outcomes) =>
           assert.deepEqual(outcomes, [{ topic: original, count: messages.length, sent: messages.length }]),
       },
     );

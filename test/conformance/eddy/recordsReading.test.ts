@@ -5,8 +5,8 @@
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import { RecordsReading } from '../../../src/dashboard/messages/recordsReading.ts';
-import type { RecordsFrom } from '../../../src/dashboard/messages/recordsRequests.ts';
+import { MessagesReader } from '../../../src/dashboard/messages/recordsReading.ts';
+import type { MessagesFrom } from '../../../src/dashboard/messages/recordsRequests.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, text } from './clients.ts';
@@ -14,7 +14,7 @@ import { bytes, newTopic, openClient, text } from './clients.ts';
 interface Wanted {
   readonly topic: string;
   readonly partitions: number;
-  readonly from: RecordsFrom;
+  readonly from: MessagesFrom;
 }
 
 /** What was there, once it has been read. */
@@ -24,7 +24,7 @@ async function read(
   { topic, partitions, from }: Wanted,
 ): Promise<readonly StoredRecord[]> {
   const store = new RecordStore({ records: 5_000, bytes: 64 * 1024 * 1024 }, undefined);
-  const reading = new RecordsReading({
+  const reading = new MessagesReader({
     service,
     query: { topic, from, partitions: null, uncommitted: false },
     partitions: Array.from({ length: partitions }, (_, partition) => partition),

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import type { Transaction } from 'kafkajs';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import { RecordsReading } from '../../../src/dashboard/messages/recordsReading.ts';
+import { MessagesReader } from '../../../src/dashboard/messages/recordsReading.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { newTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
 import { connectProducer } from '../../conformance/kafkajs/clients.ts';
@@ -38,7 +38,7 @@ describe('a topic with transactions', function () {
     const show = async (uncommitted: boolean): Promise<() => readonly string[]> => {
       const store = new RecordStore({ records: 100, bytes: 1_000_000 }, undefined);
       const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted } as const;
-      const reading = new RecordsReading({
+      const reading = new MessagesReader({
         service,
         query,
         partitions: [0],

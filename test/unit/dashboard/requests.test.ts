@@ -6,8 +6,8 @@ import { exampleRequest } from '../../../src/dashboard/example/exampleProtocol.t
 import { frameRequest } from '../../../src/dashboard/frameRequests.ts';
 import { groupsRequest } from '../../../src/dashboard/groups/groupsRequests.ts';
 import { filtersRequest } from '../../../src/dashboard/messages/filtersProtocol.ts';
-import { recordsRequest } from '../../../src/dashboard/messages/recordsRequests.ts';
-import type { PanelRequest } from '../../../src/dashboard/panelProtocol.ts';
+import { messagesRequest } from '../../../src/dashboard/messages/recordsRequests.ts';
+import type { DashboardRequest } from '../../../src/dashboard/panelProtocol.ts';
 import { draftLimits, publishRequest } from '../../../src/dashboard/publish/publishRequests.ts';
 import { draft } from '../webview/fixtures/story.ts';
 
@@ -16,7 +16,7 @@ const from = { kind: 'offset', offset: 7 } as const;
 const query = { topic: 'a.b', from, partitions: null, uncommitted: false } as const;
 const place = { partition: 1, offset: 20_149 };
 
-const good: readonly PanelRequest[] = [
+const good: readonly DashboardRequest[] = [
   { type: 'ready', view: 'messages' },
   { type: 'openView', view: 'cluster' },
   { type: 'watch', watch: { group: '', topic: '' } },
@@ -73,7 +73,7 @@ const schemas = [
   frameRequest,
   publishRequest,
   groupsRequest,
-  recordsRequest,
+  messagesRequest,
   filtersRequest,
   clusterRequest,
   comparisonRequest,
@@ -81,8 +81,8 @@ const schemas = [
 ];
 
 /** Parses a request, and asserts that at most one schema accepts it. */
-function parse(value: unknown): PanelRequest | undefined {
-  const accepted = schemas.flatMap((schema): PanelRequest | [] => schema.safeParse(value).data ?? []);
+function parse(value: unknown): DashboardRequest | undefined {
+  const accepted = schemas.flatMap((schema): DashboardRequest | [] => schema.safeParse(value).data ?? []);
   assert.ok(accepted.length < 2, `${accepted.length} schemas accept ${JSON.stringify(value)}`);
   return accepted[0];
 }

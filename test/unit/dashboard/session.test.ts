@@ -5,9 +5,14 @@ import type { OwnCluster } from '../../../src/clusters/embedded/ownCluster.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
-import type { Draft, GroupSnapshot, PanelNews, PanelRequest } from '../../../src/dashboard/panelProtocol.ts';
-import { PanelSession } from '../../../src/dashboard/session.ts';
-import { ShownInPanel } from '../../../src/dashboard/shownInPanel.ts';
+import type {
+  DashboardRequest,
+  DashboardUpdate,
+  Draft,
+  GroupSnapshot,
+} from '../../../src/dashboard/panelProtocol.ts';
+import { DashboardSession } from '../../../src/dashboard/session.ts';
+import { DashboardViewState } from '../../../src/dashboard/shownInPanel.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 import { strings } from '../webview/fixtures/story.ts';
 import { FakeCluster } from './fakeCluster.ts';
@@ -45,12 +50,12 @@ const embedded: OwnCluster = {
 describe('the panel session', () => {
   let cluster: FakeCluster;
   let running: boolean;
-  let said: PanelNews[];
+  let said: DashboardUpdate[];
   let clock: number;
   let live: LiveCluster;
   /** Tells that the cluster is another one, or none. */
   let connect: () => void;
-  let session: PanelSession;
+  let session: DashboardSession;
   let refusal: string | undefined;
   let asked: (readonly [group: string, waiting: number])[];
   let isAllowed: boolean;
@@ -92,15 +97,15 @@ describe('the panel session', () => {
       },
       onDidChangeStatus: () => ({ dispose: () => undefined }),
     });
-    session = new PanelSession({
+    session = new DashboardSession({
       live,
       strings,
       language: 'en',
       showsUtc: () => false,
       connection: () => (running ? cluster.connection : undefined),
       post: (message) => said.push(structuredClone(message)),
-      keepPage: async () => undefined,
-      rules: { check: () => null, refusal: () => refusal },
+      savePageState: async () => undefined,
+      rules: { check: () => null, validateCreation: () => refusal },
       topicDefaults: () => ({ partitions: 4, replicas: 3 }),
       clusters: () => ({ selected: 'embedded', all: [] }),
       selectCluster: async () => undefined,
@@ -126,7 +131,7 @@ describe('the panel session', () => {
       groupAction: async () => undefined,
       practice: new PracticePool(activities, live),
       activities,
-      largeValues: {
+      largeValueStore: {
         read: async () => keptValue,
         write: async (value) => {
           keptValue = value;
@@ -134,31 +139,31 @@ describe('the panel session', () => {
       },
       example: { view: null, onDidChange: () => ({ dispose: () => undefined }), stop: () => undefined },
       exampleAction: async () => undefined,
-      mayPractise: async (group, waiting) => {
+      confirmJoinGroup: async (group, waiting) => {
         asked.push([group, waiting]);
         return isAllowed;
       },
-      own: () => (isOwn ? embedded : undefined),
-      shown: new ShownInPanel(),
+      embedded: () => (isOwn ? embedded : undefined),
+      shown: new DashboardViewState(),
       chooseFault: async () => undefined,
       abortTransaction: async () => undefined,
       openJson: async () => undefined,
-      faultWords: ({ api }) => api,
+      formatFault: ({ api }) => api,
       topicSchemas: noSchemas,
       chooseExport: async () => undefined,
       sendBackDialogs: noDialogs,
-      memory: { get: () => undefined, update: async () => undefined },
+      workspaceState: { get: () => undefined, update: async () => undefined },
       pickFilter: async () => undefined,
       pickColumn: async () => undefined,
       copyText: async () => undefined,
-      changed: () => undefined,
+      refreshExplorer: () => undefined,
       now: () => clock,
     });
   });
 
   afterEach(() => live.dispose());
 
-  function send(message: PanelRequest): Promise<void> {
+  function send(message: DashboardRequest): Promise<void> {
     return session.receive(JSON.parse(JSON.stringify(message)));
   }
 
@@ -173,10 +178,10 @@ describe('the panel session', () => {
     await session.poll();
   }
 
-  function last<T extends PanelNews['type']>(type: T): Extract<PanelNews, { type: T }> {
+  function last<T extends DashboardUpdate['type']>(type: T): Extract<DashboardUpdate, { type: T }> {
     const found = said.findLast((message) => message.type === type);
     assert.ok(found !== undefined, `no ${type} was said`);
-    return found as Extract<PanelNews, { type: T }>;
+    return found as Extract<DashboardUpdate, { type: T }>;
   }
 
   function snapshot(): GroupSnapshot {
@@ -267,7 +272,7 @@ describe('the panel session', () => {
     await greet();
     refusal = 'The team says no.';
     await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
-    assert.equal(last('facts').facts.refusal, refusal);
+    assert.equal(last('facts').facts.creationError, refusal);
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.has('orderCreated'), false);
     refusal = undefined;
@@ -318,7 +323,7 @@ describe('the panel session', () => {
     const since = clock;
     await tick();
     assert.deepEqual(last('trouble').trouble, {
-      of: 'poll',
+      source: 'poll',
       name: 'NETWORK',
       message: 'nobody answers',
       since,
@@ -335,7 +340,7 @@ describe('the panel session', () => {
     await send({ type: 'createTopic', topic: 'x.y' });
     cluster.down = false;
     await tick();
-    assert.equal(last('trouble').trouble?.of, 'action');
+    assert.equal(last('trouble').trouble?.source, 'action');
     await send({ type: 'inspect', topic: 'x.z', key: '', keyFormat: '' });
     assert.equal(last('trouble').trouble, null);
   });
@@ -374,7 +379,7 @@ describe('the panel session', () => {
     for (const tick of ticks) tick();
     await new Promise((resolve) => setImmediate(resolve));
     const { schedule } = last('schedule');
-    assert.deepEqual([schedule?.interval, schedule?.sent], [3_000, 4]);
+    assert.deepEqual([schedule?.intervalMs, schedule?.sent], [3_000, 4]);
     assert.equal(last('sends').sends.length, 1);
     await send({ type: 'stopSchedule' });
     assert.equal(last('schedule').schedule, null);
@@ -430,7 +435,7 @@ describe('the panel session', () => {
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     session.setVisible(false);
     running = false;
-    await session.follow();
+    await session.syncConnection();
     assert.deepEqual([activities.running, ticks.length], [[], 0]);
   });
 
@@ -525,7 +530,7 @@ describe('the panel session', () => {
     isAllowed = false;
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
     assert.deepEqual([asked.length, last('practice').practice.consumers], [1, []]);
-    assert.equal(last('practice').refused, true);
+    assert.equal(last('practice').rejected, true);
     assert.equal(asked[0]?.[0], watch.group);
     isAllowed = true;
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });

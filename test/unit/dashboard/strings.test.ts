@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { panelStrings } from '../../../src/dashboard/strings.ts';
+import { dashboardStrings } from '../../../src/dashboard/strings.ts';
 
 const webview = new URL('../../../webview/', import.meta.url);
 
@@ -14,7 +14,7 @@ function sources(): string {
 describe('the words of the panel', () => {
   it('are each asked of the translation with their placeholders open', () => {
     const asked: string[] = [];
-    const strings = panelStrings({
+    const strings = dashboardStrings({
       t: (message) => {
         asked.push(message);
         return `«${message}»`;
@@ -27,7 +27,7 @@ describe('the words of the panel', () => {
 
   it('are each used by the webview', () => {
     const text = sources();
-    const unused = Object.keys(panelStrings({ t: (message) => message })).filter(
+    const unused = Object.keys(dashboardStrings({ t: (message) => message })).filter(
       (key) => !new RegExp(`strings\\.${key}\\b`).test(text),
     );
     assert.deepEqual(unused, []);

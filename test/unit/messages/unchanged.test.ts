@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { decodeText } from '../../../src/base/decodeText.ts';
-import { jsonOf } from '../../../src/dashboard/messages/exportRecords.ts';
+import { formatRecordJson } from '../../../src/dashboard/messages/exportRecords.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { type ProducerPlan, planProducer } from '../../../src/kafkaFile/plan.ts';
 import {
@@ -33,7 +33,7 @@ const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<type
     return read.message;
   },
   'a file of JSON Lines': (message) => inFile(message, `${writeJsonLine(message)}\n`),
-  'a JSON array': (message) => inFile(message, `[\n${jsonOf(stored(message))}\n]\n`),
+  'a JSON array': (message) => inFile(message, `[\n${formatRecordJson(stored(message))}\n]\n`),
   'a CSV row': (message) => inFile(message, `\uFEFF${csvHead}\r\n${writeCsvRow(stored(message))}\r\n`),
   'a .kafka block': (message) => {
     const text = writeProducerText(producerTextOf({ ...message, topic: 'orders' }));

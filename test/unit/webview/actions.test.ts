@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
-import type { Draft, PanelNews, PanelRequest, RecordsState } from '../../../src/dashboard/panelProtocol.ts';
+import type {
+  DashboardRequest,
+  DashboardUpdate,
+  Draft,
+  MessagesState,
+} from '../../../src/dashboard/panelProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
 import { openMessage } from '../../../webview/messages/openMessage.ts';
@@ -22,7 +27,7 @@ import { storyMessages, storySnapshot, topicName } from './fixtures/story.ts';
 
 /** The webview's surroundings: what it posts, keeps, and how the host's messages reach it. */
 class FakePage {
-  posted: PanelRequest[] = [];
+  posted: DashboardRequest[] = [];
   saved: unknown;
   #listeners: ((event: { readonly data: unknown }) => void)[] = [];
   #leaving: (() => void)[] = [];
@@ -30,7 +35,7 @@ class FakePage {
   install(): void {
     Object.assign(globalThis, {
       acquireVsCodeApi: () => ({
-        postMessage: (message: PanelRequest) => this.posted.push(message),
+        postMessage: (message: DashboardRequest) => this.posted.push(message),
         getState: () => this.saved,
         setState: (saved: unknown) => {
           this.saved = saved;
@@ -45,7 +50,7 @@ class FakePage {
     });
   }
 
-  hear(message: PanelNews): void {
+  hear(message: DashboardUpdate): void {
     for (const listener of this.#listeners) {
       listener({ data: message });
     }
@@ -62,7 +67,7 @@ class FakePage {
     return this.saved as Readonly<Record<string, unknown>>;
   }
 
-  last(type: PanelRequest['type']): PanelRequest | undefined {
+  last(type: DashboardRequest['type']): DashboardRequest | undefined {
     return this.posted.findLast((message) => message.type === type);
   }
 }
@@ -100,8 +105,8 @@ describe('what a person does in the panel', () => {
       keyFormat: '',
       keyPartition: null,
       keyVaries: false,
-      finding: null,
-      refusal: null,
+      nameProblem: null,
+      creationError: null,
     };
   });
 
@@ -194,7 +199,7 @@ describe('what a person does in the panel', () => {
     assert.equal(practiceCount(practice), 5);
     page.hear({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
     assert.equal(practiceCount(practice), 5);
-    page.hear({ type: 'trouble', trouble: { of: 'action', name: 'NETWORK', message: '', since: 0 } });
+    page.hear({ type: 'trouble', trouble: { source: 'action', name: 'NETWORK', message: '', since: 0 } });
     assert.equal(practiceCount(practice), 0);
   });
 
@@ -202,7 +207,7 @@ describe('what a person does in the panel', () => {
     const none = { group: '', topic: '', protocol: 'classic' as const, consumers: [] };
     page.hear({ type: 'practice', practice: none });
     practise(practice, 1);
-    page.hear({ type: 'practice', practice: none, refused: true });
+    page.hear({ type: 'practice', practice: none, rejected: true });
     assert.equal(practiceCount(practice), 0);
   });
 
@@ -325,7 +330,7 @@ describe('what a person does in the panel', () => {
     it('pauses and follows', () => {
       records.togglePause();
       assert.equal(list.holdReason.value, 'pause');
-      page.hear({ type: 'records', records: { ...recordsState(), held: true } });
+      page.hear({ type: 'records', records: { ...recordsState(), isPaused: true } });
       records.togglePause();
       assert.deepEqual(
         [page.last('holdRecords'), list.holdReason.value],
@@ -372,25 +377,25 @@ describe('what a person does in the panel', () => {
   });
 });
 
-function recordsState(): RecordsState {
+function recordsState(): MessagesState {
   return {
     query: { topic: topicName, from: { kind: 'tail' }, partitions: null, uncommitted: false },
     phase: 'live',
     read: 900,
-    kept: 900,
+    retained: 900,
     shown: 900,
     total: 900,
     unsearched: 0,
     limit: 5_000,
     limitBytes: 1_000_000,
-    byBytes: false,
-    held: false,
+    isLimitedByBytes: false,
+    isPaused: false,
     newer: 0,
     selected: null,
     filterError: null,
     filtering: false,
-    unjudged: null,
-    schemaTrouble: null,
+    unevaluated: null,
+    schemaProblem: null,
     columns: [],
     span: { from: 1, until: 1 },
     problems: [],

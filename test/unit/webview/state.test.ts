@@ -107,7 +107,7 @@ describe('the state of the panel', () => {
 
   it('shows what a schedule came to that has ended by itself', () => {
     publishing.result.value = null;
-    publishing.schedule.value = { id: 'a', topic: 'a', interval: 3_000, sent: 2, isStopping: false };
+    publishing.schedule.value = { id: 'a', topic: 'a', intervalMs: 3_000, sent: 2, isStopping: false };
     publishing.receive({ type: 'sends', sends, finished: 'a' });
     publishing.receive({ type: 'schedule', schedule: null });
     assert.equal(publishing.result.value, sends[0]);

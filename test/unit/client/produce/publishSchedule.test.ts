@@ -1,9 +1,9 @@
 /** Publishing that repeats itself: when it sends, and what ends it. */
 import assert from 'node:assert/strict';
 import { PublishSchedule } from '../../../../src/client/produce/publishSchedule.ts';
-import type { Send } from '../../../../src/dashboard/panelProtocol.ts';
+import type { PublishResult } from '../../../../src/dashboard/panelProtocol.ts';
 
-const sent: Send = {
+const sent: PublishResult = {
   id: 'x',
   at: 1,
   topic: 'a',
@@ -11,14 +11,14 @@ const sent: Send = {
   tombstone: false,
   copies: 1,
   partitions: [{ partition: 0, first: 0, last: 0, count: 1 }],
-  milliseconds: 1,
+  durationMs: 1,
   acks: 'all',
   replicas: { inSync: 3, all: 3 },
   retries: { count: 0, reasons: [] },
   error: null,
   draft: null,
 };
-const failed = (retriable: boolean): Send => ({
+const failed = (retriable: boolean): PublishResult => ({
   ...sent,
   partitions: [],
   error: { name: 'NOT_ENOUGH_REPLICAS', message: '', retriable },
@@ -26,10 +26,10 @@ const failed = (retriable: boolean): Send => ({
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
 class Run {
-  totals: Send[] = [];
+  totals: PublishResult[] = [];
   ended = 0;
   isTimerOn = false;
-  next: () => Promise<Send | undefined> = async () => sent;
+  next: () => Promise<PublishResult | undefined> = async () => sent;
   asked = 0;
   tick: () => void = () => assert.fail('it has not started');
   readonly schedule: PublishSchedule;
@@ -78,7 +78,7 @@ describe('a schedule', () => {
 
   it('finishes a send that waits when it is stopped, and is over then', async () => {
     const run = new Run();
-    let answer: (send: Send) => void = () => undefined;
+    let answer: (send: PublishResult) => void = () => undefined;
     run.next = () =>
       new Promise((resolve) => {
         answer = resolve;
@@ -94,7 +94,7 @@ describe('a schedule', () => {
 
   it('does not overtake a send that takes its time', async () => {
     const run = new Run();
-    let answer: (send: Send) => void = () => undefined;
+    let answer: (send: PublishResult) => void = () => undefined;
     run.next = () =>
       new Promise((resolve) => {
         answer = resolve;

@@ -3,15 +3,15 @@ import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
 import type { ClusterReading } from '../../../../src/clusters/live/clusterReading.ts';
 import { ClusterSession } from '../../../../src/dashboard/cluster/clusterSession.ts';
-import type { PanelNews } from '../../../../src/dashboard/panelProtocol.ts';
-import type { PanelFrame } from '../../../../src/dashboard/viewSession.ts';
+import type { DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
+import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import type { NodeRequest, NodeStatus } from '../../../../src/server/control.ts';
 import { reading } from '../../sidebar/support.ts';
 
 const nodes: readonly NodeStatus[] = [{ nodeId: 1, port: 9092, state: 'running' }];
 
 describe('the session of the Cluster view', () => {
-  let posted: PanelNews[];
+  let posted: DashboardUpdate[];
   let done: unknown[];
   let counts: readonly number[];
   let clock: number;
@@ -44,12 +44,12 @@ describe('the session of the Cluster view', () => {
       },
       cluster: reading().cluster,
       view: 'cluster',
-      post: (message: PanelNews) => posted.push(message),
-      postChanges: (message: PanelNews) => posted.push(message),
+      post: (message: DashboardUpdate) => posted.push(message),
+      postChanges: (message: DashboardUpdate) => posted.push(message),
       forgetTrouble: () => undefined,
       changed: async () => undefined,
       now: () => clock,
-    } as unknown as PanelFrame;
+    } as unknown as DashboardFrame;
     session = new ClusterSession(frame, {
       live: {
         get reading() {
@@ -57,11 +57,11 @@ describe('the session of the Cluster view', () => {
         },
         refreshTopics: async () => undefined,
       },
-      own: () => own,
+      embedded: () => own,
       chooseFault: async (broker) => void done.push(['fault', broker]),
       abortTransaction: async (transactionalId) => void done.push(['abort', transactionalId]),
       openJson: async (data) => void done.push(data),
-      faultWords: () => '',
+      formatFault: () => '',
     });
   });
 
@@ -80,7 +80,7 @@ describe('the session of the Cluster view', () => {
   });
 
   it('tells how the brokers are as soon as it is opened, before it asks them', async () => {
-    session.attend('cluster');
+    session.setActiveView('cluster');
     await new Promise(setImmediate);
     assert.equal(view().brokers.length, 3);
   });
@@ -115,7 +115,7 @@ describe('the session of the Cluster view', () => {
         [false, 1],
       ],
     );
-    session.greet();
+    session.sendInitialState();
     await session.poll();
     const last = posted.findLast(({ type }) => type === 'clusterEvents');
     assert.ok(last?.type === 'clusterEvents' && last.reset && last.events.length === 2);
@@ -137,7 +137,7 @@ describe('the session of the Cluster view', () => {
     await session.glance();
     const told = posted.find(({ type }) => type === 'transactions');
     assert.ok(told?.type === 'transactions');
-    assert.deepEqual(told.transactions, { rows: [{ ...billing, seconds: 40 }], refusal: null });
+    assert.deepEqual(told.transactions, { rows: [{ ...billing, seconds: 40 }], unavailableReason: null });
     await session.receive({ type: 'abortTransaction', transactionalId: 'billing-1' });
     assert.equal(session.receive({ type: 'abortTransaction', transactionalId: '' }), undefined);
     assert.deepEqual(done, [['abort', 'billing-1']]);

@@ -1,6 +1,6 @@
 /** Brokers as cards: the same rows whether they run or not, and what only the embedded cluster tells. */
 import assert from 'node:assert/strict';
-import { clusterView } from '../../../../src/dashboard/cluster/clusterView.ts';
+import { buildClusterView } from '../../../../src/dashboard/cluster/clusterView.ts';
 import { RequestRates } from '../../../../src/dashboard/cluster/requestRates.ts';
 import type { NodeStatus } from '../../../../src/server/control.ts';
 import { orders, partition, reading, topic } from '../../sidebar/support.ts';
@@ -17,7 +17,7 @@ describe('the cards of the Cluster view', () => {
     const { cluster } = reading();
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
     const down = nodes.map((node) => (node.nodeId === 2 ? { ...node, state: 'killed' as const } : node));
-    const view = clusterView(alive, undefined, { ...own, nodes: down });
+    const view = buildClusterView(alive, undefined, { ...own, nodes: down });
     assert.deepEqual(
       view.brokers.map(({ id, state }) => [id, state]),
       [
@@ -35,21 +35,26 @@ describe('the cards of the Cluster view', () => {
   it('counts what a broker that cannot be reached leads, and replicas that are out of sync', () => {
     const { cluster } = reading();
     const brokers = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
-    const silent = clusterView({ ...cluster, brokers }, undefined, undefined);
+    const silent = buildClusterView({ ...cluster, brokers }, undefined, undefined);
     assert.deepEqual(
       [silent.brokers[1]?.state, silent.withoutLeader, silent.underReplicated],
       ['unreachable', 1, 0],
     );
     const parts = [partition(0, { isr: [1, 3] }), partition(1, { leader: 3, isr: [1, 3] })];
     const alive = cluster.brokers.filter(({ id }) => id !== 2);
-    const gone = clusterView(
+    const gone = buildClusterView(
       { ...cluster, brokers: alive, topics: [topic(orders, parts)] },
       undefined,
       undefined,
     );
     assert.deepEqual([gone.withoutLeader, gone.underReplicated], [0, 2]);
     const moves = [{ topic: orders, partition: 0, from: [], to: [2] }];
-    const moved = clusterView({ ...cluster, topics: [topic(orders, parts)] }, undefined, undefined, moves);
+    const moved = buildClusterView(
+      { ...cluster, topics: [topic(orders, parts)] },
+      undefined,
+      undefined,
+      moves,
+    );
     assert.deepEqual([moved.moving, moved.underReplicated], [1, 1]);
   });
 
@@ -61,7 +66,7 @@ describe('the cards of the Cluster view', () => {
       requestsPerSecond: (index: number) => index * 1.5,
       faultWords: () => 'Produce: connection cut',
     };
-    const cards = clusterView(cluster, undefined, facts).brokers;
+    const cards = buildClusterView(cluster, undefined, facts).brokers;
     assert.deepEqual(
       cards.map((card) => [card.requestsPerSecond, card.faults]),
       [
@@ -70,13 +75,13 @@ describe('the cards of the Cluster view', () => {
         [3, ['Produce: connection cut']],
       ],
     );
-    const [remote] = clusterView(cluster, undefined, undefined).brokers;
+    const [remote] = buildClusterView(cluster, undefined, undefined).brokers;
     assert.deepEqual([remote?.requestsPerSecond, remote?.faults], [null, []]);
   });
 
   it('counts the partitions of all topics, however many it shows', () => {
     const topics = Array.from({ length: 250 }, (_, index) => topic(`t${index}`, [partition(0)]));
-    const [card] = clusterView({ ...reading().cluster, topics }, undefined, own).brokers;
+    const [card] = buildClusterView({ ...reading().cluster, topics }, undefined, own).brokers;
     assert.deepEqual([card?.leads, card?.replicas, card?.topics.length], [250, 250, 200]);
   });
 
@@ -86,7 +91,7 @@ describe('the cards of the Cluster view', () => {
       isr: [1, 2],
     }));
     const { cluster } = reading({ cluster: { ...reading().cluster, topics: [topic(orders, many)] } });
-    const [first, , third] = clusterView(cluster, undefined, own).brokers;
+    const [first, , third] = buildClusterView(cluster, undefined, own).brokers;
     assert.deepEqual(first?.topics[0]?.partitions, []);
     assert.deepEqual(first?.topics[0]?.counts, { leads: 13, follows: 0, out: 0 });
     assert.deepEqual(third?.topics[0]?.counts, { leads: 0, follows: 0, out: 13 });
@@ -106,48 +111,51 @@ describe('the quorum of the Cluster view', () => {
 
   it('hears of controllers on nodes of their own by their leader', () => {
     const voters = [voter(101, 60_000), voter(102, 59_500), voter(103, 20_000)];
-    const view = clusterView(cluster, { ...quorum, voters }, undefined);
-    assert.deepEqual([view.leader, view.voters, view.silentVoters], [101, [101, 102, 103], [103]]);
+    const view = buildClusterView(cluster, { ...quorum, voters }, undefined);
+    assert.deepEqual([view.leader, view.voters, view.unresponsiveVoters], [101, [101, 102, 103], [103]]);
   });
 
   it('counts no voter as silent where the leader does not say when it heard of them', () => {
     const voters = [voter(101, undefined), voter(102, undefined)];
-    assert.deepEqual(clusterView(cluster, { ...quorum, voters }, undefined).silentVoters, []);
+    assert.deepEqual(buildClusterView(cluster, { ...quorum, voters }, undefined).unresponsiveVoters, []);
   });
 
   it('counts brokers that are down as silent at once', () => {
     const voters = [1, 2, 3].map((id) => voter(id, 60_000));
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
-    assert.deepEqual(clusterView(alive, { ...quorum, leader: 1, voters }, undefined).silentVoters, [2]);
+    assert.deepEqual(
+      buildClusterView(alive, { ...quorum, leader: 1, voters }, undefined).unresponsiveVoters,
+      [2],
+    );
   });
 
   it('has no leader while the last one cannot be reached', () => {
     const brokers = cluster.brokers.map((one) => (one.id === 1 ? { ...one, unreachable: true } : one));
     const voters = [1, 2, 3].map((id) => voter(id, 60_000));
     const told = { ...quorum, leader: 1, voters };
-    assert.equal(clusterView({ ...cluster, brokers }, told, undefined).leader, -1);
-    assert.equal(clusterView(cluster, told, undefined).leader, 1);
+    assert.equal(buildClusterView({ ...cluster, brokers }, told, undefined).leader, -1);
+    assert.equal(buildClusterView(cluster, told, undefined).leader, 1);
   });
 
   it('is not spoken of where there is none', () => {
-    const view = clusterView({ ...cluster, hasQuorum: false }, undefined, undefined);
+    const view = buildClusterView({ ...cluster, hasQuorum: false }, undefined, undefined);
     assert.deepEqual([view.hasQuorum, view.leader, view.voters], [false, 1, []]);
-    assert.equal(clusterView(cluster, undefined, undefined).hasQuorum, true);
+    assert.equal(buildClusterView(cluster, undefined, undefined).hasQuorum, true);
   });
 
   it('counts a broker that is cut off for nothing, the leader too, and knows the voters without one', () => {
     const cutOff = nodes.map((node) =>
       node.nodeId === 1 ? { ...node, drill: { kind: 'isolated' as const } } : node,
     );
-    const view = clusterView(cluster, undefined, { ...own, nodes: cutOff });
-    assert.deepEqual([view.leader, view.voters, view.silentVoters], [-1, [1, 2, 3], [1]]);
+    const view = buildClusterView(cluster, undefined, { ...own, nodes: cutOff });
+    assert.deepEqual([view.leader, view.voters, view.unresponsiveVoters], [-1, [1, 2, 3], [1]]);
     assert.ok(view.brokers.every(({ controller }) => !controller));
   });
 
   it('says that the leader may not be asked for', () => {
     const refused = { ...cluster, controllerId: -1, controllerRefused: true };
-    const view = clusterView(refused, undefined, undefined);
-    assert.deepEqual([view.leader, view.leaderRefused], [-1, true]);
+    const view = buildClusterView(refused, undefined, undefined);
+    assert.deepEqual([view.leader, view.isLeaderForbidden], [-1, true]);
     assert.ok(view.brokers.every(({ controller }) => !controller));
   });
 });
@@ -155,16 +163,16 @@ describe('the quorum of the Cluster view', () => {
 describe('requests a second', () => {
   it('are counted over some seconds, and begin anew with another cluster', () => {
     const rates = new RequestRates();
-    assert.equal(rates.of(0), undefined);
+    assert.equal(rates.getRate(0), undefined);
     rates.add(0, [100, 0]);
-    assert.equal(rates.of(0), undefined);
+    assert.equal(rates.getRate(0), undefined);
     rates.add(1_000, [110, 0]);
-    assert.equal(rates.of(0), 10);
+    assert.equal(rates.getRate(0), 10);
     for (let second = 2; second <= 10; second++) rates.add(second * 1_000, [110, 0]);
-    assert.equal(rates.of(0), 0, 'what is long ago does not count');
+    assert.equal(rates.getRate(0), 0, 'what is long ago does not count');
     rates.add(11_000, [5, 0]);
-    assert.equal(rates.of(0), undefined);
+    assert.equal(rates.getRate(0), undefined);
     rates.add(12_000, [6, 7]);
-    assert.deepEqual([rates.of(0), rates.of(1)], [1, 7]);
+    assert.deepEqual([rates.getRate(0), rates.getRate(1)], [1, 7]);
   });
 });

@@ -1,13 +1,16 @@
 /** Faults as a live cluster of 3 brokers told of them, beside the model of Kafka with ZooKeeper. */
 import assert from 'node:assert/strict';
 import type { ClusterInfo } from '../../../../src/client/model.ts';
-import { compare } from '../../../../src/dashboard/comparison/comparison.ts';
-import type { ComparisonWish, PlayedFault } from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
+import { buildComparison } from '../../../../src/dashboard/comparison/comparison.ts';
+import type {
+  ComparisonSelection,
+  FaultComparison,
+} from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
 import type { ClusterEvent, NodeRequest } from '../../../../src/server/control.ts';
 import { partition, reading, topic } from '../../sidebar/support.ts';
 
 const ids = [1, 2, 3];
-const wish: ComparisonWish = { fault: 'latest', partitions: 100_000 };
+const wish: ComparisonSelection = { fault: 'latest', partitions: 100_000 };
 
 /**
  * `orders` with 3 partitions and `items` with 50; each broker leads a third, and those that are dead nothing.
@@ -60,19 +63,19 @@ function played(
   events: readonly ClusterEvent[],
   now: ClusterInfo,
   at = 20_000,
-  wanted: ComparisonWish = wish,
-): PlayedFault {
-  const comparison = compare(wanted, { cluster: now, events, brokers: 3, sessionMs: 1_000, now: at });
-  assert.ok(comparison.played?.kind === 'fault');
-  return comparison.played;
+  wanted: ComparisonSelection = wish,
+): FaultComparison {
+  const comparison = buildComparison(wanted, { cluster: now, events, brokers: 3, sessionMs: 1_000, now: at });
+  assert.ok(comparison.scenario?.kind === 'fault');
+  return comparison.scenario;
 }
 
 describe('a fault with KRaft and with ZooKeeper', () => {
   it('has both on one axis when the controller is killed', () => {
-    const { fault, endMs, kraft, zookeeper, large } = played(controllerKilled, cluster([2], 3));
+    const { fault, endMs, kraft, zookeeper, largeCluster } = played(controllerKilled, cluster([2], 3));
     assert.deepEqual(fault, { at: 10_000, kind: 'killNode', broker: 2, wasController: true });
     assert.equal(endMs, 1_600);
-    assert.deepEqual(kraft.stretches, [
+    assert.deepEqual(kraft.segments, [
       { kind: 'election', fromMs: 0, toMs: 2 },
       { kind: 'session', fromMs: 2, toMs: 475 },
       { kind: 'leaders', fromMs: 475, toMs: 1_600 },
@@ -81,13 +84,13 @@ describe('a fault with KRaft and with ZooKeeper', () => {
       [kraft.controller, kraft.controllerMs, kraft.detectedMs, kraft.leadersMs],
       [3, 2, 475, 475],
     );
-    assert.deepEqual(zookeeper.stretches, [
+    assert.deepEqual(zookeeper.segments, [
       { kind: 'session', fromMs: 0, toMs: 917 },
       { kind: 'requests', fromMs: 917, toMs: 1_001 },
       { kind: 'leaders', fromMs: 1_001, toMs: 1_600 },
     ]);
-    assert.deepEqual([zookeeper.readsFirst, zookeeper.writes, zookeeper.brokerRequests], [67, 72, 14]);
-    assert.deepEqual(large, { partitions: 100_000, reads: 110_012, ms: 22_020 });
+    assert.deepEqual([zookeeper.initialReads, zookeeper.writes, zookeeper.brokerRequests], [67, 72, 14]);
+    assert.deepEqual(largeCluster, { partitions: 100_000, reads: 110_012, ms: 22_020 });
   });
 
   it('plays the same when the broker is back and leads again, and topics have come since', () => {
@@ -112,13 +115,13 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     const events = [elected, drill(10_000, { type: 'isolateNode', nodeId: 3 }), ...fenced(10_404, 3, 1)];
     const { kraft, zookeeper } = played(events, cluster([3], 1));
     assert.deepEqual([kraft.controllerMs, kraft.leadersMs], [null, 404]);
-    assert.deepEqual([zookeeper.controllerMs, zookeeper.leadersMs, zookeeper.readsFirst], [null, 931, 20]);
+    assert.deepEqual([zookeeper.controllerMs, zookeeper.leadersMs, zookeeper.initialReads], [null, 931, 20]);
   });
 
   it('goes on with the clock until the cluster has reacted', () => {
     const events = controllerKilled.slice(0, 2);
     const { kraft, zookeeper } = played(events, cluster([2]), 10_300);
-    assert.deepEqual(kraft.stretches[0], { kind: 'election', fromMs: 0, toMs: 300 });
+    assert.deepEqual(kraft.segments[0], { kind: 'election', fromMs: 0, toMs: 300 });
     assert.deepEqual([kraft.leadersMs, zookeeper.writes], [null, 72]);
   });
 
@@ -126,7 +129,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     const events = [...controllerKilled, drill(20_000, { type: 'killNode', nodeId: 3 })];
     const { fault, kraft, zookeeper } = played(events, cluster([2, 3]), 29_000);
     assert.deepEqual([fault.broker, fault.wasController], [3, true]);
-    assert.deepEqual(kraft.stretches, [{ kind: 'majority', fromMs: 0, toMs: 9_000 }]);
+    assert.deepEqual(kraft.segments, [{ kind: 'majority', fromMs: 0, toMs: 9_000 }]);
     assert.ok(zookeeper.leadersMs !== null);
   });
 
@@ -152,7 +155,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     ];
     const known = { cluster: cluster(), events, brokers: 3, sessionMs: 1_000, now: 20_000 };
     assert.deepEqual(
-      compare(wish, known).faults.map(({ at }) => at),
+      buildComparison(wish, known).faults.map(({ at }) => at),
       [16_000, 15_000, 10_000],
     );
     assert.equal(played(events, cluster(), 20_000, { ...wish, fault: 10_000 }).fault.broker, 2);
@@ -160,9 +163,9 @@ describe('a fault with KRaft and with ZooKeeper', () => {
 
   it('plays the loss of ZooKeeper itself without any fault', () => {
     const known = { cluster: cluster(), events: [], brokers: 3, sessionMs: 1_000, now: 0 };
-    assert.equal(compare(wish, known).played, null);
-    const gone = compare({ ...wish, fault: 'zookeeper' }, known).played;
-    assert.deepEqual(gone?.kind === 'outage' && gone.stretches[0], {
+    assert.equal(buildComparison(wish, known).scenario, null);
+    const gone = buildComparison({ ...wish, fault: 'zookeeper' }, known).scenario;
+    assert.deepEqual(gone?.kind === 'outage' && gone.segments[0], {
       kind: 'zookeeper',
       fromMs: 0,
       toMs: 10_000,

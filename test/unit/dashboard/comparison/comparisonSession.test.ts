@@ -1,24 +1,24 @@
 /** The host's side of the comparison with ZooKeeper: when it compares, and what others hear of that. */
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
-import type { ComparisonWish } from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
+import type { ComparisonSelection } from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
 import { ComparisonSession } from '../../../../src/dashboard/comparison/comparisonSession.ts';
-import type { PanelNews } from '../../../../src/dashboard/panelProtocol.ts';
-import { ShownInPanel } from '../../../../src/dashboard/shownInPanel.ts';
-import type { PanelFrame } from '../../../../src/dashboard/viewSession.ts';
+import type { DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
+import { DashboardViewState } from '../../../../src/dashboard/shownInPanel.ts';
+import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import { reading } from '../../sidebar/support.ts';
 
-const wish: ComparisonWish = { fault: 'latest', partitions: 1_000 };
+const selection: ComparisonSelection = { fault: 'latest', partitions: 1_000 };
 
 describe('the session of the comparison with ZooKeeper', () => {
-  let posted: PanelNews[];
-  let shown: ShownInPanel;
+  let posted: DashboardUpdate[];
+  let shown: DashboardViewState;
   let isOwn: boolean;
   let session: ComparisonSession;
 
   beforeEach(() => {
     [posted, isOwn] = [[], true];
-    shown = new ShownInPanel();
+    shown = new DashboardViewState();
     const value = { name: 'broker.session.timeout.ms', value: '450' };
     const admin = {
       describeBrokerConfigs: async ([id]: readonly number[]) => ({ values: new Map([[id, [value]]]) }),
@@ -26,9 +26,9 @@ describe('the session of the comparison with ZooKeeper', () => {
     const frame = {
       connection: { service: { admin } },
       cluster: reading().cluster,
-      postChanges: (message: PanelNews) => posted.push(message),
+      postChanges: (message: DashboardUpdate) => posted.push(message),
       now: () => 5_000,
-    } as unknown as PanelFrame;
+    } as unknown as DashboardFrame;
     const events = new ClusterEvents();
     events.add([{ type: 'drill', at: 1_000, request: { type: 'killNode', nodeId: 1 } }], []);
     const nodes = [1, 2, 3].map((nodeId) => ({ nodeId, port: 9091 + nodeId, state: 'running' }) as const);
@@ -40,28 +40,28 @@ describe('the session of the comparison with ZooKeeper', () => {
       clients: [],
       refreshNodes: async () => undefined,
     };
-    session = new ComparisonSession(frame, { shown, own: () => (isOwn ? own : undefined) });
-    session.attend('cluster');
+    session = new ComparisonSession(frame, { shown, embedded: () => (isOwn ? own : undefined) });
+    session.setActiveView('cluster');
   });
 
   it('compares as soon as it is asked, with the session timeout of the brokers, and no longer than that', async () => {
     await session.poll();
     assert.equal(posted.length, 0);
-    await session.receive({ type: 'compare', wish });
+    await session.receive({ type: 'compare', selection });
     const [news] = posted;
     assert.ok(news?.type === 'comparison');
-    assert.deepEqual([news.comparison.sessionMs, news.comparison.played?.kind], [450, 'fault']);
-    await session.receive({ type: 'compare', wish: null });
+    assert.deepEqual([news.comparison.sessionMs, news.comparison.scenario?.kind], [450, 'fault']);
+    await session.receive({ type: 'compare', selection: null });
     await session.glance();
     assert.equal(posted.length, 1);
   });
 
   it('tells others how many partitions are chosen, while that is in view', async () => {
-    await session.receive({ type: 'compare', wish: { ...wish, partitions: 100_000 } });
+    await session.receive({ type: 'compare', selection: { ...selection, partitions: 100_000 } });
     assert.equal(shown.comparedPartitions, 100_000);
-    session.attend('groups');
+    session.setActiveView('groups');
     assert.equal(shown.comparedPartitions, undefined);
-    session.attend('cluster');
+    session.setActiveView('cluster');
     assert.equal(shown.comparedPartitions, 100_000);
     isOwn = false;
     session.reconnect();
@@ -70,14 +70,14 @@ describe('the session of the comparison with ZooKeeper', () => {
 
   it('does nothing for what it does not understand', () => {
     const wrong = [
-      { ...wish, partitions: 0 },
-      { ...wish, partitions: '1000' },
-      { ...wish, fault: 'first' },
-      { ...wish, fault: -1 },
+      { ...selection, partitions: 0 },
+      { ...selection, partitions: '1000' },
+      { ...selection, fault: 'first' },
+      { ...selection, fault: -1 },
       undefined,
       [],
     ];
-    for (const one of wrong) assert.equal(session.receive({ type: 'compare', wish: one }), undefined);
-    assert.equal(session.receive({ type: 'compared', wish }), undefined);
+    for (const one of wrong) assert.equal(session.receive({ type: 'compare', selection: one }), undefined);
+    assert.equal(session.receive({ type: 'compared', selection }), undefined);
   });
 });

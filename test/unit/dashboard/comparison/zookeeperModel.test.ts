@@ -5,12 +5,12 @@
 import assert from 'node:assert/strict';
 import {
   type BrokerLoss,
-  firstReading,
+  createModelSettings,
+  estimateInitialReads,
+  estimateSessionExpiry,
   type ModelStep,
-  playLoss,
-  playOutage,
-  sessionEnd,
-  settingsFor,
+  simulateBrokerLoss,
+  simulateOutage,
 } from '../../../../src/dashboard/comparison/zookeeperModel.ts';
 
 const controller: BrokerLoss = {
@@ -37,7 +37,7 @@ function table(steps: readonly ModelStep[]): readonly unknown[] {
 
 describe('the model of Kafka with ZooKeeper', () => {
   it('elects a controller, which reads everything and then moves leaders', () => {
-    assert.deepEqual(table(playLoss(controller, settingsFor(1_000))), [
+    assert.deepEqual(table(simulateBrokerLoss(controller, createModelSettings(1_000))), [
       [0, 'silent', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
       [927, 'controllerElected', 8, 1, 0],
@@ -47,13 +47,17 @@ describe('the model of Kafka with ZooKeeper', () => {
   });
 
   it('takes as much longer as the session does', () => {
-    const times = playLoss(controller, settingsFor(18_000)).map(({ at }) => at);
+    const times = simulateBrokerLoss(controller, createModelSettings(18_000)).map(({ at }) => at);
     assert.deepEqual(times, [0, 16_500, 16_510, 16_544, 16_584]);
-    assert.deepEqual(sessionEnd(settingsFor(18_000)), { earliest: 12_000, middle: 16_500, latest: 21_000 });
+    assert.deepEqual(estimateSessionExpiry(createModelSettings(18_000)), {
+      earliest: 12_000,
+      middle: 16_500,
+      latest: 21_000,
+    });
   });
 
   it('moves the leaders of another broker first, and then takes it out of the other ISRs', () => {
-    assert.deepEqual(table(playLoss(other, settingsFor(1_000))), [
+    assert.deepEqual(table(simulateBrokerLoss(other, createModelSettings(1_000))), [
       [0, 'silent', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
       [931, 'leadersMoved', 21, 18, 4],
@@ -63,13 +67,13 @@ describe('the model of Kafka with ZooKeeper', () => {
 
   it('asks nothing of brokers for partitions that nobody else can lead', () => {
     const alone = { ...other, replicas: 3, inSync: 3, led: 3, movable: 0 };
-    const [, , moved, written] = playLoss(alone, settingsFor(1_000));
+    const [, , moved, written] = simulateBrokerLoss(alone, createModelSettings(1_000));
     assert.deepEqual([moved?.reads, moved?.writes, moved?.brokerRequests], [6, 0, 0]);
     assert.deepEqual([written?.reads, written?.writes, written?.brokerRequests], [9, 3, 4]);
   });
 
   it('changes nothing while ZooKeeper is gone', () => {
-    assert.deepEqual(table(playOutage(10_000)), [
+    assert.deepEqual(table(simulateOutage(10_000)), [
       [0, 'zookeeperGone', 0, 0, 0],
       [10_000, 'zookeeperBack', 0, 0, 0],
     ]);
@@ -77,7 +81,10 @@ describe('the model of Kafka with ZooKeeper', () => {
 
   it('reads more before it acts, the more partitions there are', () => {
     const readings = [1_000, 10_000, 100_000].map((partitions) =>
-      firstReading({ otherBrokers: 2, topics: partitions / 10, partitions }, settingsFor(1_000)),
+      estimateInitialReads(
+        { otherBrokers: 2, topics: partitions / 10, partitions },
+        createModelSettings(1_000),
+      ),
     );
     assert.deepEqual(readings, [
       { reads: 1_112, ms: 240 },

@@ -47,7 +47,10 @@ describe('the example', () => {
       },
       practice,
       activities,
-      memory: { get: (key) => kept.get(key), update: async (key, value) => void kept.set(key, value) },
+      workspaceState: {
+        get: (key) => kept.get(key),
+        update: async (key, value) => void kept.set(key, value),
+      },
       templates: new Templates(),
       every: (_milliseconds, tick) => {
         ticks.push(tick);

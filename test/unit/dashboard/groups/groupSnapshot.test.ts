@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { shortClientId } from '../../../../src/client/groups/members.ts';
 import type { GroupMember } from '../../../../src/client/model.ts';
 import {
-  memberNames,
-  membershipEvents,
-  sampleOf,
-  topicsOf,
+  assignMemberNames,
+  createLagSample,
+  diffMembers,
+  listGroupTopics,
 } from '../../../../src/dashboard/groups/groupSnapshot.ts';
-import { doneIn, lagIn } from '../../../../src/dashboard/groups/lagHistory.ts';
+import { getPartitionLag, getProcessedOffset } from '../../../../src/dashboard/groups/lagHistory.ts';
 import { detail, storySnapshot, topic, topicName } from '../../webview/fixtures/story.ts';
 
 function member(memberId: string, clientId: string): GroupMember {
@@ -59,10 +59,10 @@ describe('a snapshot of a group', () => {
   });
 
   it('reads that partition 1 falls behind', () => {
-    assert.ok(snapshot.reading.kind === 'fallsBehind');
-    assert.equal(snapshot.reading.partition, 1);
-    assert.equal(snapshot.reading.consumer, 'practice-3');
-    assert.equal(snapshot.reading.idleConsumers, 2);
+    assert.ok(snapshot.diagnosis.kind === 'fallsBehind');
+    assert.equal(snapshot.diagnosis.partition, 1);
+    assert.equal(snapshot.diagnosis.consumer, 'practice-3');
+    assert.equal(snapshot.diagnosis.idleConsumers, 2);
   });
 
   it('has end − committed = lag in every row, and the sum in total', () => {
@@ -84,7 +84,7 @@ describe('a snapshot of a group', () => {
     };
     const after = storySnapshot({ type: 'streams', topology: [part] });
     assert.deepEqual(after.topology, [{ ...part, missing: ['missing'] }]);
-    assert.deepEqual(after.reading, { kind: 'missingTopics', topics: ['missing'] });
+    assert.deepEqual(after.diagnosis, { kind: 'missingTopics', topics: ['missing'] });
     assert.equal(after.canRemove, false);
   });
 
@@ -114,7 +114,7 @@ describe('a snapshot of a group', () => {
   it('does not call a consumer idle that reads another topic', () => {
     const elsewhere = { ...member('m', 'other'), assignment: [{ topic: 'x.y', partitions: [0, 1] }] };
     const row = storySnapshot({ members: [elsewhere] }).consumers[0];
-    assert.equal(row?.elsewhere, 2);
+    assert.equal(row?.otherTopicPartitions, 2);
     assert.deepEqual(row?.partitions, []);
   });
 });
@@ -123,7 +123,7 @@ describe('a sample', () => {
   it('takes ends from elsewhere where the group has nothing to say, and no commit there', () => {
     const [first] = detail.partitions;
     assert.ok(first !== undefined);
-    const sample = sampleOf({ ...detail, partitions: [first] }, topic, new Map([[1, 77]]), 5);
+    const sample = createLagSample({ ...detail, partitions: [first] }, topic, new Map([[1, 77]]), 5);
     assert.deepEqual(sample, {
       at: 5,
       starts: [0, undefined, undefined],
@@ -136,9 +136,12 @@ describe('a sample', () => {
     const [first] = detail.partitions;
     assert.ok(first !== undefined);
     const partitions = [{ ...first, committed: undefined, startOffset: 20_000, lag: 3 }];
-    const sample = sampleOf({ ...detail, type: 'share', partitions }, topic, new Map(), 5);
-    assert.deepEqual([sample.committed[0], lagIn(sample, 0), doneIn(sample, 0)], [20_000, 3, 20_509]);
-    assert.equal(lagIn(sample, 1), undefined);
+    const sample = createLagSample({ ...detail, type: 'share', partitions }, topic, new Map(), 5);
+    assert.deepEqual(
+      [sample.committed[0], getPartitionLag(sample, 0), getProcessedOffset(sample, 0)],
+      [20_000, 3, 20_509],
+    );
+    assert.equal(getPartitionLag(sample, 1), undefined);
   });
 });
 
@@ -151,7 +154,7 @@ describe('members', () => {
   });
 
   it('are called by client id, with a number where several share one', () => {
-    const names = memberNames([
+    const names = assignMemberNames([
       member('b', 'app'),
       member('a', 'app'),
       member('c', 'other'),
@@ -161,7 +164,7 @@ describe('members', () => {
   });
 
   it('make events when they come and go', () => {
-    const events = membershipEvents(
+    const events = diffMembers(
       [member('a', 'one'), member('b', 'two')],
       [member('b', 'two'), member('c', 'three')],
       9,
@@ -174,6 +177,6 @@ describe('members', () => {
 
   it('and commits say which topics a group has to do with', () => {
     const other = { ...member('x', 'x'), assignment: [{ topic: 'a.first', partitions: [0] }] };
-    assert.deepEqual(topicsOf({ ...detail, members: [other] }), ['a.first', topicName]);
+    assert.deepEqual(listGroupTopics({ ...detail, members: [other] }), ['a.first', topicName]);
   });
 });

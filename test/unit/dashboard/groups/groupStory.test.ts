@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
-import { type GroupStory, groupStory } from '../../../../src/dashboard/groups/groupStory.ts';
+import { buildGroupTimeline, type GroupTimeline } from '../../../../src/dashboard/groups/groupStory.ts';
 import type { ClusterEvent, GroupEvent } from '../../../../src/server/control.ts';
 
 const groupId = 'billing';
@@ -34,10 +34,10 @@ function stable(at: number, number: number): ClusterEvent {
 }
 
 /** As the watcher asks for it. */
-function storyOf(events: readonly ClusterEvent[]): GroupStory {
+function storyOf(events: readonly ClusterEvent[]): GroupTimeline {
   const store = new ClusterEvents();
   store.add(events, []);
-  return groupStory(store.aboutGroup(groupId));
+  return buildGroupTimeline(store.aboutGroup(groupId));
 }
 
 describe("a group's story", () => {
@@ -74,7 +74,7 @@ describe("a group's story", () => {
     });
     const [event] = storyOf([generation(1, 2, one, two), left, generation(6, 3, one)]).events;
     assert.ok(event?.kind === 'rebalance');
-    assert.deepEqual([event.from, event.to, event.gone, event.joined], [2, 3, ['app-2'], []]);
+    assert.deepEqual([event.from, event.to, event.left, event.joined], [2, 3, ['app-2'], []]);
   });
 
   it('tells since when it rebalances, from the first reason until the assignment is handed out', () => {

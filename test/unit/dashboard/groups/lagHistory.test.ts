@@ -1,32 +1,32 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
-  agesOf,
-  behind,
-  historySpan,
+  estimateTimeLag,
+  estimateTimeLagSeries,
+  getPartitionLag,
+  getTotalLag,
+  historySpanMs,
   LagHistory,
-  lagIn,
-  type Sample,
-  totalIn,
+  type LagSample,
 } from '../../../../src/dashboard/groups/lagHistory.ts';
 
 function sample(
   at: number,
-  ends: Sample['ends'],
-  committed: Sample['committed'],
-  starts: Sample['starts'] = [],
-): Sample {
+  ends: LagSample['ends'],
+  committed: LagSample['committed'],
+  starts: LagSample['starts'] = [],
+): LagSample {
   return { at, starts, ends, committed };
 }
 
 describe('lag history', () => {
   it('keeps fifteen minutes and not a sample more', () => {
     const history = new LagHistory();
-    for (let at = 1; at <= historySpan + 10_001; at += 1_000) {
+    for (let at = 1; at <= historySpanMs + 10_001; at += 1_000) {
       history.add(sample(at, [at], [at]));
     }
     assert.equal(history.samples[0]?.at, 10_001);
-    assert.equal(history.samples.at(-1)?.at, historySpan + 10_001);
+    assert.equal(history.samples.at(-1)?.at, historySpanMs + 10_001);
   });
 
   it('starts anew when the topic was made again', () => {
@@ -62,15 +62,15 @@ describe('lag history', () => {
   });
 
   it('counts what can still be read, and nothing without a commit or beyond the end', () => {
-    assert.equal(lagIn(sample(0, [100], [0], [50]), 0), 50);
-    assert.equal(lagIn(sample(0, [5], [7]), 0), undefined);
-    assert.equal(lagIn(sample(0, [5], [undefined]), 0), undefined);
-    assert.equal(lagIn(sample(0, [undefined], [3]), 0), undefined);
+    assert.equal(getPartitionLag(sample(0, [100], [0], [50]), 0), 50);
+    assert.equal(getPartitionLag(sample(0, [5], [7]), 0), undefined);
+    assert.equal(getPartitionLag(sample(0, [5], [undefined]), 0), undefined);
+    assert.equal(getPartitionLag(sample(0, [undefined], [3]), 0), undefined);
   });
 
   it('adds up the lags that are known', () => {
-    assert.equal(totalIn(sample(0, [5, 9, 4], [2, undefined, 4])), 3);
-    assert.equal(totalIn(sample(0, [5], [undefined])), undefined);
+    assert.equal(getTotalLag(sample(0, [5, 9, 4], [2, undefined, 4])), 3);
+    assert.equal(getTotalLag(sample(0, [5], [undefined])), undefined);
   });
 });
 
@@ -81,17 +81,17 @@ describe('how far behind in time', () => {
 
   it('is the time since the end went past the committed offset, between two samples too', () => {
     // 116 is committed at 4 s; the end was 110 at 1 s and 120 at 2 s.
-    assert.deepEqual(behind(samples, 0), { milliseconds: 2_400, atLeast: false });
+    assert.deepEqual(estimateTimeLag(samples, 0), { milliseconds: 2_400, atLeast: false });
   });
 
   it('is none for a share group that has done all behind its start offset', () => {
     const done = samples.map((one) => ({ ...one, lags: [0] }));
-    assert.deepEqual(behind(done, 0), { milliseconds: 0, atLeast: false });
-    assert.deepEqual(agesOf(done, 0), [0, 0, 0, 0, 0]);
+    assert.deepEqual(estimateTimeLag(done, 0), { milliseconds: 0, atLeast: false });
+    assert.deepEqual(estimateTimeLagSeries(done, 0), [0, 0, 0, 0, 0]);
   });
 
   it('is zero without lag', () => {
-    assert.deepEqual(behind([sample(0, [5], [5]), sample(1_000, [9], [9])], 0), {
+    assert.deepEqual(estimateTimeLag([sample(0, [5], [5]), sample(1_000, [9], [9])], 0), {
       milliseconds: 0,
       atLeast: false,
     });
@@ -99,19 +99,19 @@ describe('how far behind in time', () => {
 
   it('says "at least" when it was past already in the first sample', () => {
     const late = [sample(0, [50], [10]), sample(7_000, [50], [10])];
-    assert.deepEqual(behind(late, 0), { milliseconds: 7_000, atLeast: true });
+    assert.deepEqual(estimateTimeLag(late, 0), { milliseconds: 7_000, atLeast: true });
   });
 
   it('begins with the oldest message that is still there', () => {
     // The end was 120 at 2 s: what lay before that is removed.
     const cut = samples.with(4, sample(4_000, [140], [116], [120]));
-    assert.deepEqual(behind(cut, 0), { milliseconds: 2_000, atLeast: false });
-    assert.equal(agesOf(cut, 0).at(-1), 2_000);
+    assert.deepEqual(estimateTimeLag(cut, 0), { milliseconds: 2_000, atLeast: false });
+    assert.equal(estimateTimeLagSeries(cut, 0).at(-1), 2_000);
   });
 
   it('is unknown without a commit', () => {
-    assert.equal(behind([sample(0, [5], [undefined])], 0), undefined);
-    assert.equal(behind([], 0), undefined);
+    assert.equal(estimateTimeLag([sample(0, [5], [undefined])], 0), undefined);
+    assert.equal(estimateTimeLag([], 0), undefined);
   });
 });
 
@@ -136,8 +136,8 @@ describe('the ages of a partition', () => {
           return sample(index * 1_000, [isMissing ? undefined : end], [committed]);
         });
         assert.deepEqual(
-          agesOf(samples, 0),
-          samples.map((_, index) => behind(samples.slice(0, index + 1), 0)?.milliseconds ?? null),
+          estimateTimeLagSeries(samples, 0),
+          samples.map((_, index) => estimateTimeLag(samples.slice(0, index + 1), 0)?.milliseconds ?? null),
         );
       }),
     );

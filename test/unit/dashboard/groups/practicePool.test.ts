@@ -101,16 +101,16 @@ describe('practice consumers', () => {
     await pool.set(starter, here, 2);
     await pool.kill('practice-1');
     assert.deepEqual(names(), ['practice-2']);
-    assert.equal(pool.facts('practice').get('practice-1')?.killed, true);
+    assert.equal(pool.getConsumerInfo('practice').get('practice-1')?.killed, true);
     await pool.set(starter, here, 2);
     assert.deepEqual(names(), ['practice-2', 'practice-3']);
     pool.forgetKilled(new Set(['practice-2', 'practice-3']));
-    assert.equal(pool.facts('practice').has('practice-1'), false);
+    assert.equal(pool.getConsumerInfo('practice').has('practice-1'), false);
   });
 
   it('are unknown to other groups', async () => {
     await pool.set(starter, here, 2);
-    assert.equal(pool.facts('billing').size, 0);
+    assert.equal(pool.getConsumerInfo('billing').size, 0);
   });
 
   it('tell changes that show, not every record', async () => {

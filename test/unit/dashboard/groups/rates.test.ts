@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
-import type { Sample } from '../../../../src/dashboard/groups/lagHistory.ts';
-import { partitionRates, pointsAfter, sumRates, trendOf } from '../../../../src/dashboard/groups/rates.ts';
+import type { LagSample } from '../../../../src/dashboard/groups/lagHistory.ts';
+import {
+  buildLagPoints,
+  computeLagTrend,
+  computePartitionRates,
+  sumRates,
+} from '../../../../src/dashboard/groups/rates.ts';
 
 /** Samples a second apart of one partition. */
-function seconds(ends: readonly number[], committed: readonly (number | undefined)[]): readonly Sample[] {
+function seconds(ends: readonly number[], committed: readonly (number | undefined)[]): readonly LagSample[] {
   return ends.map((end, index) => ({
     at: index * 1_000,
     starts: [],
@@ -18,38 +23,44 @@ function steady(count: number, from: number, step: number): readonly number[] {
 
 describe('rates', () => {
   it('are messages per second that arrive and that are committed', () => {
-    const rates = partitionRates(seconds(steady(20, 0, 32), steady(20, 0, 21)), 0);
-    assert.equal(rates.arriving, 32);
-    assert.equal(rates.handled, 21);
+    const rates = computePartitionRates(seconds(steady(20, 0, 32), steady(20, 0, 21)), 0);
+    assert.equal(rates.producedPerSecond, 32);
+    assert.equal(rates.consumedPerSecond, 21);
   });
 
   it('are unknown with one sample, and without a commit', () => {
-    assert.deepEqual(partitionRates(seconds([5], [5]), 0), {
-      arriving: undefined,
-      handled: undefined,
-      watched: 0,
+    assert.deepEqual(computePartitionRates(seconds([5], [5]), 0), {
+      producedPerSecond: undefined,
+      consumedPerSecond: undefined,
+      observedMs: 0,
     });
-    assert.equal(partitionRates(seconds([5, 6, 7], [undefined, undefined, undefined]), 0).handled, undefined);
+    assert.equal(
+      computePartitionRates(seconds([5, 6, 7], [undefined, undefined, undefined]), 0).consumedPerSecond,
+      undefined,
+    );
   });
 
   it('tell three seconds after a burst that none arrive, and the speed it is worked off at', () => {
     // Ten idle seconds, a burst of 1,000, then 50 a second.
     const ends = [...steady(10, 0, 0), ...steady(5, 1_000, 0)];
     const committed = [...steady(10, 0, 0), 0, 50, 100, 150, 200];
-    const rates = partitionRates(seconds(ends, committed), 0);
-    assert.equal(rates.arriving, 0);
-    assert.ok(rates.handled !== undefined && rates.handled >= 40, `${rates.handled}`);
+    const rates = computePartitionRates(seconds(ends, committed), 0);
+    assert.equal(rates.producedPerSecond, 0);
+    assert.ok(
+      rates.consumedPerSecond !== undefined && rates.consumedPerSecond >= 40,
+      `${rates.consumedPerSecond}`,
+    );
   });
 
   it('even out commits that come every five seconds', () => {
     const committed = steady(31, 0, 0).map((_, index) => Math.floor(index / 5) * 160);
-    const { handled } = partitionRates(seconds(steady(31, 100, 32), committed), 0);
-    assert.equal(handled, 32);
+    const { consumedPerSecond } = computePartitionRates(seconds(steady(31, 100, 32), committed), 0);
+    assert.equal(consumedPerSecond, 32);
   });
 
   it('forget work soon after it is done', () => {
     const committed = [0, 100, 200, 300, 300, 300, 300, 300, 300];
-    assert.equal(partitionRates(seconds(committed, committed), 0).handled, 0);
+    assert.equal(computePartitionRates(seconds(committed, committed), 0).consumedPerSecond, 0);
   });
 
   it('are not taken across a silence', () => {
@@ -58,40 +69,54 @@ describe('rates', () => {
       { at: 60_000, starts: [], ends: [9_000], committed: [9_000] },
       { at: 61_000, starts: [], ends: [9_005], committed: [9_005] },
     ];
-    assert.equal(partitionRates(samples, 0).arriving, 5);
+    assert.equal(computePartitionRates(samples, 0).producedPerSecond, 5);
   });
 
   it('are never negative: an offset reset is not a rate', () => {
-    assert.equal(partitionRates(seconds([100, 100, 100], [90, 50, 10]), 0).handled, 0);
+    assert.equal(computePartitionRates(seconds([100, 100, 100], [90, 50, 10]), 0).consumedPerSecond, 0);
   });
 
   it('add up what is known', () => {
     const sum = sumRates([
-      { arriving: 3, handled: undefined, watched: 1_000 },
-      { arriving: 4, handled: undefined, watched: 9_000 },
+      { producedPerSecond: 3, consumedPerSecond: undefined, observedMs: 1_000 },
+      { producedPerSecond: 4, consumedPerSecond: undefined, observedMs: 9_000 },
     ]);
-    assert.deepEqual(sum, { arriving: 7, handled: undefined, watched: 9_000 });
+    assert.deepEqual(sum, { producedPerSecond: 7, consumedPerSecond: undefined, observedMs: 9_000 });
   });
 });
 
 describe('trend', () => {
   it('rises by what arrives more than is handled', () => {
-    assert.deepEqual(trendOf({ arriving: 32, handled: 21 }, 1_204), { kind: 'rising', perSecond: 11 });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 21 }, 1_204), {
+      kind: 'rising',
+      perSecond: 11,
+    });
   });
 
   it('falls by what is handled more than arrives', () => {
-    assert.deepEqual(trendOf({ arriving: 0, handled: 50 }, 600), { kind: 'falling', perSecond: 50 });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 50 }, 600), {
+      kind: 'falling',
+      perSecond: 50,
+    });
   });
 
   it('is steady when the difference is a tenth or the lag is what lies between commits', () => {
-    assert.deepEqual(trendOf({ arriving: 32, handled: 31 }, 5_000), { kind: 'steady' });
-    assert.deepEqual(trendOf({ arriving: 40, handled: 32 }, 90), { kind: 'steady' });
-    assert.deepEqual(trendOf({ arriving: 0, handled: 20 }, 0), { kind: 'steady' });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 31 }, 5_000), {
+      kind: 'steady',
+    });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 40, consumedPerSecond: 32 }, 90), {
+      kind: 'steady',
+    });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 20 }, 0), { kind: 'steady' });
   });
 
   it('is unknown without rates or lag', () => {
-    assert.deepEqual(trendOf({ arriving: undefined, handled: 3 }, 5), { kind: 'unknown' });
-    assert.deepEqual(trendOf({ arriving: 3, handled: 3 }, undefined), { kind: 'unknown' });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: undefined, consumedPerSecond: 3 }, 5), {
+      kind: 'unknown',
+    });
+    assert.deepEqual(computeLagTrend({ producedPerSecond: 3, consumedPerSecond: 3 }, undefined), {
+      kind: 'unknown',
+    });
   });
 });
 
@@ -99,7 +124,7 @@ describe('chart points', () => {
   const samples = seconds(steady(10, 0, 30), steady(10, 0, 20));
 
   it('carry lag and rates of each sample after a moment', () => {
-    const points = pointsAfter(samples, 7_000);
+    const points = buildLagPoints(samples, 7_000);
     assert.deepEqual(
       points.map((point) => point.at),
       [8_000, 9_000],
@@ -118,13 +143,13 @@ describe('chart points', () => {
     const both = { at: 1_000, starts: [], ends: [10, 10], committed: [5, 5] };
     const one = { ...both, at: 2_000, ends: [10, undefined] };
     assert.deepEqual(
-      pointsAfter([both, one], 0).map(({ total }) => total),
+      buildLagPoints([both, one], 0).map(({ total }) => total),
       [10, null],
     );
   });
 
   it('have no rate at the first sample, and null where nothing is known', () => {
-    assert.deepEqual(pointsAfter(seconds([5], [undefined]), -1), [
+    assert.deepEqual(buildLagPoints(seconds([5], [undefined]), -1), [
       { at: 0, lags: [null], ages: [null], total: null, produced: null, consumed: null },
     ]);
   });

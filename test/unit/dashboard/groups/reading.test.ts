@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import {
-  type ReadingInput,
-  type ReadingPartition,
-  readingOf,
+  type DiagnosisInput,
+  type DiagnosisPartition,
+  diagnoseGroup,
 } from '../../../../src/dashboard/groups/reading.ts';
-import type { Reading } from '../../../../src/dashboard/panelProtocol.ts';
+import type { GroupDiagnosis } from '../../../../src/dashboard/panelProtocol.ts';
 
-function partition(number: number, change: Partial<ReadingPartition> = {}): ReadingPartition {
+function partition(number: number, change: Partial<DiagnosisPartition> = {}): DiagnosisPartition {
   return {
     partition: number,
     start: 0,
@@ -14,18 +14,21 @@ function partition(number: number, change: Partial<ReadingPartition> = {}): Read
     committed: 90,
     lag: 10,
     consumer: `c-${number}`,
-    arriving: 32,
-    handled: 32,
-    watched: 10_000,
+    producedPerSecond: 32,
+    consumedPerSecond: 32,
+    observedMs: 10_000,
     ...change,
   };
 }
 
-function read(partitions: readonly ReadingPartition[], change: Partial<ReadingInput> = {}): Reading {
-  return readingOf({
+function read(
+  partitions: readonly DiagnosisPartition[],
+  change: Partial<DiagnosisInput> = {},
+): GroupDiagnosis {
+  return diagnoseGroup({
     state: 'Stable',
     members: 3,
-    sessionTimeout: 10_000,
+    sessionTimeoutMs: 10_000,
     idleConsumers: 0,
     partitions,
     ...change,
@@ -43,15 +46,15 @@ describe('the reading of a group', () => {
   it('says which partition falls behind, who has it, and how many idle beside it', () => {
     const partitions = [
       partition(0),
-      partition(1, { lag: 1_204, handled: 21, consumer: 'practice-3' }),
+      partition(1, { lag: 1_204, consumedPerSecond: 21, consumer: 'practice-3' }),
       partition(2),
     ];
     assert.deepEqual(read(partitions, { idleConsumers: 2 }), {
       kind: 'fallsBehind',
       partition: 1,
       consumer: 'practice-3',
-      handled: 21,
-      arriving: 32,
+      consumedPerSecond: 21,
+      producedPerSecond: 32,
       ownedByConsumer: 1,
       idleConsumers: 2,
     });
@@ -59,38 +62,46 @@ describe('the reading of a group', () => {
 
   it('names the partition whose lag grows fastest, and counts what its consumer has', () => {
     const partitions = [0, 1, 2].map((number) =>
-      partition(number, { lag: 900, handled: 10 - number, consumer: 'only' }),
+      partition(number, { lag: 900, consumedPerSecond: 10 - number, consumer: 'only' }),
     );
     const reading = read(partitions, { members: 1 });
     assert.ok(reading.kind === 'fallsBehind' && reading.partition === 2 && reading.ownedByConsumer === 3);
   });
 
   it('does not call it falling behind that nobody has a partition that is empty', () => {
-    assert.equal(read([partition(0, { lag: 0, arriving: 0, handled: 0, consumer: undefined })]).kind, 'idle');
+    assert.equal(
+      read([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0, consumer: undefined })]).kind,
+      'idle',
+    );
   });
 
   it('says how long catching up takes: as long as the slowest partition', () => {
     const partitions = [
-      partition(0, { lag: 100, arriving: 0, handled: 50 }),
-      partition(1, { lag: 400, arriving: 0, handled: 10 }),
+      partition(0, { lag: 100, producedPerSecond: 0, consumedPerSecond: 50 }),
+      partition(1, { lag: 400, producedPerSecond: 0, consumedPerSecond: 10 }),
     ];
-    assert.deepEqual(read(partitions), { kind: 'catchesUp', seconds: 40, handled: 60, arriving: 0 });
+    assert.deepEqual(read(partitions), {
+      kind: 'catchesUp',
+      seconds: 40,
+      consumedPerSecond: 60,
+      producedPerSecond: 0,
+    });
   });
 
   it('says that a partition stands still only after longer than commits take', () => {
     const still = { lag: 12, arriving: 0, handled: 0 };
-    assert.deepEqual(read([partition(0, { ...still, watched: 9_000 })]), {
+    assert.deepEqual(read([partition(0, { ...still, observedMs: 9_000 })]), {
       kind: 'standsStill',
       partition: 0,
       consumer: 'c-0',
       waiting: 12,
     });
-    assert.equal(read([partition(0, { ...still, watched: 4_000 })]).kind, 'keepsUp');
-    assert.equal(read([partition(0, { ...still, arriving: 32 })]).kind, 'standsStill');
+    assert.equal(read([partition(0, { ...still, observedMs: 4_000 })]).kind, 'keepsUp');
+    assert.equal(read([partition(0, { ...still, producedPerSecond: 32 })]).kind, 'standsStill');
   });
 
   it('names the killed consumer before what follows from it', () => {
-    const waiting = partition(0, { lag: 43, handled: 0.3 });
+    const waiting = partition(0, { lag: 43, consumedPerSecond: 0.3 });
     assert.deepEqual(read([waiting], { killed: 'practice-1' }), {
       kind: 'killed',
       consumer: 'practice-1',
@@ -99,12 +110,18 @@ describe('the reading of a group', () => {
   });
 
   it('keeps up, or is idle when nothing arrives and nothing waits', () => {
-    assert.deepEqual(read([partition(0), partition(1)]), { kind: 'keepsUp', arriving: 64 });
-    assert.deepEqual(read([partition(0, { lag: 0, arriving: 0, handled: 0 })]), { kind: 'idle' });
+    assert.deepEqual(read([partition(0), partition(1)]), { kind: 'keepsUp', producedPerSecond: 64 });
+    assert.deepEqual(read([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0 })]), {
+      kind: 'idle',
+    });
   });
 
   it('tells an empty group, a rebalance and a group without commits apart', () => {
-    const unknown = partition(0, { lag: undefined, arriving: undefined, handled: undefined });
+    const unknown = partition(0, {
+      lag: undefined,
+      producedPerSecond: undefined,
+      consumedPerSecond: undefined,
+    });
     assert.deepEqual(
       read([partition(0, { lag: 7 }), partition(1, { lag: 5 })], { members: 0, state: 'Empty' }),
       {
@@ -123,6 +140,8 @@ describe('the reading of a group', () => {
       assert.deepEqual(read([partition(0)], { state }), { kind: 'rebalancing' });
     }
     assert.deepEqual(read([unknown]), { kind: 'neverCommitted' });
-    assert.deepEqual(read([partition(0, { arriving: undefined, handled: undefined })]), { kind: 'unknown' });
+    assert.deepEqual(read([partition(0, { producedPerSecond: undefined, consumedPerSecond: undefined })]), {
+      kind: 'unknown',
+    });
   });
 });

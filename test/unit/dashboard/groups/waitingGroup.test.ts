@@ -1,6 +1,6 @@
 /** When a group's lag is explained by an open transaction. */
 import assert from 'node:assert/strict';
-import { withWait } from '../../../../src/dashboard/groups/waitingGroup.ts';
+import { withTransactionWait } from '../../../../src/dashboard/groups/waitingGroup.ts';
 import { storySnapshot } from '../../webview/fixtures/story.ts';
 
 describe('a group and an open transaction', () => {
@@ -11,17 +11,17 @@ describe('a group and an open transaction', () => {
   ];
 
   it('waits for it where it has committed all that is before it', () => {
-    assert.deepEqual(withWait(group, held(row?.committed ?? 0)).reading, {
+    assert.deepEqual(withTransactionWait(group, held(row?.committed ?? 0)).diagnosis, {
       kind: 'waits',
       partition: 1,
       transactionalId: 'billing-1',
       seconds: 40,
     });
-    assert.equal(withWait(group, held(-1)), group);
+    assert.equal(withTransactionWait(group, held(-1)), group);
   });
 
   it('is told to rebalance first', () => {
     const rebalancing = { ...group, reading: { kind: 'rebalancing' } } as const;
-    assert.equal(withWait(rebalancing, held(row?.committed ?? 0)), rebalancing);
+    assert.equal(withTransactionWait(rebalancing, held(row?.committed ?? 0)), rebalancing);
   });
 });

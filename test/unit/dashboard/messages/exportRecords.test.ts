@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
-import { exportChosen } from '../../../../src/dashboard/messages/exportChosen.ts';
-import { type ExportFormat, jsonOf, writeRecords } from '../../../../src/dashboard/messages/exportRecords.ts';
-import type { RecordsResult } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import { runExport } from '../../../../src/dashboard/messages/exportChosen.ts';
+import {
+  type ExportFormat,
+  formatRecordJson,
+  writeRecords,
+} from '../../../../src/dashboard/messages/exportRecords.ts';
+import type { MessagesActionResult } from '../../../../src/dashboard/messages/recordsProtocol.ts';
 import { cell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
 import { record } from './story.ts';
 
@@ -9,10 +13,10 @@ const at = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
 
 describe('an export', () => {
   it('has JSON values digit for digit, text as strings and bytes in base64', () => {
-    const big = jsonOf(record(1, { ...at, value: ' {"id": 12345678901234567890}\n' }));
+    const big = formatRecordJson(record(1, { ...at, value: ' {"id": 12345678901234567890}\n' }));
     assert.match(big, /"value":\{"id": 12345678901234567890\},/);
     assert.deepEqual(
-      JSON.parse(jsonOf(record(2, { ...at, key: null, value: 'no {json', headers: { a: '"' } }))),
+      JSON.parse(formatRecordJson(record(2, { ...at, key: null, value: 'no {json', headers: { a: '"' } }))),
       {
         partition: 0,
         offset: 2,
@@ -22,15 +26,15 @@ describe('an export', () => {
         headers: [{ key: 'a', value: '"' }],
       },
     );
-    assert.deepEqual(JSON.parse(jsonOf(record(3, { value: new Uint8Array([0, 255]) }))).value, {
+    assert.deepEqual(JSON.parse(formatRecordJson(record(3, { value: new Uint8Array([0, 255]) }))).value, {
       base64: 'AP8=',
     });
-    assert.equal(JSON.parse(jsonOf(record(3, { value: null }))).value, null);
+    assert.equal(JSON.parse(formatRecordJson(record(3, { value: null }))).value, null);
   });
 
   it('has the exact value beside the JSON where that does not tell it', () => {
     const fields = (value: string) => {
-      const { value: json, exactValue } = JSON.parse(jsonOf(record(1, { value })));
+      const { value: json, exactValue } = JSON.parse(formatRecordJson(record(1, { value })));
       return [json, exactValue];
     };
     assert.deepEqual(fields('{"a":1}\n'), [{ a: 1 }, '{"a":1}\n']);
@@ -139,7 +143,7 @@ describe('an export', () => {
   }
 
   it('takes what was chosen, says how it goes, and closes the file even when the disk is full', async () => {
-    const said: RecordsResult[] = [];
+    const said: MessagesActionResult[] = [];
     let closed = 0;
     const all = [record(1), record(2)];
     const lists = { topic: 'orders', all, shown: all.slice(1), selected: undefined };
@@ -152,13 +156,13 @@ describe('an export', () => {
         closed++;
       },
     });
-    await exportChosen(
+    await runExport(
       lists,
       open(async () => undefined),
       (result) => said.push(result),
     );
     assert.deepEqual(said.at(-1), { kind: 'exported', count: 1, file: 'orders.csv' });
-    await exportChosen(
+    await runExport(
       lists,
       open(async () => Promise.reject(new Error('ENOSPC'))),
       (result) => said.push(result),
@@ -166,7 +170,7 @@ describe('an export', () => {
     assert.deepEqual(said.at(-1), { kind: 'exportFailed', message: 'ENOSPC' });
     assert.equal(closed, 2);
     said.length = 0;
-    await exportChosen(
+    await runExport(
       lists,
       async () => undefined,
       (result) => said.push(result),

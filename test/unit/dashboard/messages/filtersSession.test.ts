@@ -1,20 +1,23 @@
 import assert from 'node:assert/strict';
 import { FiltersSession } from '../../../../src/dashboard/messages/filtersSession.ts';
 import type { RecordsFilter } from '../../../../src/dashboard/messages/recordsProtocol.ts';
-import type { PanelNews, PanelRequest } from '../../../../src/dashboard/panelProtocol.ts';
-import type { PanelFrame } from '../../../../src/dashboard/viewSession.ts';
+import type { DashboardRequest, DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
+import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 
 const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
 
 describe('the session of saved filters', () => {
   it('remembers filters that work, and puts the one that is chosen in the box', async () => {
     const stored = new Map<string, unknown>();
-    const said: PanelNews[] = [];
-    const session = new FiltersSession({ post: (message) => void said.push(message) } as PanelFrame, {
-      memory: { get: (key) => stored.get(key), update: async (key, value) => void stored.set(key, value) },
+    const said: DashboardUpdate[] = [];
+    const session = new FiltersSession({ post: (message) => void said.push(message) } as DashboardFrame, {
+      workspaceState: {
+        get: (key) => stored.get(key),
+        update: async (key, value) => void stored.set(key, value),
+      },
       pickFilter: async (_topic, saved) => saved.all[0]?.filter,
     });
-    const send = async (message: PanelRequest): Promise<void> => await session.receive(message);
+    const send = async (message: DashboardRequest): Promise<void> => await session.receive(message);
     await send({ type: 'chooseFilter', topic: 'orders', filter: filter('') });
     assert.deepEqual(said, []);
     await send({ type: 'rememberFilter', topic: 'orders', filter: filter('offset > 5') });

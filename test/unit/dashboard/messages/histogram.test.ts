@@ -62,7 +62,7 @@ describe('records over time', () => {
     assert.equal(await sampler.sample(question), null);
     await cluster.add([record(0, { timestamp: 5_000 }), record(1, { timestamp: 65_500 })]);
     const histogram = await sampler.sample(question);
-    assert.deepEqual([histogram?.from, histogram?.step, histogram?.live], [4_000, 2_000, false]);
+    assert.deepEqual([histogram?.from, histogram?.stepMs, histogram?.live], [4_000, 2_000, false]);
     assert.equal(histogram?.counts.at(-1), 1);
   });
 
@@ -83,11 +83,11 @@ describe('records over time', () => {
         await cluster.add(records);
         const sampler = new HistogramSampler(cluster.connection.service);
         const histogram = await sampler.sample({ ...question, records });
-        const { counts = [], outside } = histogram ?? {};
+        const { counts = [], outliers } = histogram ?? {};
         assert.ok(counts.length <= 61 && counts.filter((count) => count > 0).length >= 25, counts.join());
         // An early one behind others is counted where it stands.
         const isSeen = timestamp > now || place === 0;
-        assert.deepEqual([total(counts), outside], isSeen ? [1_000, 1] : [1_001, 0]);
+        assert.deepEqual([total(counts), outliers], isSeen ? [1_000, 1] : [1_001, 0]);
         assert.ok(cluster.asked < 200, `${cluster.asked} questions`);
         const before = cluster.asked;
         await sampler.sample({ ...question, records, now: now + 2_000 });
@@ -105,8 +105,8 @@ describe('records over time', () => {
     await cluster.add(records);
     const sampler = new HistogramSampler(cluster.connection.service);
     const histogram = await sampler.sample({ ...question, records: records.slice(-400) });
-    const { live, counts = [], outside } = histogram ?? {};
-    assert.deepEqual([live, total(counts), outside], [false, 1_000, 1]);
+    const { live, counts = [], outliers } = histogram ?? {};
+    assert.deepEqual([live, total(counts), outliers], [false, 1_000, 1]);
     assert.ok(Math.max(...counts) < 40, counts.join());
     const before = cluster.ranges.length;
     await cluster.add([record(1_001, { timestamp: now - 3_600_000 })]);
@@ -129,7 +129,7 @@ describe('records over time', () => {
     assert.deepEqual([resting?.live, resting?.counts[0]], [false, 1]);
     await cluster.add([record(0, { partition: 1, timestamp: now * 1_000 })]);
     const withWrongOne = await sampler.sample(question);
-    assert.deepEqual([withWrongOne?.live, withWrongOne?.counts[0], withWrongOne?.outside], [false, 1, 1]);
+    assert.deepEqual([withWrongOne?.live, withWrongOne?.counts[0], withWrongOne?.outliers], [false, 1, 1]);
     await cluster.add([record(1, { timestamp: now - 1_000 })]);
     const written = await sampler.sample(question);
     assert.deepEqual([written?.live, written?.counts.reduce((sum, count) => sum + count)], [true, 1]);

@@ -4,7 +4,7 @@ import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/recordsDecoding.ts';
 
 export const noSchemas: TopicSchemas = {
-  decoderFor: async () => ({
+  createDecoder: async () => ({
     decoder: new RecordDecoder({ registry: undefined, choices: {}, l10n: englishLocalizer }),
     problems: [],
   }),

@@ -98,11 +98,11 @@ describe('the records of a reading', () => {
   it('do not move while the list is held, are counted, and come in when it goes on', async () => {
     const store = new RecordStore(roomy, (one) => one.offset % 2 === 0);
     await store.add([0, 1, 2].map((offset) => record(offset)));
-    store.hold();
+    store.pause();
     await store.add([3, 4, 5, 6].map((offset) => record(offset)));
     assert.deepEqual(offsetsOf(store.list.shown), [0, 2]);
     assert.deepEqual([store.newer, store.read], [2, 7]);
-    store.release();
+    store.resume();
     assert.deepEqual(offsetsOf(store.list.shown), [0, 2, 4, 6]);
     assert.deepEqual(offsetsOf(store.list.all), [0, 1, 2, 3, 4, 5, 6]);
     assert.equal(store.newer, 0);
@@ -111,7 +111,7 @@ describe('the records of a reading', () => {
   it('are asked by another filter, those that wait, too, and only the last filter counts', async () => {
     const store = new RecordStore(roomy, undefined);
     await store.add([0, 1, 2, 3].map((offset) => record(offset)));
-    store.hold();
+    store.pause();
     await store.add([4, 5].map((offset) => record(offset)));
     const answers = await Promise.all([
       store.refilter((one) => one.offset === 3),
@@ -120,7 +120,7 @@ describe('the records of a reading', () => {
     assert.deepEqual(answers, [false, true]);
     assert.deepEqual(offsetsOf(store.list.shown), [1, 3]);
     assert.equal(store.newer, 1);
-    store.release();
+    store.resume();
     assert.deepEqual(offsetsOf(store.list.shown), [1, 3, 5]);
     await store.add([record(6), record(7)]);
     assert.deepEqual(offsetsOf(store.list.shown), [1, 3, 5, 7]);
@@ -131,8 +131,8 @@ describe('the records of a reading', () => {
     await store.add([0, 1].map((offset) => record(offset)));
     const filtering = store.refilter((one) => one.offset > 0);
     const adding = store.add([record(2), record(3)]);
-    store.hold();
-    store.release();
+    store.pause();
+    store.resume();
     await Promise.all([filtering, adding]);
     assert.deepEqual(offsetsOf(store.list.shown), [1, 2, 3]);
   });

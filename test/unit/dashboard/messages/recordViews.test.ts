@@ -1,23 +1,25 @@
 import assert from 'node:assert/strict';
-import { detailOf, firstBytes, rowOf } from '../../../../src/dashboard/messages/recordViews.ts';
+import { previewBytes, toRecordDetail, toRecordRow } from '../../../../src/dashboard/messages/recordViews.ts';
 import { hexOf, isReadable, wholeCharacters } from '../../../../src/messages/bytes.ts';
 import { record } from './story.ts';
 
 describe('a record as it is shown', () => {
   it('is one line of a row, shortened', () => {
-    const row = rowOf(record(7, { value: `{\n  "a": "${'x'.repeat(5_000)}"`, headers: { a: '1', b: '2' } }));
+    const row = toRecordRow(
+      record(7, { value: `{\n  "a": "${'x'.repeat(5_000)}"`, headers: { a: '1', b: '2' } }),
+    );
     assert.equal(row.value.startsWith('{ "a": "xxx'), true);
     assert.equal(row.value.length <= 320, true);
     assert.deepEqual([row.key, row.kind, row.headers, row.offset], ['order-7', 'text', 2, 7]);
   });
 
   it('tells tombstones, empty and binary values apart', () => {
-    assert.equal(rowOf(record(1, { value: null })).kind, 'tombstone');
-    assert.equal(rowOf(record(1, { value: '' })).kind, 'empty');
-    const row = rowOf(record(1, { key: new Uint8Array([1, 2]), value: new Uint8Array(40) }));
+    assert.equal(toRecordRow(record(1, { value: null })).kind, 'tombstone');
+    assert.equal(toRecordRow(record(1, { value: '' })).kind, 'empty');
+    const row = toRecordRow(record(1, { key: new Uint8Array([1, 2]), value: new Uint8Array(40) }));
     assert.deepEqual([row.kind, row.binaryKey, row.key], ['binary', true, '01 02']);
     assert.equal(row.value, `${Array(24).fill('00').join(' ')} …`);
-    assert.equal(rowOf(record(1, { key: null })).key, null);
+    assert.equal(toRecordRow(record(1, { key: null })).key, null);
   });
 
   it('knows text by its bytes, wherever a long value is cut', () => {
@@ -37,15 +39,15 @@ describe('a record as it is shown', () => {
 
   it('sends 256 KB of a huge value, and the rest when it is asked for', () => {
     const huge = record(1, { value: '김'.repeat(200_000) });
-    const first = detailOf(huge, false).value;
-    assert.ok(first !== null && first.bytes.length <= firstBytes && first.bytes.length > firstBytes - 4);
+    const first = toRecordDetail(huge, false).value;
+    assert.ok(first !== null && first.bytes.length <= previewBytes && first.bytes.length > previewBytes - 4);
     assert.deepEqual([first.size, first.text], [600_000, true]);
-    assert.equal(detailOf(huge, true).value?.bytes.length, 600_000);
+    assert.equal(toRecordDetail(huge, true).value?.bytes.length, 600_000);
     assert.notEqual(first.bytes.buffer, huge.value?.buffer);
   });
 
   it('says what is known of its batch', () => {
-    const detail = detailOf(record(1, { value: null, headers: { a: 'b' } }), false);
+    const detail = toRecordDetail(record(1, { value: null, headers: { a: 'b' } }), false);
     assert.deepEqual(
       [detail.timestampType, detail.batchRecords, detail.codec, detail.leaderEpoch, detail.value],
       ['CreateTime', 1, 'none', 3, null],

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { localError } from '../../../../src/client/errors.ts';
 import { RecordStore } from '../../../../src/dashboard/messages/recordStore.ts';
-import { RecordsReading } from '../../../../src/dashboard/messages/recordsReading.ts';
-import type { RecordsFrom } from '../../../../src/dashboard/messages/recordsRequests.ts';
+import { MessagesReader } from '../../../../src/dashboard/messages/recordsReading.ts';
+import type { MessagesFrom } from '../../../../src/dashboard/messages/recordsRequests.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
@@ -18,7 +18,7 @@ describe('a reading', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let store: RecordStore;
-  let reading: RecordsReading;
+  let reading: MessagesReader;
 
   beforeEach(() => {
     cluster = new FakeCluster();
@@ -26,11 +26,11 @@ describe('a reading', () => {
 
   afterEach(() => reading.cancel());
 
-  async function read(from: RecordsFrom, records: readonly StoredRecord[], partitions = 1): Promise<void> {
+  async function read(from: MessagesFrom, records: readonly StoredRecord[], partitions = 1): Promise<void> {
     cluster.topics.set('orders', new Array<number>(partitions).fill(0));
     await cluster.add(records);
     store = new RecordStore(bounds, undefined);
-    reading = new RecordsReading({
+    reading = new MessagesReader({
       service: cluster.connection.service,
       query: { topic: 'orders', from, partitions: null, uncommitted: false },
       partitions: Array.from({ length: partitions }, (_, partition) => partition),

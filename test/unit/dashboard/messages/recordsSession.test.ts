@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
-import type { ExportOffer } from '../../../../src/dashboard/messages/exportChosen.ts';
-import type { RecordsState } from '../../../../src/dashboard/messages/recordsProtocol.ts';
-import type { RecordsFrom } from '../../../../src/dashboard/messages/recordsRequests.ts';
-import { RecordsSession } from '../../../../src/dashboard/messages/recordsSession.ts';
-import type { PanelNews, PanelRequest, PanelView } from '../../../../src/dashboard/panelProtocol.ts';
-import { ShownInPanel } from '../../../../src/dashboard/shownInPanel.ts';
-import type { PanelFrame } from '../../../../src/dashboard/viewSession.ts';
+import type { ExportChoices } from '../../../../src/dashboard/messages/exportChosen.ts';
+import type { MessagesState } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import type { MessagesFrom } from '../../../../src/dashboard/messages/recordsRequests.ts';
+import { MessagesSession } from '../../../../src/dashboard/messages/recordsSession.ts';
+import type {
+  DashboardRequest,
+  DashboardUpdate,
+  PanelView,
+} from '../../../../src/dashboard/panelProtocol.ts';
+import { DashboardViewState } from '../../../../src/dashboard/shownInPanel.ts';
+import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import type { Transaction } from '../../../../src/messages/message.ts';
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../client/schemas/orders.ts';
 import { useFakeClock } from '../../fakeClock.ts';
@@ -20,14 +24,14 @@ const place = (offset: number, partition = 0) => ({ partition, offset });
 describe('the session of the Messages view', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
-  let session: RecordsSession;
-  let said: PanelNews[];
+  let session: MessagesSession;
+  let said: DashboardUpdate[];
   let copied: string[];
   let registry: FakeRegistry;
-  let offered: ExportOffer[];
+  let offered: ExportChoices[];
   let stored: Map<string, unknown>;
   let fields: readonly string[];
-  let frame: { -readonly [Key in keyof PanelFrame]: PanelFrame[Key] };
+  let frame: { -readonly [Key in keyof DashboardFrame]: DashboardFrame[Key] };
 
   beforeEach(async () => {
     cluster = new FakeCluster();
@@ -37,25 +41,25 @@ describe('the session of the Messages view', () => {
     registry = new FakeRegistry();
     offered = [];
     stored = new Map();
-    const post = (message: PanelNews): void => void said.push(structuredClone(message));
+    const post = (message: DashboardUpdate): void => void said.push(structuredClone(message));
     frame = {
       connection: cluster.connection,
       cluster: await cluster.connection.service.metadata(),
       view: 'messages',
       post,
-      postChanges: post,
-      forgetTrouble: () => undefined,
+      postIfChanged: post,
+      clearActionError: () => undefined,
       poll: async () => undefined,
-      touched: () => undefined,
-      changed: async () => undefined,
+      notifyActivity: () => undefined,
+      refreshMetadata: async () => undefined,
       now: () => 2_000_000,
     };
-    session = new RecordsSession(frame, {
-      shown: new ShownInPanel(),
+    session = new MessagesSession(frame, {
+      shown: new DashboardViewState(),
       copyText: async (text) => void copied.push(text),
       topicSchemas: {
         ...noSchemas,
-        decoderFor: async () => ({
+        createDecoder: async () => ({
           decoder: new RecordDecoder({ registry, choices: {}, l10n: englishLocalizer }),
           problems: [],
         }),
@@ -65,7 +69,10 @@ describe('the session of the Messages view', () => {
         return undefined;
       },
       sendBackDialogs: noDialogs,
-      memory: { get: (key) => stored.get(key), update: async (key, value) => void stored.set(key, value) },
+      workspaceState: {
+        get: (key) => stored.get(key),
+        update: async (key, value) => void stored.set(key, value),
+      },
       pickColumn: async (paths) => {
         fields = paths;
         return 'offset + 1';
@@ -76,18 +83,18 @@ describe('the session of the Messages view', () => {
 
   afterEach(() => session.close());
 
-  async function send(message: PanelRequest): Promise<void> {
+  async function send(message: DashboardRequest): Promise<void> {
     await session.receive(JSON.parse(JSON.stringify(message)));
   }
 
   async function look(view: PanelView | null): Promise<void> {
-    session.attend(view);
+    session.setActiveView(view);
     await settled();
   }
 
   /** The view is in front, and reads. */
   async function read(
-    from: RecordsFrom = { kind: 'tail' },
+    from: MessagesFrom = { kind: 'tail' },
     partitions: number[] | null = null,
     uncommitted = false,
   ): Promise<void> {
@@ -98,7 +105,7 @@ describe('the session of the Messages view', () => {
   /** Lets pending work finish, and lets the session post its next update. */
   const settled = (): Promise<void> => clock.advance(150);
 
-  function state(): RecordsState {
+  function state(): MessagesState {
     const found = said.findLast((message) => message.type === 'records');
     assert.ok(found?.type === 'records');
     return found.records;
@@ -109,17 +116,17 @@ describe('the session of the Messages view', () => {
     return found?.type === 'recordRows' ? found.rows.items.map(({ offset }) => offset) : [];
   }
 
-  function last<T extends PanelNews['type']>(type: T): Extract<PanelNews, { type: T }> {
+  function last<T extends DashboardUpdate['type']>(type: T): Extract<DashboardUpdate, { type: T }> {
     const found = said.findLast((message) => message.type === type);
     assert.ok(found !== undefined, `no ${type} was said`);
-    return found as Extract<PanelNews, { type: T }>;
+    return found as Extract<DashboardUpdate, { type: T }>;
   }
 
   it('decodes what is there when the registry is back, and keeps selection and filter', async () => {
     registry.failure = 'unreachable';
     await cluster.add([record(0, { value: bytes(`00 00000001 ${avroOrder}`) }), record(1)]);
     await read();
-    assert.equal(state().schemaTrouble, 'unreachable');
+    assert.equal(state().schemaProblem, 'unreachable');
     assert.equal(last('recordRows').rows.items[1]?.undecoded?.value, 'unreachable');
     await send({ type: 'selectRecord', place: place(0), all: false });
     await send({
@@ -129,7 +136,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(rows(), []);
     registry.failure = undefined;
     await send({ type: 'decodeAgain' });
-    assert.deepEqual([state().schemaTrouble, state().selected?.index, state().unjudged], [null, 0, null]);
+    assert.deepEqual([state().schemaProblem, state().selected?.index, state().unevaluated], [null, 0, null]);
     assert.deepEqual(
       last('recordRows').rows.items.map(({ value }) => value),
       [orderJson],
@@ -158,19 +165,19 @@ describe('the session of the Messages view', () => {
     await read();
     const filter = { text: 'value.size > 3', mode: 'expression', matchCase: false } as const;
     await send({ type: 'filterRecords', filter });
-    assert.deepEqual([rows(), state().unjudged?.count, state().unjudged?.only], [[0], 3, false]);
-    const reasons = () => state().unjudged?.reasons.map(({ reason }) => reason);
+    assert.deepEqual([rows(), state().unevaluated?.count, state().unevaluated?.only], [[0], 3, false]);
+    const reasons = () => state().unevaluated?.reasons.map(({ reason }) => reason);
     assert.deepEqual(reasons(), ['value.size is a text', 'value.size is null']);
     await send({ type: 'showUnjudged', only: true });
     await cluster.add([record(5, { value: { size: 'new' } }), record(6, { value: { size: 9 } })]);
     await settled();
-    assert.deepEqual([rows(), state().unjudged?.count], [[5, 4, 3, 1], 4]);
+    assert.deepEqual([rows(), state().unevaluated?.count], [[5, 4, 3, 1], 4]);
     await send({ type: 'showUnjudged', only: false });
     assert.deepEqual(rows(), [6, 0]);
     await send({ type: 'filterRecords', filter: { ...filter, text: 'value.size' } });
-    assert.deepEqual([state().unjudged?.count, new Set(reasons()).size], [7, 3]);
+    assert.deepEqual([state().unevaluated?.count, new Set(reasons()).size], [7, 3]);
     await send({ type: 'filterRecords', filter: { ...filter, text: 'value.size == 1' } });
-    assert.deepEqual([rows(), state().unjudged], [[2], null]);
+    assert.deepEqual([rows(), state().unevaluated], [[2], null]);
   });
 
   it('shows fields in columns of their own, and remembers them for the topic', async () => {
@@ -290,7 +297,7 @@ describe('the session of the Messages view', () => {
       await cluster.add(Array.from({ length: 6_000 }, (_, index) => record(5 + index)));
       await look('messages');
       await send({ type: 'recordsWindow', first: 4_900, count: 1_000 });
-      assert.deepEqual([state().kept, rows().at(-1)], [5_000, 1_005]);
+      assert.deepEqual([state().retained, rows().at(-1)], [5_000, 1_005]);
     });
   });
 
@@ -331,13 +338,13 @@ describe('the session of the Messages view', () => {
     await cluster.add([record(2), record(3)]);
     await settled();
     assert.deepEqual(rows(), [1, 0]);
-    assert.deepEqual([state().held, state().newer, state().read], [true, 2, 4]);
+    assert.deepEqual([state().isPaused, state().newer, state().read], [true, 2, 4]);
     assert.deepEqual(state().selected, { partition: 0, offset: 0, index: 1, uncommitted: null });
     await send({ type: 'filterRecords', filter: { text: 'order-0', mode: 'text', matchCase: false } });
     assert.deepEqual([state().selected?.index, state().newer], [0, 0]);
     await send({ type: 'holdRecords', held: false });
     assert.equal(last('recordDetail').detail, null);
-    assert.deepEqual([state().held, state().selected, state().kept], [false, null, 4]);
+    assert.deepEqual([state().isPaused, state().selected, state().retained], [false, null, 4]);
   });
 
   it('rests while nobody looks, and goes on where it was', async () => {
@@ -359,7 +366,7 @@ describe('the session of the Messages view', () => {
     const [reading] = cluster.readings;
     said.length = 0;
     await send({ type: 'readRecords', query: state0() });
-    session.greet();
+    session.sendInitialState();
     assert.deepEqual([[...cluster.readings][0] === reading, rows()], [true, [0]]);
     assert.equal(last('recordDetail').detail?.offset, 0);
   });

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import type { RecordsFilter } from '../../../../src/dashboard/messages/recordsProtocol.ts';
-import { type Memory, SavedFilters } from '../../../../src/dashboard/messages/savedFilters.ts';
+import { SavedFilters, type WorkspaceState } from '../../../../src/dashboard/messages/savedFilters.ts';
 
 const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
 
 describe('the filters of a topic', () => {
   let stored: Map<string, unknown>;
-  let memory: Memory;
+  let memory: WorkspaceState;
   let filters: SavedFilters;
 
   beforeEach(() => {

@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { localError } from '../../../../src/client/errors.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import { RecordsSession } from '../../../../src/dashboard/messages/recordsSession.ts';
+import { MessagesSession } from '../../../../src/dashboard/messages/recordsSession.ts';
 import type {
   SendBackDialogs,
-  SendBackOutcome,
   SendBackPlan,
+  SendBackResult,
 } from '../../../../src/dashboard/messages/sendBack.ts';
-import type { PanelNews } from '../../../../src/dashboard/panelProtocol.ts';
-import { ShownInPanel } from '../../../../src/dashboard/shownInPanel.ts';
+import type { DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
+import { DashboardViewState } from '../../../../src/dashboard/shownInPanel.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
@@ -23,11 +23,11 @@ const from = (original: string) => ({ topic, headers: { 'kafka_dlt-original-topi
 describe('sending dead letters back', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
-  let session: RecordsSession;
-  let said: PanelNews[];
+  let session: MessagesSession;
+  let said: DashboardUpdate[];
   let sent: RecordToSend[];
   let plans: SendBackPlan[];
-  let outcomes: readonly SendBackOutcome[] | undefined;
+  let outcomes: readonly SendBackResult[] | undefined;
   let dialogs: { -readonly [Key in keyof SendBackDialogs]: SendBackDialogs[Key] };
   let refused: string | undefined;
   /** The position in each batch of a record that is not acknowledged. */
@@ -49,39 +49,39 @@ describe('sending dead letters back', () => {
       if (results.includes(undefined)) throw new SendError(localError('NETWORK', 'lost'), undefined, results);
       return results.filter((result) => result !== undefined);
     };
-    const post = (message: PanelNews): void => void said.push(structuredClone(message));
+    const post = (message: DashboardUpdate): void => void said.push(structuredClone(message));
     dialogs = {
-      mayWrite: () => true,
+      checkWritable: () => true,
       chooseTopic: async () => null,
       confirmSendBack: async (plan) => {
         plans.push(plan);
         return { keepsError: false };
       },
-      whileSending: (_count, work) => work(new AbortController().signal, () => undefined),
-      saySentBack: (what) => {
+      withProgress: (_count, work) => work(new AbortController().signal, () => undefined),
+      showResults: (what) => {
         outcomes = what;
       },
     };
-    session = new RecordsSession(
+    session = new MessagesSession(
       {
         connection: { ...connection, service: { ...connection.service, produce } },
         cluster: await connection.service.metadata(),
         view: 'messages',
         post,
-        postChanges: post,
-        forgetTrouble: () => undefined,
+        postIfChanged: post,
+        clearActionError: () => undefined,
         poll: async () => undefined,
-        touched: () => undefined,
-        changed: async () => undefined,
+        notifyActivity: () => undefined,
+        refreshMetadata: async () => undefined,
         now: () => 2_000_000,
       },
       {
-        shown: new ShownInPanel(),
+        shown: new DashboardViewState(),
         copyText: async () => undefined,
         topicSchemas: noSchemas,
         chooseExport: async () => undefined,
         sendBackDialogs: dialogs,
-        memory: { get: () => undefined, update: async () => undefined },
+        workspaceState: { get: () => undefined, update: async () => undefined },
         pickColumn: async () => undefined,
       },
     );
@@ -95,7 +95,7 @@ describe('sending dead letters back', () => {
     await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
     const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
     await session.receive({ type: 'readRecords', query });
-    session.attend('messages');
+    session.setActiveView('messages');
     await clock.advance(150);
   });
 
@@ -123,11 +123,11 @@ describe('sending dead letters back', () => {
           { topic: 'payments', count: 1 },
         ],
         missing: [{ topic: 'gone', count: 1 }],
-        homeless: 1,
-        already: 0,
-        again: false,
-        isPart: false,
-        tellsOfError: true,
+        unknownOriginCount: 1,
+        alreadySentCount: 0,
+        isResend: false,
+        isPartial: false,
+        hasErrorHeaders: true,
       },
     ]);
     assert.deepEqual(arrived(), ['orders order-0', 'orders order-2', 'payments order-1']);
@@ -142,10 +142,10 @@ describe('sending dead letters back', () => {
     await press(0);
     assert.deepEqual([arrived(), marked()], [['orders order-0'], [0]]);
     await press();
-    assert.deepEqual([plans[1]?.already, plans[1]?.again], [1, false]);
+    assert.deepEqual([plans[1]?.alreadySentCount, plans[1]?.isResend], [1, false]);
     assert.deepEqual(arrived().slice(1), ['payments order-1', 'orders order-2']);
     await press(0);
-    assert.deepEqual([plans[2]?.already, plans[2]?.again], [1, true]);
+    assert.deepEqual([plans[2]?.alreadySentCount, plans[2]?.isResend], [1, true]);
     assert.equal(arrived().length, 4);
   });
 
@@ -175,7 +175,7 @@ describe('sending dead letters back', () => {
     await press();
     await press(2);
     assert.deepEqual(
-      plans.map(({ isPart }) => isPart),
+      plans.map(({ isPartial }) => isPartial),
       [true, false],
     );
   });
@@ -212,10 +212,10 @@ describe('sending dead letters back', () => {
   });
 
   it('sends nothing to a cluster that is read-only, or when the answer is no', async () => {
-    dialogs.mayWrite = () => false;
+    dialogs.checkWritable = () => false;
     await press();
     assert.equal(plans.length, 0);
-    dialogs.mayWrite = () => true;
+    dialogs.checkWritable = () => true;
     dialogs.confirmSendBack = async () => undefined;
     await press();
     assert.deepEqual(sent, []);

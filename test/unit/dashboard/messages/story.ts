@@ -5,11 +5,11 @@ import type { StoredRecord, Transaction } from '../../../../src/messages/message
 
 /** Nothing is sent back. */
 export const noDialogs: SendBackDialogs = {
-  mayWrite: () => false,
+  checkWritable: () => false,
   chooseTopic: async () => undefined,
   confirmSendBack: async () => undefined,
-  whileSending: (_count, work) => work(AbortSignal.abort(), () => undefined),
-  saySentBack: () => undefined,
+  withProgress: (_count, work) => work(AbortSignal.abort(), () => undefined),
+  showResults: () => undefined,
 };
 
 interface RecordParts {

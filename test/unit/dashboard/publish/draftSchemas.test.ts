@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { PanelNews, SchemaFacts, SchemaField } from '../../../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, SchemaField, SchemaStatus } from '../../../../src/dashboard/panelProtocol.ts';
 import { DraftSchemas } from '../../../../src/dashboard/publish/draftSchemas.ts';
 import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
 import { countingFunctions } from '../../kafkaFile/functions.ts';
@@ -8,8 +8,8 @@ import { formSchemas } from './formSchemas.ts';
 const field: SchemaField = { side: 'value', topic: 'orders', format: 'avro', schema: '', text: '{"id":1}' };
 
 function form() {
-  const seen = { facts: [] as SchemaFacts[], requests: 0, now: 0 };
-  const post = (news: PanelNews) => news.type === 'schemaFacts' && seen.facts.push(news.facts);
+  const seen = { facts: [] as SchemaStatus[], requests: 0, now: 0 };
+  const post = (news: DashboardUpdate) => news.type === 'schemaFacts' && seen.facts.push(news.facts);
   const counting = formSchemas({
     ...listedRegistry,
     version: (subject, version) => {
@@ -25,14 +25,14 @@ describe('schemas of the form', () => {
   it('are named, with the size of what was typed last', async () => {
     const { seen, schemas } = form();
     await Promise.all([schemas.check({ ...field, text: '{{string.uuid}}' }), schemas.check(field)]);
-    const found = { format: 'avro', label: 'orders-value, version 2', detail: 'shop.Order · ID 7' };
-    assert.deepEqual(seen.facts, [{ found, failure: null, problems: [], bytes: 6 }]);
+    const resolved = { format: 'avro', label: 'orders-value, version 2', detail: 'shop.Order · ID 7' };
+    assert.deepEqual(seen.facts, [{ resolved, failure: null, problems: [], bytes: 6 }]);
   });
 
   it('are offered for plain text', async () => {
     const { seen, schemas } = form();
     await schemas.check({ ...field, format: '', text: null });
-    assert.equal(seen.facts[0]?.found?.format, 'avro');
+    assert.equal(seen.facts[0]?.resolved?.format, 'avro');
   });
 
   it('are loaded once while one types, and again after a while or a press', async () => {
@@ -41,7 +41,7 @@ describe('schemas of the form', () => {
     assert.equal(seen.requests, 1);
     seen.now = 60_000;
     await schemas.check(field);
-    await schemas.act('retry', field);
+    await schemas.runAction('retry', field);
     assert.equal(seen.requests, 3);
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { largeValueFile } from '../../../../src/dashboard/publish/largeValueFile.ts';
+import { createLargeValueStore } from '../../../../src/dashboard/publish/largeValueFile.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
 describe('a large value of the Publish form', () => {
@@ -9,10 +9,10 @@ describe('a large value of the Publish form', () => {
 
   it('is there for the next window, the last one of several, until it is replaced by a short one', async () => {
     const path = join(directory(), 'storage', 'value.txt');
-    const values = largeValueFile(path);
+    const values = createLargeValueStore(path);
     assert.equal(await values.read(), '');
     await Promise.all([values.write('x'.repeat(100_000)), values.write('한'.repeat(70_000))]);
-    assert.equal(await largeValueFile(path).read(), '한'.repeat(70_000));
+    assert.equal(await createLargeValueStore(path).read(), '한'.repeat(70_000));
     await values.write('');
     assert.deepEqual(await readdir(join(directory(), 'storage')), []);
   });

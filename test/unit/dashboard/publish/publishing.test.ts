@@ -4,7 +4,12 @@ import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import type { SentRecord } from '../../../../src/client/model.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
 import type { Draft } from '../../../../src/dashboard/panelProtocol.ts';
-import { added, publish, rangesOf, recordsOf } from '../../../../src/dashboard/publish/publishing.ts';
+import {
+  mergePublishResults,
+  publish,
+  renderCopies,
+  toOffsetRanges,
+} from '../../../../src/dashboard/publish/publishing.ts';
 import { planProducerText } from '../../../../src/kafkaFile/producerText.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { countingFunctions } from '../../kafkaFile/functions.ts';
@@ -96,7 +101,7 @@ async function send(broker: Broker, change: Partial<Draft>, onProgress = (_sent:
 }
 
 function records(change: Partial<Draft>, from: number, count: number): readonly RecordToSend[] {
-  return [...recordsOf(planOf(change))].slice(from, from + count);
+  return [...renderCopies(planOf(change))].slice(from, from + count);
 }
 
 describe('records of the form', () => {
@@ -161,7 +166,7 @@ describe('sends of one record', () => {
   it('add up', async () => {
     const broker = new Broker();
     const [one, two] = [await send(broker, { partition: 1 }), await send(broker, { partition: 1 })];
-    const total = added(one, two);
+    const total = mergePublishResults(one, two);
     assert.deepEqual(total.partitions, [{ partition: 1, first: 0, last: 1, count: 2 }]);
     assert.equal(total.copies, 2);
     assert.equal(total.at, one.at);
@@ -183,7 +188,7 @@ describe('publishing', () => {
       1_200,
     );
     assert.equal(outcome.error, null);
-    assert.ok(outcome.milliseconds > 0);
+    assert.ok(outcome.durationMs > 0);
   });
 
   it('sends large values in small batches', async () => {
@@ -239,7 +244,10 @@ describe('publishing', () => {
     broker.failsFirst = [moved, moved];
     const once = await send(broker, {});
     assert.deepEqual(once.retries, { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] });
-    assert.deepEqual(added(once, once).retries, { count: 4, reasons: ['NOT_LEADER_OR_FOLLOWER'] });
+    assert.deepEqual(mergePublishResults(once, once).retries, {
+      count: 4,
+      reasons: ['NOT_LEADER_OR_FOLLOWER'],
+    });
   });
 
   it('keeps the form for the pencil unless it is large', async () => {
@@ -255,7 +263,7 @@ describe('ranges of offsets', () => {
       { partition: 0, offset: 4 },
       { partition: 2, offset: 7 },
     ].map((place) => ({ topic: 't', ...place, inSync: 3, replicas: 3 }));
-    assert.deepEqual(rangesOf(sent), [
+    assert.deepEqual(toOffsetRanges(sent), [
       { partition: 0, first: 4, last: 4, count: 1 },
       { partition: 2, first: 7, last: 9, count: 2 },
     ]);

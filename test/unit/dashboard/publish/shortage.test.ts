@@ -1,12 +1,12 @@
 /** What a refusal for too few replicas is said to come from. */
 import assert from 'node:assert/strict';
-import type { Send } from '../../../../src/dashboard/panelProtocol.ts';
-import { explained } from '../../../../src/dashboard/publish/shortage.ts';
+import type { PublishResult } from '../../../../src/dashboard/panelProtocol.ts';
+import { withIsrShortage } from '../../../../src/dashboard/publish/shortage.ts';
 import { sends } from '../../webview/fixtures/story.ts';
 
-type Service = Parameters<typeof explained>[0];
+type Service = Parameters<typeof withIsrShortage>[0];
 
-const refused = (name: string): Send => {
+const refused = (name: string): PublishResult => {
   const [send] = sends;
   assert.ok(send !== undefined);
   return { ...send, topic: 'a.b', error: { name, message: 'refused', retriable: true } };
@@ -30,31 +30,31 @@ const service = (wanted: string, ...partitions: readonly ReturnType<typeof parti
 
 describe('a refusal for too few replicas', () => {
   it('says how many are in sync where fewest are, and how many are needed', async () => {
-    const { error } = await explained(
+    const { error } = await withIsrShortage(
       service('2', partition(3), partition(1)),
       refused('NOT_ENOUGH_REPLICAS'),
     );
-    assert.deepEqual(error?.shortage, { inSync: 1, needed: 2 });
+    assert.deepEqual(error?.isrShortage, { inSync: 1, needed: 2 });
   });
 
   it('asks for no more than there are replicas', async () => {
-    const { error } = await explained(service('5', partition(2)), refused('NOT_ENOUGH_REPLICAS'));
-    assert.deepEqual(error?.shortage, { inSync: 2, needed: 3 });
-    const mixed = await explained(
+    const { error } = await withIsrShortage(service('5', partition(2)), refused('NOT_ENOUGH_REPLICAS'));
+    assert.deepEqual(error?.isrShortage, { inSync: 2, needed: 3 });
+    const mixed = await withIsrShortage(
       service('2', partition(1, 1), partition(1)),
       refused('NOT_ENOUGH_REPLICAS'),
     );
-    assert.deepEqual(mixed.error?.shortage, { inSync: 1, needed: 2 });
+    assert.deepEqual(mixed.error?.isrShortage, { inSync: 1, needed: 2 });
   });
 
   it('says nothing of other failures, and nothing when enough are back', async () => {
     assert.equal(
-      (await explained(service('2', partition(1)), refused('NETWORK'))).error?.shortage,
+      (await withIsrShortage(service('2', partition(1)), refused('NETWORK'))).error?.isrShortage,
       undefined,
     );
     assert.equal(
-      (await explained(service('2', partition(3), partition(2)), refused('NOT_ENOUGH_REPLICAS'))).error
-        ?.shortage,
+      (await withIsrShortage(service('2', partition(3), partition(2)), refused('NOT_ENOUGH_REPLICAS'))).error
+        ?.isrShortage,
       undefined,
     );
   });
@@ -62,6 +62,6 @@ describe('a refusal for too few replicas', () => {
   it('is as it was when the cluster cannot say', async () => {
     const send = refused('NOT_ENOUGH_REPLICAS_AFTER_APPEND');
     const silent = { ...service('2', partition(1)), metadata: () => Promise.reject(new Error('down')) };
-    assert.equal(await explained(silent, send), send);
+    assert.equal(await withIsrShortage(silent, send), send);
   });
 });

@@ -3,7 +3,7 @@ import type { ConsumerRow } from '../../../../src/dashboard/panelProtocol.ts';
 import { linksOf, rowHeight, splitConsumers } from '../../../../webview/groups/links.ts';
 import { sparkPath } from '../../../../webview/groups/sparkline.ts';
 
-function consumer(name: string, partitions: readonly number[], elsewhere = 0): ConsumerRow {
+function consumer(name: string, partitions: readonly number[], otherTopicPartitions = 0): ConsumerRow {
   return {
     name,
     practice: true,
@@ -15,7 +15,7 @@ function consumer(name: string, partitions: readonly number[], elsewhere = 0): C
     tasks: null,
     endpoint: null,
     perSecond: 0,
-    elsewhere,
+    otherTopicPartitions,
     messagesPerSecond: 1,
     killed: false,
   };

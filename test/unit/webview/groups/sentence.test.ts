@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { GroupEvent, GroupSnapshot, Reading } from '../../../../src/dashboard/panelProtocol.ts';
+import type { GroupDiagnosis, GroupEvent, GroupSnapshot } from '../../../../src/dashboard/panelProtocol.ts';
 import { removedWords, sentenceOf } from '../../../../webview/groups/sentence.ts';
 import { Numbers } from '../../../../webview/words.ts';
 import { storySnapshot, strings } from '../fixtures/story.ts';
@@ -15,11 +15,11 @@ const behind = {
 } as const;
 
 function said(
-  reading: Reading,
+  diagnosis: GroupDiagnosis,
   events: readonly GroupEvent[] = [],
   kind: GroupSnapshot['kind'] = 'classic',
 ): string {
-  const { lead, rest } = sentenceOf({ reading, events, kind }, strings, new Numbers('en'));
+  const { lead, rest } = sentenceOf({ diagnosis, events, kind }, strings, new Numbers('en'));
   return `${lead} ${rest}`.trim();
 }
 
@@ -43,14 +43,14 @@ describe('the sentence of a reading', () => {
   it('says no word of commits of a share group, and that consumers can share a partition', () => {
     const words = said(behind, [], 'share');
     assert.match(words, /21\.2 of the 32\.0 .* several can read one partition/);
-    const readings: readonly Reading[] = [
+    const readings: readonly GroupDiagnosis[] = [
       behind,
       { kind: 'neverCommitted' },
       { kind: 'nobodyReads', waiting: 0 },
       { kind: 'nobodyReads', waiting: 7 },
       { kind: 'standsStill', partition: 0, consumer: 'a', waiting: 5 },
-      { kind: 'catchesUp', seconds: 3, handled: 5, arriving: 1 },
-      { kind: 'keepsUp', arriving: 3 },
+      { kind: 'catchesUp', seconds: 3, consumedPerSecond: 5, producedPerSecond: 1 },
+      { kind: 'keepsUp', producedPerSecond: 3 },
       { kind: 'idle' },
     ];
     for (const reading of readings) assert.doesNotMatch(said(reading, [], 'share'), /commit|Only one/);
@@ -94,12 +94,15 @@ describe('the sentence of a reading', () => {
       said({ ...catching, seconds: 41.7 }),
       /^Catching up in about 40 s: 150 messages per second .* no new messages arrive/,
     );
-    assert.match(said({ ...catching, seconds: 3.2, arriving: 20 }), /about 3 s: 150 .* and 20\.0 arrive\./);
+    assert.match(
+      said({ ...catching, seconds: 3.2, producedPerSecond: 20 }),
+      /about 3 s: 150 .* and 20\.0 arrive\./,
+    );
     assert.match(said({ ...catching, seconds: 0.1 }), /about 1 s/);
   });
 
   it('has words for every kind', () => {
-    const kinds: readonly Reading[] = [
+    const kinds: readonly GroupDiagnosis[] = [
       { kind: 'unknown' },
       { kind: 'rebalancing' },
       { kind: 'idle' },
@@ -109,8 +112,8 @@ describe('the sentence of a reading', () => {
       { kind: 'nobodyReads', waiting: 1_204 },
       { kind: 'standsStill', partition: 2, consumer: 'c', waiting: 9 },
       { kind: 'waits', partition: 2, transactionalId: 'billing-1', seconds: 40 },
-      { kind: 'keepsUp', arriving: 96 },
-      storySnapshot().reading,
+      { kind: 'keepsUp', producedPerSecond: 96 },
+      storySnapshot().diagnosis,
     ];
     const sentences = kinds.map((reading) => said(reading));
     assert.equal(new Set(sentences).size, kinds.length);

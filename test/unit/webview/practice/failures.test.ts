@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { PracticeRow } from '../../../../src/dashboard/panelProtocol.ts';
-import { panelStrings } from '../../../../src/dashboard/strings.ts';
+import { dashboardStrings } from '../../../../src/dashboard/strings.ts';
 import { failuresOf } from '../../../../webview/practice/failures.ts';
 
-const strings = panelStrings({ t: (message) => message });
+const strings = dashboardStrings({ t: (message) => message });
 const refused = { name: 'INCONSISTENT_GROUP_PROTOCOL', message: 'No protocol in common.' };
 
 function row(name: string, phase: PracticeRow['phase'], error: PracticeRow['error'] = null): PracticeRow {
