@@ -1,4 +1,4 @@
-/** What the panel's frame says of the cluster: its name, brokers, and the names to choose from. */
+/** Builds the cluster summary for the dashboard frame: the name, broker counts, topics and groups. */
 import type { ClusterInfo, TopicInfo } from '../client/model.ts';
 import type { KnownGroup } from '../clusters/live/clusterReading.ts';
 import type { ClusterSummary } from './panelProtocol.ts';
@@ -21,7 +21,7 @@ const stoppedSummary: ClusterSummary = {
   staleGroups: [],
 };
 
-/** undefined = no cluster runs. */
+/** Returns the summary. `input` is undefined while no cluster is running. */
 export function summarizeCluster(input: SummaryInput | undefined): ClusterSummary {
   if (input === undefined) return stoppedSummary;
   const { cluster, groups } = input;
@@ -46,7 +46,7 @@ export function summarizeCluster(input: SummaryInput | undefined): ClusterSummar
   };
 }
 
-/** Topics of the user, in order of name; Kafka's own are nothing to publish to or to watch. */
+/** Returns the topics sorted by name, without internal ones, which users do not publish to or watch. */
 function visibleTopics(cluster: ClusterInfo): readonly TopicInfo[] {
   return cluster.topics
     .filter((topic) => !topic.internal && !topic.name.startsWith('__'))

@@ -30,7 +30,7 @@ export type * from './publish/publishProtocol.ts';
 export type * from './publish/publishRequests.ts';
 export type { DashboardStrings as PanelStrings } from './strings.ts';
 
-/** From the webview. The host validates every field. */
+/** A request from the webview to the host. The host validates every field. */
 export type DashboardRequest =
   | FrameRequest
   | MessagesRequest
@@ -41,7 +41,7 @@ export type DashboardRequest =
   | ComparisonRequest
   | ExampleRequest;
 
-/** To the webview. */
+/** A message from the host to the webview. */
 export type DashboardUpdate =
   | FrameUpdate
   | MessagesUpdate
@@ -54,9 +54,9 @@ export type DashboardUpdate =
 
 export type FrameUpdate =
   | { readonly type: 'init'; readonly strings: DashboardStrings; readonly language: string }
-  /** Times are shown in UTC, or in local time. */
+  /** Selects UTC or local time for all displayed times. */
   | { readonly type: 'timeZone'; readonly utc: boolean }
-  /** Go to a view, e.g. because a command said so; the fields that are absent stay as they are. */
+  /** Opens a view, for example from a command. Absent fields keep their current values. */
   | {
       readonly type: 'show';
       readonly view: DashboardViewId;
@@ -68,12 +68,12 @@ export type FrameUpdate =
   | { readonly type: 'clusters'; readonly clusters: ClusterChoices }
   | { readonly type: 'trouble'; readonly trouble: DashboardError | null };
 
-/** Where Messages begins to read a topic. */
+/** The position at which the Messages view starts to read a topic. */
 export type MessagesStart =
   | { readonly partition: number; readonly offset: number }
   | { readonly time: number };
 
-/** The clusters there are to work with. */
+/** The clusters that the user can select. */
 export interface ClusterChoices {
   readonly selected: string;
   readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
@@ -83,21 +83,26 @@ export interface ClusterSummary {
   readonly status: 'stopped' | 'loading' | 'running';
   readonly name: string;
   readonly brokers: number;
-  /** Brokers some partition has a replica on; more than `brokers` when one is down. */
+  /**
+   * The number of brokers that are registered or host a replica. It exceeds `brokers` while a broker is down.
+   */
   readonly expectedBrokers: number;
-  /** No leader can be elected, neither of the quorum nor of any partition. */
+  /** True if no quorum leader or partition leader can be elected. */
   readonly withoutMajority: boolean;
   readonly topics: readonly { readonly name: string; readonly partitions: number }[];
   readonly groups: readonly string[];
-  /** Those whose coordinator does not answer: what is known of them is from earlier. */
+  /** The groups whose coordinator is not responding. Their data is the last known state. */
   readonly staleGroups: readonly string[];
 }
 
-/** A failure outside: the last data stay in view beside it. */
+/** An error from the cluster. It is shown next to the last known data. */
 export interface DashboardError {
-  /** `poll`: the cluster does not answer, and is asked again. `action`: one wish of the user failed. */
+  /**
+   * `poll` means that the cluster is not responding and is being retried. `action` means that a user action
+   * failed.
+   */
   readonly source: 'poll' | 'action';
-  /** Kafka's error name, or NETWORK and the like. */
+  /** Kafka's error name, or a client error such as NETWORK. */
   readonly name: string;
   readonly message: string;
   readonly since: number;

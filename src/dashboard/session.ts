@@ -1,7 +1,7 @@
 /**
- * The panel's conversation: holds the connection, hands each message to the view it is for, and polls them
- * while the panel is visible. It outlives a panel that is closed, and all that goes on in it. It knows VS
- * Code only through `SessionDependencies`, so that it runs in a plain test.
+ * The host side of the dashboard. Holds the connection, routes each message to its view, and polls the views
+ * while the dashboard is visible. The session and its activities outlive a closed dashboard. It uses VS Code
+ * only through `SessionDependencies`, so it runs in unit tests.
  */
 import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';
@@ -35,20 +35,20 @@ interface SessionDependencies
     ComparisonDependencies,
     ExampleSessionDependencies {
   readonly strings: PanelStrings;
-  /** A BCP 47 tag, for numbers. */
+  /** The BCP 47 tag for number formatting. */
   readonly language: string;
-  /** Whether times are shown in UTC: a person may change it at any moment. */
+  /** Returns true if times are shown in UTC. The user can change the setting at any time. */
   showsUtc(): boolean;
-  /** What is read of the cluster that `connection` leads to. */
+  /** The cached state of the cluster that `connection` returns. */
   readonly live: LiveCluster;
-  /** undefined while no cluster runs. */
+  /** Returns undefined while no cluster is running. */
   connection(): SessionConnection | undefined;
   post(message: DashboardUpdate): void;
   savePageState(page: unknown): Promise<void>;
   clusters(): ClusterChoices;
   selectCluster(id: string): Promise<unknown>;
   startCluster(): Promise<unknown>;
-  /** The tree shows other topics or groups after this. */
+  /** Refreshes the topics and groups in the explorer. */
   refreshExplorer(): void;
   now(): number;
 }
@@ -57,7 +57,7 @@ export class DashboardSession implements DashboardFrame {
   readonly #deps: SessionDependencies;
   readonly #views: readonly ViewSession[];
   readonly #subscription: Disposable;
-  /** While the panel is visible. */
+  /** Keeps the cluster state refreshing while the dashboard is visible. */
   #liveWatch: Disposable | undefined;
   #connection: SessionConnection | undefined;
   #view: PanelView = 'publish';
@@ -97,7 +97,7 @@ export class DashboardSession implements DashboardFrame {
     return this.#deps.now();
   }
 
-  /** Takes one message of the webview; what is not a message of ours is dropped. */
+  /** Handles a message from the webview. Unknown and invalid messages are ignored. */
   async receive(message: unknown): Promise<void> {
     try {
       const request = frameRequest.safeParse(message).data;
@@ -116,8 +116,8 @@ export class DashboardSession implements DashboardFrame {
   }
 
   /**
-   * Asks the cluster once and posts what has changed. Failures are shown, not thrown. Calls during a poll
-   * make one more after it, so samples never cross each other.
+   * Polls the cluster and posts the changes. Failures are shown, not thrown. Calls during a poll trigger one
+   * more poll after it, so that samples stay in order.
    */
   poll(): Promise<void> {
     this.#pollAgain = this.#polling !== undefined;
@@ -127,30 +127,36 @@ export class DashboardSession implements DashboardFrame {
     return this.#polling;
   }
 
-  /** Posts what is known without asking the cluster: during an election it may not answer for seconds. */
+  /**
+   * Posts the state that is available without a Kafka request. During an election, requests can block for
+   * seconds.
+   */
   async pollLocal(): Promise<void> {
     await Promise.all(this.#views.map((view) => view.glance?.()));
   }
 
-  /** Opens a view, e.g. because a command asked for it. */
+  /** Opens a view, for example from a command. */
   show(message: Extract<DashboardUpdate, { readonly type: 'show' }>): void {
     this.#open(message.view);
     this.post(message);
   }
 
-  /** The panel is hidden or closed, or is seen again. */
+  /** Called when the dashboard is shown, hidden or closed. */
   setVisible(visible: boolean): void {
     this.#visible = visible;
     this.#updateActiveView();
   }
 
-  /** Another cluster may be worked with: what goes on without a panel ends with its cluster, too. */
+  /**
+   * Switches to the selected cluster. This also stops the old cluster's activities while the dashboard is
+   * closed.
+   */
   async syncConnection(): Promise<void> {
     await this.#polling;
     await this.#reconnect();
   }
 
-  /** Ends it: nothing that a view has started goes on. */
+  /** Ends the session and stops everything that its views started. */
   async close(): Promise<void> {
     this.#subscription.dispose();
     this.#liveWatch?.dispose();
@@ -176,7 +182,7 @@ export class DashboardSession implements DashboardFrame {
   }
 
   notifyActivity(): void {
-    // Whoever else shows the cluster looks at it again and again by himself.
+    // While the dashboard is hidden, the other views rely on their own polling.
     if (this.#visible) this.#deps.refreshExplorer();
   }
 
@@ -186,7 +192,7 @@ export class DashboardSession implements DashboardFrame {
     await this.poll();
   }
 
-  /** The connection that the views know is still the one. */
+  /** True if the views' connection is still the selected one. */
   get #isCurrent(): boolean {
     return this.#connection !== undefined && this.#connection === this.#deps.connection();
   }
@@ -218,7 +224,7 @@ export class DashboardSession implements DashboardFrame {
 
   async #refreshViews(): Promise<void> {
     const { live } = this.#deps;
-    // Somebody looks at a failure: he is not to wait longer for its end than it takes.
+    // Refresh immediately while an error is shown, so that it disappears as soon as the cluster recovers.
     if (live.reading === undefined || live.failure !== undefined) await live.now();
     this.#postClusterSummary();
     await Promise.all(this.#views.map((view) => view.poll?.()));
@@ -245,7 +251,7 @@ export class DashboardSession implements DashboardFrame {
     }
   }
 
-  /** A new webview knows nothing: everything is posted again. */
+  /** Posts the complete state to a newly loaded webview. */
   #sendInitialState(view: PanelView): Promise<void> {
     this.#lastPosted.clear();
     this.#open(view);
@@ -292,7 +298,10 @@ export class DashboardSession implements DashboardFrame {
     }
   }
 
-  /** Polling and actions fail apart: a poll that works must not hide that a topic could not be created. */
+  /**
+   * Sets or clears an error. Poll and action errors are separate, so that a successful poll does not hide a
+   * failed action.
+   */
   #setError(source: 'poll' | 'action', error: unknown): void {
     if (error === undefined) {
       delete this.#errors[source];

@@ -1,14 +1,17 @@
-/** What the panel shows, for whoever leads a person there, such as a lesson. Its views keep it up to date. */
+/**
+ * The current content of the dashboard, for features that guide the user, such as lessons. The views keep it
+ * up to date.
+ */
 import type { PanelView } from './panelProtocol.ts';
 
 export class DashboardViewState {
-  /** undefined while the panel is closed or hidden. */
+  /** undefined while the dashboard is closed or hidden. */
   view: PanelView | undefined;
-  /** Of the Messages view. */
+  /** The topic of the Messages view. */
   topic: string | undefined;
   /**
-   * The size of the large cluster that is chosen in the comparison with ZooKeeper; undefined while that is
-   * not in view.
+   * The partition count of the large cluster in the ZooKeeper comparison, or undefined while the comparison
+   * is hidden.
    */
   comparedPartitions: number | undefined;
 }

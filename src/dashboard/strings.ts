@@ -1,6 +1,6 @@
 /**
- * Every word of the panel. The host translates them and hands the table to the webview, which fills in the
- * placeholders; so no word of a person's language stands in `webview/`.
+ * All strings of the dashboard. The host localizes them and sends them to the webview, which fills in the
+ * placeholders. `webview/` therefore contains no user-facing text.
  */
 import type { Localizer } from '../base/localizer.ts';
 import { clusterStrings } from './cluster/clusterStrings.ts';

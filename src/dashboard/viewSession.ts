@@ -1,7 +1,6 @@
 /**
- * One view's half of the panel's conversation, on the host's side. The session (`session.ts`) owns the
- * connection, the lists and the failures; a view answers the messages that are its own, and is told what
- * happens.
+ * The interface between the dashboard session and the host side of each view. `dashboardSession.ts` owns the
+ * connection, the metadata and the errors. A view handles its own requests and receives lifecycle calls.
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
@@ -26,42 +25,42 @@ export interface SessionConnection {
   readonly registry?: RegistryService | undefined;
 }
 
-/** What a view may know and do outside itself. */
+/** The services that the dashboard session provides to a view. */
 export interface DashboardFrame {
-  /** undefined while no cluster runs. */
+  /** undefined while no cluster is running. */
   readonly connection: SessionConnection | undefined;
-  /** As of the last look; undefined before the first. */
+  /** The metadata from the last poll, or undefined before the first. */
   readonly cluster: ClusterInfo | undefined;
-  /** The view that is in front of the user. */
+  /** The selected view. */
   readonly view: PanelView;
   post(message: DashboardUpdate): void;
-  /** Posts unless the last message of its type said the same. */
+  /** Posts a message unless it equals the last message of its type. */
   postIfChanged(message: DashboardUpdate): void;
-  /** An action has worked: what failed before is out of date. */
+  /** Clears the error of an earlier action. Called after an action succeeds. */
   clearActionError(): void;
-  /** Polls every view at once. */
+  /** Polls all views immediately. */
   poll(): Promise<void>;
-  /** Something was sent or begun: the tree may look again. */
+  /** Notifies the explorer that messages were sent or consumers were started, so that it can refresh. */
   notifyActivity(): void;
-  /** The lists of topics and groups are other ones: reads them anew, and polls. */
+  /** Reloads the topics and groups after a change, then polls. */
   refreshMetadata(): Promise<void>;
   now(): number;
 }
 
 export interface ViewSession {
   /**
-   * Takes a message of the webview: undefined when it is not one of this view's, or not what it should be.
-   * What it rejects with is shown as the failure of an action.
+   * Handles a message from the webview. Returns undefined if the message is invalid or belongs to another
+   * view. A rejection is shown as a failed action.
    */
   receive(message: unknown): Promise<void> | undefined;
   /**
-   * Which view is in front of the user; null while the panel is hidden. What only somebody who looks needs
-   * rests meanwhile.
+   * Called with the active view, or with null while the dashboard is hidden. Inactive views pause the work
+   * that only serves the display.
    */
   setActiveView?(view: PanelView | null): void;
-  /** The page is new: posts all there is. */
+  /** Posts the view's complete state to a newly loaded page. */
   sendInitialState?(): void;
-  /** The connection is another one, or there is none. */
+  /** Called when the connection has changed or closed. */
   reconnect?(): Promise<void> | void;
   /** The lists of topics and groups were read. */
   listed?(): void;

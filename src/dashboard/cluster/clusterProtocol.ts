@@ -3,52 +3,57 @@ import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
 export type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
-/** To the webview. */
+/** A message from the host to the Cluster view. */
 export type ClusterUpdate =
   | { readonly type: 'clusterView'; readonly view: ClusterView }
   | { readonly type: 'transactions'; readonly transactions: TransactionList }
-  /** Oldest first; `reset` = they replace what the webview has. */
+  /** Events are sorted oldest first. If `reset` is true, they replace the events that the webview has. */
   | { readonly type: 'clusterEvents'; readonly events: readonly ClusterEvent[]; readonly reset: boolean }
   | { readonly type: 'requests'; readonly requests: readonly RequestTrace[]; readonly reset: boolean };
 
 export interface ClusterView {
-  /** Drills, events and requests are there only on the embedded cluster. */
+  /** True for the embedded cluster, the only one that supports faults, events and request tracing. */
   readonly embedded: boolean;
-  /** ZooKeeper's clusters have a controller and no quorum; Kafka before 3.3 does not tell of its own. */
+  /**
+   * False for a ZooKeeper cluster, which has only a controller, and before Kafka 3.3, which cannot describe
+   * its quorum.
+   */
   readonly hasQuorum: boolean;
-  /** The quorum's leader, or the controller; -1 = none, or not known. */
+  /** The ID of the quorum leader or the controller, or -1 if there is none or it is unknown. */
   readonly leader: number;
-  /** The user may not ask who leads: that takes Describe on the cluster. */
+  /** True if the user lacks the Describe permission on the cluster, which is required to see the leader. */
   readonly isLeaderForbidden: boolean;
   readonly epoch: number;
   readonly voters: readonly number[];
-  /** Those of them that are down, or that the leader has not heard from. */
+  /** The voters that are down or have not fetched from the leader recently. */
   readonly unresponsiveVoters: readonly number[];
-  /** In order of their ids; a broker that is down keeps its place. */
+  /** Sorted by ID. Brokers that are down stay in the list. */
   readonly brokers: readonly BrokerCard[];
-  /** Partitions on their way to other brokers. */
+  /** The number of partitions that are being reassigned. */
   readonly moving: number;
-  /** Partitions of which a replica is out of sync, those aside that are being made by a move. */
+  /**
+   * The number of partitions with an out-of-sync replica. The target replicas of a reassignment do not count.
+   */
   readonly underReplicated: number;
-  /** Partitions that nobody leads, or a broker that is down. */
+  /** The number of partitions that have no leader, or whose leader is down. */
   readonly withoutLeader: number;
 }
 
-/** Those that stay open; most are over before anybody sees them. */
+/** Long-running transactions. Most transactions end too quickly to appear here. */
 export interface TransactionList {
-  /** The oldest first. */
+  /** Sorted oldest first. */
   readonly rows: readonly TransactionRow[];
-  /** Why the cluster does not list them; null = it does, or did not answer. */
+  /** The reason why the cluster rejects the listing. null if it succeeded or there was no response. */
   readonly unavailableReason: 'unsupported' | 'forbidden' | null;
 }
 
 export interface TransactionRow {
   readonly transactionalId: string;
-  /** Committed or aborted, it stays open until every partition has been told. */
+  /** A committed or aborted transaction stays open until its marker is written to every partition. */
   readonly state: 'open' | 'committing' | 'aborting';
-  /** Since it began. */
+  /** The time since the transaction started. */
   readonly seconds: number;
-  /** What it has written to. */
+  /** The partitions that the transaction has written to. */
   readonly topics: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
 }
 
@@ -61,13 +66,13 @@ export interface BrokerCard {
     | { readonly kind: 'isolated' }
     | { readonly kind: 'slow'; readonly delayMs: number }
     | null;
-  /** What requests of its clients suffer, in words. */
+  /** Descriptions of the faults that are injected into client requests. */
   readonly faults: readonly string[];
-  /** Of its clients; null = not known. */
+  /** The rate of client requests, or null if unknown. */
   readonly requestsPerSecond: number | null;
-  /** null = not known, or no voter. */
+  /** null if the lag is unknown or the broker is not a voter. */
   readonly quorumLag: number | null;
-  /** Replicas on it, how many of them lead, and how many are in sync. */
+  /** The number of replicas on this broker. `leads` and `inSync` count subsets of them. */
   readonly replicas: number;
   readonly leads: number;
   readonly inSync: number;
@@ -77,7 +82,8 @@ export interface BrokerCard {
 export interface TopicChips {
   readonly name: string;
   /**
-   * One for each partition that has a replica here; empty where there are too many, or for internal topics.
+   * The partitions with a replica on this broker. Empty for internal topics and if there are too many to
+   * show.
    */
   readonly partitions: readonly { readonly partition: number; readonly role: ReplicaRole }[];
   readonly counts: { readonly leads: number; readonly follows: number; readonly out: number };

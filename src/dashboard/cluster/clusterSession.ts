@@ -1,6 +1,6 @@
 /**
- * The host's side of the Cluster view: brokers as they stand, drills, and what the embedded cluster tells of
- * itself.
+ * The host side of the Cluster view. Reports broker status, injects faults, and forwards the embedded
+ * cluster's events.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
@@ -20,16 +20,16 @@ import { RequestRates } from './requestRates.ts';
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'reading' | 'refreshTopics'>;
   embedded(): OwnCluster | undefined;
-  /** Asks the user for a fault, and injects it. */
+  /** Prompts for a fault and injects it. */
   chooseFault(broker: number): Promise<void>;
-  /** Asks the user whether to abort it, and does. */
+  /** Prompts for confirmation, then aborts the transaction. */
   abortTransaction(transactionalId: string): Promise<unknown>;
-  /** Shows data as a document of the editor. */
+  /** Opens the data as a JSON document in the editor. */
   openJson(data: unknown): Promise<void>;
   formatFault(fault: Fault): string;
 }
 
-/** Milliseconds: somebody waits to see who leads. */
+/** The limit is short because the user may be waiting to see a new leader. */
 const maxMetadataAgeMs = 2_000;
 const quorumTimeoutMs = 1_000;
 
@@ -37,11 +37,11 @@ export class ClusterSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: ClusterDependencies;
   readonly #rates = new RequestRates();
-  /** As it was told last. */
+  /** The last DescribeQuorum result. */
   #quorum: QuorumInfo | undefined;
   #quorumRequest: Promise<QuorumInfo | undefined> | undefined;
   #tracing = false;
-  /** How much of the store the webview has. */
+  /** The numbers of events and requests that the webview has already received. */
   #postedCounts: { events: number; requests: number } | undefined;
 
   constructor(frame: DashboardFrame, dependencies: ClusterDependencies) {
@@ -58,7 +58,7 @@ export class ClusterSession implements ViewSession {
     this.#postedCounts = undefined;
   }
 
-  /** What the view showed when it was left may be long out of date. */
+  /** Refreshes the view when it becomes active, because its data may be stale. */
   setActiveView(view: PanelView | null): void {
     if (view === 'cluster') void this.glance();
   }
@@ -79,7 +79,10 @@ export class ClusterSession implements ViewSession {
     await this.glance();
   }
 
-  /** What the embedded cluster tells of itself comes at once, whoever leads it. */
+  /**
+   * Posts the current state. The embedded cluster reports its status immediately, even while it has no
+   * leader.
+   */
   async glance(): Promise<void> {
     const { cluster, view } = this.#frame;
     if (cluster === undefined || view !== 'cluster') return;
@@ -106,7 +109,10 @@ export class ClusterSession implements ViewSession {
     if (this.#tracing) await this.#setTracing(false);
   }
 
-  /** Without a leader nobody can say: the rest of the view is true all the same, and does not wait for it. */
+  /**
+   * Waits only briefly. DescribeQuorum gets no response without a leader, and must not delay the rest of the
+   * view.
+   */
   async #refreshQuorum(admin: Pick<AdminService, 'describeQuorum'>): Promise<void> {
     this.#quorumRequest ??= admin
       .describeQuorum()
@@ -172,7 +178,7 @@ export class ClusterSession implements ViewSession {
 /** The view lists the oldest open transactions, up to this number. */
 const maxTransactionRows = 100;
 
-/** @param nowMs milliseconds since the epoch */
+/** @param nowMs The current time since the epoch. */
 function toTransactionList(transactions: KnownTransactions | undefined, nowMs: number): TransactionList {
   const rows = (transactions?.open ?? []).slice(0, maxTransactionRows).map(({ startedAt, ...row }) => ({
     ...row,

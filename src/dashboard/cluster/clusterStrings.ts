@@ -1,4 +1,4 @@
-/** The words of the Cluster view. */
+/** The localized strings of the Cluster view. */
 import type { Localizer } from '../../base/localizer.ts';
 
 export function clusterStrings(l10n: Localizer) {

@@ -1,6 +1,6 @@
 /**
- * The cluster's brokers as cards that compare as columns: the same rows for each, whether it runs or not.
- * Pure.
+ * Builds the data of the Cluster view. Every broker card has the same rows, even if the broker is down, so
+ * that cards are easy to compare.
  */
 import type { PartitionReassignmentInfo, QuorumInfo, QuorumReplica } from '../../client/adminService.ts';
 import type { ClusterInfo, PartitionInfo } from '../../client/model.ts';
@@ -8,24 +8,23 @@ import { brokerIds } from '../../clusters/live/brokerIds.ts';
 import type { Fault, NodeStatus } from '../../server/control.ts';
 import type { BrokerCard, ClusterView, ReplicaRole, TopicChips } from './clusterProtocol.ts';
 
-/** A topic with more has counts in place of chips. */
+/** A topic with more partitions on a broker shows counts instead of chips. */
 const maxChips = 12;
 const maxTopics = 200;
-/** Milliseconds without a word from a voter. */
+/** A voter is unresponsive if it has not fetched for this long. */
 const voterTimeoutMs = 5_000;
 
-/** What only the embedded cluster tells. */
+/** Information that only the embedded cluster provides. */
 export interface EmbeddedClusterInfo {
   readonly nodes: readonly NodeStatus[];
-  /** Requests a second by the order of the nodes; undefined while nobody can say. */
+  /** Returns the request rate of the node at this index of `nodes`, or undefined if it is not known yet. */
   requestsPerSecond(index: number): number | undefined;
-  /** A fault in words. */
   formatFault(fault: Fault): string;
 }
 
 /**
- * @param quorum undefined where nobody says, or where there is none
- * @param embedded undefined for any cluster but the embedded one
+ * @param quorum undefined if the quorum is unknown or the cluster has none.
+ * @param embedded undefined for an attached cluster.
  */
 export function buildClusterView(
   cluster: ClusterInfo,
@@ -59,7 +58,10 @@ export function buildClusterView(
   };
 }
 
-/** The embedded cluster is known to let every node vote, also while there is no leader who could tell. */
+/**
+ * Lists the voters. Every node of the embedded cluster is a voter, so its voters are known even without a
+ * leader.
+ */
 function describeVoters(
   quorum: QuorumInfo | undefined,
   brokers: readonly BrokerCard[],
@@ -82,8 +84,8 @@ function isConnected({ state, networkFault }: BrokerCard): boolean {
 }
 
 /**
- * Controllers may be nodes of their own: of those only the leader knows, who hears from each voter every half
- * second.
+ * Returns the IDs of unresponsive voters. A dedicated controller has no broker card, so it is judged by its
+ * last fetch from the leader. Voters normally fetch every 500 ms.
  */
 function findUnresponsiveVoters(
   { leader, voters }: QuorumInfo,
@@ -109,7 +111,7 @@ function buildBrokerCard(
   const node = embedded?.nodes[index];
   const isReachable = broker !== undefined && broker.unreachable !== true;
   const state = node?.state ?? (isReachable ? 'running' : 'unreachable');
-  // Kafka's own topics come last: they are not what one looks for.
+  // Internal topics come last, because users rarely look for them.
   const topics = cluster.topics
     .toSorted((a, b) => Number(a.internal) - Number(b.internal))
     .map((topic) => buildTopicChips(topic.name, topic.internal, topic.partitions, id, state === 'running'))

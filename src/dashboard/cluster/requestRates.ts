@@ -1,18 +1,18 @@
-/** Requests a second of each broker, from counts that only grow. Pure. */
+/** Computes each broker's requests per second from cumulative request counts. */
 
 interface Sample {
-  /** Milliseconds. */
+  /** The sample time in milliseconds. */
   readonly at: number;
   readonly counts: readonly number[];
 }
 
-/** A rate is taken over about so long (ms): shorter ones jump about. */
+/** The approximate averaging window. A shorter one makes the rate jitter. */
 const windowMs = 5_000;
 
 export class RequestRates {
   #samples: readonly Sample[] = [];
 
-  /** @param counts of the brokers, in order */
+  /** @param counts The cumulative count of each broker, in node order. */
   add(at: number, counts: readonly number[]): void {
     const wasReset = counts.some((count, index) => count < (this.#samples.at(-1)?.counts[index] ?? 0));
     const samples = wasReset ? [] : this.#samples;
@@ -24,7 +24,7 @@ export class RequestRates {
     this.#samples = [];
   }
 
-  /** undefined until there are two samples. */
+  /** Returns a broker's requests per second, or undefined until there are two samples. */
   getRate(index: number): number | undefined {
     const [first] = this.#samples;
     const last = this.#samples.at(-1);

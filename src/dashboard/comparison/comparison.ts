@@ -1,7 +1,4 @@
-/**
- * What the live cluster did after a fault, beside what Kafka with ZooKeeper would do after the same: all that
- * is shown of it. Pure.
- */
+/** Compares how the embedded cluster reacted to a fault with how Kafka with ZooKeeper would react. */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';
 import type { Comparison, ComparisonSelection, FaultComparison } from './comparisonProtocol.ts';
@@ -15,15 +12,18 @@ import {
 } from './lanes.ts';
 import { createModelSettings, estimateInitialReads, simulateBrokerLoss } from './zookeeperModel.ts';
 
-/** Of the large cluster: more than most have, so that the partitions count. */
+/**
+ * The topic size in the hypothetical large cluster. It is above average, so that partitions dominate the
+ * cost.
+ */
 const partitionsPerTopic = 10;
 
-/** What is known of the embedded cluster. */
+/** The state of the embedded cluster. */
 export interface ComparedCluster {
   readonly cluster: ClusterInfo;
-  /** Oldest first. */
+  /** Sorted oldest first. */
   readonly events: readonly ClusterEvent[];
-  /** Running or not. */
+  /** The number of brokers, including those that are down. */
   readonly brokers: number;
   /** `broker.session.timeout.ms` */
   readonly sessionMs: number;

@@ -1,4 +1,4 @@
-/** The messages between the comparison with ZooKeeper and the host. */
+/** The messages between the ZooKeeper comparison in the webview and the host. */
 import * as z from 'zod/mini';
 import { type Infer, integer, request } from '../requestSchema.ts';
 
@@ -13,23 +13,23 @@ const selection = z.object({
   partitions: integer(1, 1_000_000),
 });
 
-/** From the webview. Selects what to compare. `selection` is null while the comparison is hidden. */
+/** Selects what to compare. `selection` is null while the comparison is hidden. */
 export type ComparisonRequest = Infer<typeof comparisonRequest>;
 export const comparisonRequest = request('compare', { selection: z.nullable(selection) });
 
-/** To the webview. */
+/** A message from the host to the comparison. */
 export interface ComparisonUpdate {
   readonly type: 'comparison';
   readonly comparison: Comparison;
 }
 
-/** All times but `at` are in milliseconds since the fault. */
+/** All times except `at` are in milliseconds since the fault. */
 export interface Comparison {
-  /** The latest first. */
+  /** Sorted newest first. */
   readonly faults: readonly ComparedFault[];
-  /** `broker.session.timeout.ms` of the cluster, which the model takes for ZooKeeper's sessions. */
+  /** The cluster's `broker.session.timeout.ms`. The model also uses it as the ZooKeeper session timeout. */
   readonly sessionMs: number;
-  /** null = there was no fault yet. */
+  /** null until a fault has been injected. */
   readonly scenario: FaultComparison | OutageScenario | null;
 }
 
@@ -44,27 +44,27 @@ export interface ComparedFault {
 export interface FaultComparison {
   readonly kind: 'fault';
   readonly fault: ComparedFault;
-  /** Where the time axis of both lanes ends. */
+  /** The end of the time axis that both lanes share. */
   readonly endMs: number;
   readonly kraft: Lane & {
-    /** The broker that was elected; -1 = none yet, or none was needed. */
+    /** The ID of the newly elected controller, or -1 if no election was needed or it has not finished. */
     readonly controller: number;
-    /** The lost broker is back. */
+    /** True once the lost broker is back. */
     readonly isOver: boolean;
   };
   readonly zookeeper: Lane & {
-    /** What the controller reads before it changes anything. */
+    /** The number of znodes that the controller reads before it changes anything. */
     readonly initialReads: number;
     readonly writes: number;
     readonly brokerRequests: number;
   };
-  /** Partitions that only the lost broker could lead. */
+  /** The number of partitions that only the lost broker could lead. */
   readonly withoutLeader: number;
-  /** What a new controller of a large cluster reads first. */
+  /** The initial reads of a new controller in a large cluster, and their duration. */
   readonly largeCluster: { readonly partitions: number; readonly reads: number; readonly ms: number };
 }
 
-/** ZooKeeper itself has no majority for a while: there is nothing like it in KRaft. */
+/** A temporary loss of ZooKeeper's own majority. KRaft has no equivalent. */
 export interface OutageScenario {
   readonly kind: 'outage';
   readonly endMs: number;
@@ -72,18 +72,21 @@ export interface OutageScenario {
 }
 
 export interface Lane {
-  /** One after the other, from 0 to the end of the axis, or to now. */
+  /** Consecutive segments from 0 to the end of the axis, or to the current time. */
   readonly segments: readonly LaneSegment[];
-  /** null = not yet, or none was needed. */
+  /** The time when a new controller was elected. null if no election was needed or it has not finished. */
   readonly controllerMs: number | null;
-  /** When the lost broker was found to be gone; null = not yet. */
+  /** The time when the loss of the broker was detected, or null if it is still undetected. */
   readonly detectedMs: number | null;
-  /** When others led what it had led; null = not yet. */
+  /** The time when the broker's partitions got new leaders, or null if they are still waiting. */
   readonly leadersMs: number | null;
 }
 
 export interface LaneSegment {
-  /** What it waits for; or `requests`, while it works; or `leaders`, once all is led again. */
+  /**
+   * `requests` means that the controller is working, and `leaders` that all partitions have leaders again.
+   * The other values name what the cluster is waiting for.
+   */
   readonly kind: 'election' | 'session' | 'majority' | 'zookeeper' | 'requests' | 'leaders';
   readonly fromMs: number;
   readonly toMs: number;

@@ -1,6 +1,6 @@
 /**
- * The host's side of the comparison with ZooKeeper: plays the fault that the user chooses, while that is in
- * view.
+ * The host side of the ZooKeeper comparison. Updates the comparison for the selected fault while it is
+ * visible.
  */
 import type { ClusterDependencies } from '../cluster/clusterSession.ts';
 import type { PanelView } from '../panelProtocol.ts';
@@ -18,10 +18,10 @@ const sessionTimeoutConfig = 'broker.session.timeout.ms';
 export class ComparisonSession implements ViewSession {
   readonly #frame: DashboardFrame;
   readonly #deps: ComparisonDependencies;
-  /** null while the comparison is not what the Cluster view shows. */
+  /** null while the Cluster view does not show the comparison. */
   #selection: ComparisonSelection | null = null;
   #isActive = false;
-  /** Of the cluster's brokers; undefined until one has told it. */
+  /** The brokers' session timeout, or undefined until it has been fetched. */
   #sessionMs: number | undefined;
 
   constructor(frame: DashboardFrame, dependencies: ComparisonDependencies) {

@@ -1,4 +1,4 @@
-/** The words of the comparison with ZooKeeper. */
+/** The localized strings of the ZooKeeper comparison. */
 import type { Localizer } from '../../base/localizer.ts';
 
 export function comparisonStrings(l10n: Localizer) {

@@ -1,6 +1,6 @@
 /**
- * The brokers that were killed or isolated, and what each had a part in at that moment: what has followed is
- * undone. Pure.
+ * Finds the brokers that were killed or isolated, and reconstructs their roles at that time by undoing later
+ * events.
  */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { ClusterEvent, NodeRequest } from '../../server/control.ts';
@@ -10,8 +10,8 @@ import type { BrokerLoss } from './zookeeperModel.ts';
 const maxFaults = 20;
 
 /**
- * The latest first. Without those of brokers that were gone already, and of the last one that was left.
- * @param events oldest first
+ * Returns the faults, newest first. Skips a fault if its broker was already down or was the last one running.
+ * @param events Sorted oldest first.
  */
 export function listBrokerFaults(
   events: readonly ClusterEvent[],
@@ -40,7 +40,8 @@ export function listBrokerFaults(
 type BrokerFault = Pick<ComparedFault, 'kind' | 'broker'>;
 
 /**
- * Whether a broker is back by this: one that is down has to be started, one that is isolated to be healed.
+ * Returns true if the request ends the fault. A killed broker must be started, and an isolated one must have
+ * its faults cleared.
  */
 export function endsFault(request: NodeRequest, { kind, broker }: BrokerFault): boolean {
   if (kind === 'killNode') return request.type === 'startNode' && request.nodeId === broker;
@@ -57,7 +58,10 @@ function controllerAt(
   return next?.before ?? elections.at(-1)?.nodeId ?? cluster.controllerId;
 }
 
-/** @param cluster as it is now */
+/**
+ * Returns the roles that the broker had when the fault was injected.
+ * @param cluster The current metadata.
+ */
 export function reconstructBrokerLoss(
   { at, broker, wasController }: ComparedFault,
   cluster: ClusterInfo,
@@ -90,10 +94,13 @@ interface PastPartition {
   leader: number;
 }
 
-/** A cluster on its way back in time. What had not happened yet is undone without harm. */
+/**
+ * Cluster metadata that can be rolled back event by event. Undoing an event that the metadata does not
+ * reflect yet is harmless.
+ */
 class PastCluster {
   readonly brokers: Set<number>;
-  /** By the names that events have for them: `orders-2`. */
+  /** Keyed by the partition name used in events, such as `orders-2`. */
   readonly partitions = new Map<string, PastPartition>();
 
   constructor({ brokers, topics }: ClusterInfo) {
@@ -105,7 +112,10 @@ class PastCluster {
     }
   }
 
-  /** The cluster has not reacted to the loss of the broker: what nobody leads is its own. */
+  /**
+   * Makes the broker an in-sync replica again, and the leader of its leaderless partitions. Used if the
+   * cluster has not reacted to its loss yet.
+   */
   restoreBroker(broker: number): void {
     for (const partition of this.partitions.values()) {
       if (!partition.replicas.includes(broker)) continue;

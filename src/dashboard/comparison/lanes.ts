@@ -1,7 +1,4 @@
-/**
- * A fault on one time axis: what the cluster has told of it, and what the model of Kafka with ZooKeeper makes
- * of it. Pure.
- */
+/** Builds the two lanes of the comparison's time axis: the measured KRaft events, and the ZooKeeper model. */
 import type { ClusterEvent } from '../../server/control.ts';
 import type {
   ComparedFault,
@@ -16,10 +13,10 @@ import { type BrokerLoss, type ModelStep, simulateOutage } from './zookeeperMode
 const outageMs = 10_000;
 
 /**
- * What the live cluster did.
- * @param events oldest first
- * @param brokers of the cluster, each with a vote, running or not
- * @param now milliseconds since the epoch
+ * Builds the lane of the embedded cluster from its events.
+ * @param events Sorted oldest first.
+ * @param brokers The number of brokers, including those that are down. All of them are voters.
+ * @param now Milliseconds since the epoch.
  */
 export function buildKraftLane(
   fault: ComparedFault,
@@ -53,7 +50,7 @@ export function buildKraftLane(
   return { segments, controllerMs, detectedMs, leadersMs, controller, isOver: recovery !== undefined };
 }
 
-/** What the model says. */
+/** Builds the ZooKeeper lane from the steps of the model. */
 export function buildZooKeeperLane(steps: readonly ModelStep[]): FaultComparison['zookeeper'] {
   const findStep = (type: ModelStep['type']): ModelStep | undefined =>
     steps.find((candidate) => candidate.type === type);
@@ -75,7 +72,7 @@ export function buildZooKeeperLane(steps: readonly ModelStep[]): FaultComparison
   };
 }
 
-/** ZooKeeper has no majority for ten seconds, say. */
+/** Builds an example in which ZooKeeper has no majority for ten seconds. */
 export function buildOutageScenario(): OutageScenario {
   const toMs = simulateOutage(outageMs).at(-1)?.at ?? 0;
   const unavailable: LaneSegment = { kind: 'zookeeper', fromMs: 0, toMs };
@@ -83,7 +80,10 @@ export function buildOutageScenario(): OutageScenario {
   return { kind: 'outage', endMs, segments: [unavailable, { kind: 'leaders', fromMs: toMs, toMs: endMs }] };
 }
 
-/** Four equal parts with round numbers, and room behind the last event for its name. */
+/**
+ * Returns an axis length that divides into four round intervals and leaves room for the label of the last
+ * event.
+ */
 export function computeAxisEnd(segments: readonly LaneSegment[]): number {
   const tickMs = (Math.max(1, ...segments.map(({ toMs }) => toMs)) * 1.5) / 4;
   const power = 10 ** Math.floor(Math.log10(tickMs));
@@ -91,7 +91,7 @@ export function computeAxisEnd(segments: readonly LaneSegment[]): number {
   return 4 * digit * power;
 }
 
-/** The rest of a lane, once others lead. */
+/** Fills the rest of the lane with a `leaders` segment, if new leaders have been elected. */
 export function withLeadersSegment<T extends Lane>(lane: T, endMs: number): T {
   const { leadersMs, segments } = lane;
   if (leadersMs === null) return lane;

@@ -1,28 +1,28 @@
 /**
- * What Kafka 3.9 with ZooKeeper does when it loses a broker: how many requests, in which order, as its source
- * has it, and when, under the assumptions in `createModelSettings`. Nothing here was measured. docs/zookeeper.md says
- * which classes it follows. Pure.
+ * Models how Kafka 3.9 with ZooKeeper handles the loss of a broker. The number and order of requests follow
+ * Kafka's source code, and the timing follows the assumptions in `createModelSettings`. Nothing here was
+ * measured. docs/zookeeper.md lists the Kafka classes that the model follows.
  */
 
-/** Who had a part in what when the broker was lost. */
+/** The size of the cluster and the roles of the broker at the time it was lost. */
 export interface BrokerLoss {
   readonly wasController: boolean;
   readonly otherBrokers: number;
   readonly topics: number;
   readonly partitions: number;
-  /** Partitions with a replica on the broker. */
+  /** The number of partitions with a replica on the broker. */
   readonly replicas: number;
-  /** Of these, the ones whose ISR it was in. */
+  /** The number of partitions whose ISR contained the broker. */
   readonly inSync: number;
   readonly led: number;
-  /** Of these, the ones with another replica in sync, which can lead now. */
+  /** The number of partitions that the broker led and that have another in-sync replica to take over. */
   readonly movable: number;
 }
 
 export interface ZooKeeperSettings {
   /** `zookeeper.session.timeout.ms` */
   readonly sessionMs: number;
-  /** How often ZooKeeper looks for sessions that have ended: `tickTime`. */
+  /** ZooKeeper's `tickTime`, the interval at which it checks for expired sessions. */
   readonly tickMs: number;
   readonly requestMs: number;
   /** `zookeeper.max.in.flight.requests` */
@@ -39,7 +39,9 @@ type StepType =
   | 'zookeeperGone'
   | 'zookeeperBack';
 
-/** Requests are counted from the beginning: to ZooKeeper, and from the controller to brokers. */
+/**
+ * A step of the model. The counts of ZooKeeper requests and of controller-to-broker requests are cumulative.
+ */
 export interface ModelStep {
   readonly at: number;
   readonly type: StepType;
@@ -49,16 +51,16 @@ export interface ModelStep {
 }
 
 /**
- * ZooKeeper's tick is a sixth of Kafka's session timeout by default, and stays so. How long a request takes
- * is assumed.
+ * Returns the model's settings. The tick is a sixth of the session timeout, as with the defaults. The request
+ * latency is an assumption.
  */
 export function createModelSettings(sessionMs: number): ZooKeeperSettings {
   return { sessionMs, tickMs: sessionMs / 6, requestMs: 2, maxInFlightRequests: 10 };
 }
 
 /**
- * When the session of a silent broker ends: it has sent a ping each third of the timeout, and ZooKeeper
- * rounds up to its next tick.
+ * Estimates when the session of a lost broker expires. A broker sends a ping every third of the timeout, and
+ * ZooKeeper rounds the expiry up to its next tick.
  */
 export function estimateSessionExpiry({
   sessionMs,
@@ -69,7 +71,7 @@ export function estimateSessionExpiry({
   return { earliest, middle: (earliest + latest) / 2, latest };
 }
 
-/** The broker is killed or isolated at 0. */
+/** Simulates a broker that is killed or isolated at time 0. */
 export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings): readonly ModelStep[] {
   const { otherBrokers, replicas, inSync, led, movable } = loss;
   const simulation = new Simulation(settings);
@@ -83,7 +85,7 @@ export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings
     simulation.addStep('allRead');
     simulation.notifyBrokers(otherBrokers, 1);
     simulation.notifyBrokers(otherBrokers, 2);
-    // The lost broker leaves every ISR first; what it led has no leader then.
+    // The lost broker is first removed from every ISR, which leaves its partitions without a leader.
     simulation.changePartitions(replicas, inSync);
     if (replicas > 0) simulation.notifyBrokers(otherBrokers, 2);
     simulation.changePartitions(led, movable);
@@ -103,8 +105,8 @@ export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings
 }
 
 /**
- * ZooKeeper has no majority for so long. Sessions do not end meanwhile: no broker is lost, and nothing can be
- * changed.
+ * Simulates a period in which ZooKeeper has no majority. Sessions do not expire during it, so no broker is
+ * lost, but no metadata can change.
  */
 export function simulateOutage(durationMs: number): readonly ModelStep[] {
   const simulation = new Simulation(createModelSettings(0));
@@ -114,7 +116,7 @@ export function simulateOutage(durationMs: number): readonly ModelStep[] {
   return simulation.steps;
 }
 
-/** What a new controller reads before it does anything else. */
+/** Returns the number and duration of the reads that a new controller makes before anything else. */
 export function estimateInitialReads(
   cluster: Pick<BrokerLoss, 'otherBrokers' | 'topics' | 'partitions'>,
   settings: ZooKeeperSettings,
@@ -147,7 +149,7 @@ class Simulation {
   }
 
   /**
-   * Every broker asks for /controller three times and for /controller_epoch, at the same time; one creates
+   * All brokers concurrently read /controller three times and /controller_epoch once. One of them creates
    * /controller.
    */
   electController(brokers: number): void {
@@ -156,25 +158,25 @@ class Simulation {
     this.#write(1);
   }
 
-  /** `KafkaController.onControllerFailover`, up to the first request to a broker. */
+  /** Models `KafkaController.onControllerFailover`, up to the first request to a broker. */
   readAll({
     otherBrokers,
     topics,
     partitions,
   }: Pick<BrokerLoss, 'otherBrokers' | 'topics' | 'partitions'>): void {
-    // /feature, two flags and two lists of notifications; brokers; topics; watches on brokers; partitions;
+    // In order: /feature, two flags, two notification lists, brokers, topics, broker watches, partitions, and
     // deletions.
     for (const count of [1, 1, 1, 1, 1, 1, otherBrokers, 1, topics, otherBrokers, partitions, 1])
       this.read(count);
   }
 
-  /** Reads the state of partitions and writes that of those that change. */
+  /** Reads partition states, and writes those that change. */
   changePartitions(read: number, written: number): void {
     this.read(read);
     this.#write(written);
   }
 
-  /** By LeaderAndIsr and UpdateMetadata, or by the latter alone. */
+  /** Sends each broker LeaderAndIsr and UpdateMetadata (two requests), or only UpdateMetadata (one). */
   notifyBrokers(brokers: number, requestsPerBroker: number): void {
     this.#brokerRequests += requestsPerBroker * brokers;
     this.at += this.#settings.requestMs;

@@ -1,6 +1,7 @@
 /**
- * A first look at Kafka: orders arrive in a topic of their own, and a practice consumer is too slow for them.
- * It runs on the embedded cluster only, and removes nothing but what it has made. It knows no VS Code.
+ * The introductory example: it publishes orders to a dedicated topic, and a practice consumer reads them too
+ * slowly. It runs only on the embedded cluster and deletes only what it created. It does not depend on VS
+ * Code.
  */
 import { Emitter } from '../../base/emitter.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -29,11 +30,11 @@ export interface ExampleConnection extends Pick<SessionConnection, 'startPractic
 }
 
 export interface ExampleDependencies {
-  /** `own` is undefined while the embedded cluster does not run, or while another one is worked with. */
+  /** The embedded cluster is undefined unless it is running and selected. */
   readonly clusters: { readonly own: unknown; readonly current: ExampleConnection | undefined };
   readonly practice: PracticePool;
   readonly activities: Activities;
-  /** Remembers which topic is the example's, as long as its cluster may be kept. */
+  /** Stores the ID of the example's topic, because the cluster's data may be persisted across sessions. */
   readonly workspaceState: WorkspaceState;
   readonly templates: Pick<Templates, 'load'>;
   every(intervalMs: number, tick: () => void): () => void;
@@ -47,7 +48,7 @@ const topicDefaults = { partitions: 3, replicationFactor: 3 };
 interface Traffic {
   readonly connection: ExampleConnection;
   readonly topic: string;
-  /** undefined once it has ended. */
+  /** undefined once publishing has ended. */
   schedule: PublishSchedule | undefined;
 }
 
@@ -63,7 +64,7 @@ export class Example {
     this.#deps = dependencies;
   }
 
-  /** null when nothing of it has run on the cluster that is worked with. */
+  /** The status of the example, or null if it has not run on the selected cluster. */
   get view(): ExampleView | null {
     if (this.#traffic === undefined || this.#traffic.connection !== this.#connection) return null;
     const { topic, schedule } = this.#traffic;
@@ -81,7 +82,7 @@ export class Example {
   }
 
   /**
-   * Lets orders arrive and one consumer read them; the topic is made unless it is there. null without the
+   * Starts publishing orders and starts one consumer. Creates the topic if needed. Returns null without the
    * embedded cluster.
    * @throws {KafkaError}
    */
@@ -92,20 +93,24 @@ export class Example {
     return this.#starting;
   }
 
-  /** No more orders arrive; those that have are read on. */
+  /** Stops publishing. The consumer continues to read the remaining orders. */
   stop(): void {
     const schedule = this.#traffic?.schedule;
     schedule?.stop();
     this.#handleScheduleEnd(schedule);
   }
 
-  /** Topic, group and traffic. @returns false when there was nothing. @throws {KafkaError} */
+  /**
+   * Stops the example and deletes its topic and group.
+   * @returns false if there was nothing to delete.
+   * @throws {KafkaError}
+   */
   async remove(): Promise<boolean> {
     await this.#starting?.catch(() => undefined);
     this.stop();
     const connection = this.#connection;
     if (connection === undefined) return false;
-    // An order that is still on its way would create the topic again.
+    // An order that is still in flight would create the topic again.
     await this.#sending;
     if (this.#deps.practice.view.group === exampleGroup) await this.#deps.practice.closeAll();
     const hadGroup = await removeGroup(connection.service, exampleGroup);
@@ -137,7 +142,7 @@ export class Example {
           plan: planned.plan,
           functions,
           partitions: topicDefaults.partitions,
-          // It is stopped between two sends.
+          // The example stops between sends, so a send is never aborted.
           signal: new AbortController().signal,
           now: Date.now,
           seed: () => Math.floor(Math.random() * 2 ** 31),
@@ -161,7 +166,7 @@ export class Example {
     return this.view;
   }
 
-  /** Those that somebody has added stay. */
+  /** Starts one practice consumer, unless the example's group already has some. */
   async #startConsumer({ service, startPracticeConsumer }: ExampleConnection, topic: string): Promise<void> {
     const { practice } = this.#deps;
     const { group, consumers } = practice.view;
@@ -181,7 +186,7 @@ export class Example {
     return name;
   }
 
-  /** By its id: somebody may have made another topic of this name since. */
+  /** Finds the topic by ID, because the user may have created another topic with the same name. */
   async #findTopic(service: ExampleConnection['service']): Promise<string | undefined> {
     const id = this.#deps.workspaceState.get(topicKey);
     if (id === undefined) return undefined;
@@ -189,7 +194,7 @@ export class Example {
   }
 
   #handleScheduleEnd(schedule: PublishSchedule | undefined): void {
-    // The last send of one that was stopped may outlast the beginning of the next.
+    // The last send of a stopped schedule can finish after the next schedule has started.
     if (schedule === undefined || this.#traffic?.schedule !== schedule) return;
     this.#traffic.schedule = undefined;
     this.#deps.activities.end(activityId);
@@ -201,7 +206,10 @@ export class Example {
   }
 }
 
-/** Also when a consumer in it was killed and its session has not ended yet. */
+/**
+ * Deletes a group, even if a killed consumer's session has not expired yet. Returns false if the group does
+ * not exist.
+ */
 export async function removeGroup(service: ExampleConnection['service'], group: string): Promise<boolean> {
   const { members } = await service.describeGroup(group);
   if (members.length > 0) await service.admin.removeMembers(group, members);

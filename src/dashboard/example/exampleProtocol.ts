@@ -2,16 +2,16 @@
 import * as z from 'zod/mini';
 import { type Infer, request } from '../requestSchema.ts';
 
-/** From the webview. */
+/** A request from the status strip to the host. */
 export type ExampleRequest = Infer<typeof exampleRequest>;
 export const exampleRequest = request('example', { action: z.enum(['start', 'stop', 'remove', 'connect']) });
 
 export type ExampleAction = ExampleRequest['action'];
 
-/** To the webview. */
+/** A message from the host to the status strip. */
 export interface ExampleUpdate {
   readonly type: 'example';
-  /** null = there is none on the cluster that is worked with. */
+  /** null if the example has not run on the selected cluster. */
   readonly example: ExampleView | null;
 }
 
@@ -19,6 +19,6 @@ export interface ExampleView {
   readonly topic: string;
   readonly group: string;
   readonly messagesPerSecond: number;
-  /** Messages arrive; else they did until somebody stopped them. */
+  /** False after publishing was stopped. */
   readonly isRunning: boolean;
 }

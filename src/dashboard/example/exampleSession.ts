@@ -1,4 +1,4 @@
-/** The host's side of the strip that says what the example does. */
+/** The host side of the example's status strip. */
 import type { Disposable } from '../../base/disposable.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { Example } from './example.ts';
@@ -6,7 +6,7 @@ import { type ExampleAction, exampleRequest } from './exampleProtocol.ts';
 
 export interface ExampleSessionDependencies {
   readonly example: Pick<Example, 'view' | 'onDidChange' | 'stop'>;
-  /** By the commands that everybody has. */
+  /** Runs the VS Code command for the action. */
   exampleAction(action: ExampleAction): Promise<unknown>;
 }
 

@@ -1,4 +1,4 @@
-/** The words of the strip that says what the example does. */
+/** The localized strings of the example's status strip. */
 import type { Localizer } from '../../base/localizer.ts';
 
 export function exampleStrings(l10n: Localizer) {

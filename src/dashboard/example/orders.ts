@@ -1,13 +1,14 @@
-/** What the example sends, and under which names. Pure. */
+/** The topic name, messages and rates of the example. */
 import type { Draft } from '../panelProtocol.ts';
 
 export const ordersPerSecond = 20;
-/** Of the one consumer: too slow for three partitions, so that lag grows, but not for two of them. */
+/**
+ * The rate of one consumer. It is too slow for three partitions, so that lag grows, but fast enough for two.
+ */
 export const consumedPerSecond = 15;
-/** Milliseconds between sends. */
 export const sendIntervalMs = 200;
 
-/** The first version of the topic that nobody has. */
+/** Returns the topic name with the lowest version that is not in use. */
 export function findUnusedTopicName(existingNames: readonly string[]): string {
   for (let version = 1; ; version++) {
     const name = `ecommerce.order.event.created.v${version}`;
@@ -15,7 +16,7 @@ export function findUnusedTopicName(existingNames: readonly string[]): string {
   }
 }
 
-/** Each order has a key of its own, so that every partition gets some. */
+/** Returns the draft for the orders. Keys are random, so that every partition receives messages. */
 export function createOrderDraft(topic: string): Draft {
   return {
     topic,

@@ -1,10 +1,10 @@
-/** What only some kinds of groups have, as the panel shows it. Pure. */
+/** Builds the parts of the Groups view that only some group types have. */
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ConsumerRow, SubtopologyRow } from '../panelProtocol.ts';
 
 type TypeSpecificFields = Pick<ConsumerRow, 'revoking' | 'pattern' | 'isClassic' | 'tasks' | 'endpoint'>;
 
-/** @param topic in view */
+/** @param topic The topic that the view shows. */
 export function getTypeSpecificFields(member: GroupMember, topic: string): TypeSpecificFields {
   return {
     revoking: member.revoking?.find((entry) => entry.topic === topic)?.partitions ?? [],

@@ -1,6 +1,6 @@
 /**
- * One group on one topic as the panel shows it, out of what the cluster answered and what was sampled before.
- * Pure: rows keep the order of partition numbers and of names, so that a rebalance moves nothing but links.
+ * Builds the snapshot of one group on one topic from the group's description and its lag history. Rows are
+ * sorted by partition number and by name, so that a rebalance changes only the links between them.
  */
 import { usualSessionTimeout } from '../../client/consume/groupReader.ts';
 import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
@@ -29,22 +29,19 @@ import { diagnoseGroup } from './reading.ts';
 export interface SnapshotInput {
   readonly detail: GroupDetail;
   readonly topic: TopicInfo;
-  /** All of the cluster. */
+  /** All topics of the cluster. */
   readonly topics?: readonly TopicInfo[];
   readonly history: LagHistory;
   readonly events: readonly GroupEvent[];
   readonly generation: number | null;
   readonly rebalancingSince: number | null;
-  /** This window's practice consumers in this group by client id, killed ones too. */
+  /** This window's practice consumers in the group, including killed ones, keyed by client ID. */
   readonly practice: ReadonlyMap<string, PracticeConsumerInfo>;
-  /** `offsets.retention.minutes` of its coordinator, where that may be read. */
+  /** The coordinator's `offsets.retention.minutes`, if the user may read it. */
   readonly retentionMinutes?: number | undefined;
-  /**
-   * Milliseconds after which a practice consumer is missed that was killed; of groups of the new protocol the
-   * cluster says it.
-   */
+  /** The session timeout of a killed practice consumer. With the consumer protocol, the cluster sets it. */
   readonly sessionTimeoutMs?: number | undefined;
-  /** Points after this moment are sent; −Infinity for all. */
+  /** Only points after this time are sent. -Infinity sends all of them. */
   readonly since: number;
 }
 
@@ -53,7 +50,7 @@ export interface PracticeConsumerInfo {
   readonly killed: boolean;
 }
 
-/** The offsets in a group's description as one sample, indexed by partition number. */
+/** Converts the offsets in a group's description into one sample, indexed by partition number. */
 export function createLagSample(
   detail: GroupDetail,
   topic: TopicInfo,
@@ -139,8 +136,8 @@ export function buildGroupSnapshot(input: SnapshotInput): GroupSnapshot {
 }
 
 /**
- * Topics the group has an assignment or a commit on, in order of name; behind what an application of Kafka
- * Streams begins with.
+ * Returns the topics on which the group has an assignment or a committed offset, sorted by name. The source
+ * topics of a Kafka Streams application come first.
  */
 export function listGroupTopics(detail: GroupDetail): readonly string[] {
   const assigned = detail.members.flatMap((member) => member.assignment.map((entry) => entry.topic));
@@ -150,8 +147,8 @@ export function listGroupTopics(detail: GroupDetail): readonly string[] {
 }
 
 /**
- * What to call each member, by member id: its client id, with a number where several share one. Numbers
- * follow the member ids, so a member keeps its number while the others stay.
+ * Maps member IDs to display names: the client ID, plus a number if several members share it. Numbers follow
+ * the order of member IDs, so they are stable while the membership is unchanged.
  */
 export function assignMemberNames(members: readonly GroupMember[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
@@ -168,7 +165,7 @@ function getBaseName({ clientId, memberId }: GroupMember): string {
   return clientId === '' ? memberId : shortClientId(clientId);
 }
 
-/** Who came and who went between two polls. */
+/** Returns events for the members that joined or left between two polls. */
 export function diffMembers(
   before: readonly GroupMember[],
   after: readonly GroupMember[],
@@ -246,7 +243,7 @@ function buildConsumerRows(
   rates: readonly PartitionRates[],
   practice: ReadonlyMap<string, PracticeConsumerInfo>,
 ): readonly ConsumerRow[] {
-  // Who of a share group's consumers has done what, nobody tells.
+  // A share group does not report progress per consumer.
   const isShare = type === 'share';
   const rows = members.map((member): ConsumerRow => {
     const partitions = getAssignedPartitions(member, topic);

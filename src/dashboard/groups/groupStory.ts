@@ -1,6 +1,6 @@
 /**
- * What the embedded cluster has told, as one group's story: its rebalances, each with the generations before
- * and after and who came and went, and what was done to brokers meanwhile. Pure.
+ * Builds a group's timeline from the embedded cluster's events. It lists broker faults and rebalances, each
+ * rebalance with its generations and the members that joined or left.
  */
 
 import { shortClientId } from '../../client/groups/members.ts';
@@ -9,18 +9,18 @@ import type { GroupEvent as CoordinatorEvent } from '../../server/control.ts';
 import type { GroupEvent } from '../panelProtocol.ts';
 
 export interface GroupTimeline {
-  /** Oldest first. */
+  /** Sorted oldest first. */
   readonly events: readonly GroupEvent[];
-  /** The newest; null when none has been told. */
+  /** The latest generation, or null if none has been reported. */
   readonly generation: number | null;
-  /** When the rebalance began that has not led to an assignment yet; null when there is none. */
+  /** The start time of the rebalance in progress, or null if there is none. */
   readonly rebalancingSince: number | null;
 }
 
 type Rebalance = Extract<GroupEvent, { readonly kind: 'rebalance' }>;
 type RebalanceReason = Rebalance['reason'];
 
-/** The story in what has been told about one group and about brokers, oldest first. */
+/** Builds the timeline from the events of one group and of the brokers, sorted oldest first. */
 export function buildGroupTimeline(entries: readonly AboutGroup[]): GroupTimeline {
   const timeline = new TimelineBuilder();
   for (const entry of entries) {
@@ -34,7 +34,7 @@ class TimelineBuilder implements GroupTimeline {
   readonly events: GroupEvent[] = [];
   generation: number | null = null;
   rebalancingSince: number | null = null;
-  /** Where in `events` the rebalance stands whose generation is awaited. */
+  /** The index in `events` of the rebalance that is waiting for its new generation. */
   #pendingIndex: number | undefined;
   #members: readonly string[] | undefined;
 
@@ -98,13 +98,13 @@ class TimelineBuilder implements GroupTimeline {
   }
 }
 
-/** A reason with client ids in place of member ids. */
+/** Replaces the member IDs in a reason with client IDs. */
 function withClientIds(reason: RebalanceReason): RebalanceReason {
   if ('memberId' in reason) return { ...reason, memberId: toClientId(reason.memberId) };
   return 'memberIds' in reason ? { ...reason, memberIds: reason.memberIds.map(toClientId) } : reason;
 }
 
-/** The client ids of those that are in the first list only, in order of name. */
+/** Returns the sorted client IDs of the members that are not in `others`. */
 function listClientIdsNotIn(members: readonly string[], others: readonly string[]): readonly string[] {
   return members
     .filter((member) => !others.includes(member))
@@ -112,7 +112,7 @@ function listClientIdsNotIn(members: readonly string[], others: readonly string[
     .sort();
 }
 
-/** A member id is the client id and a UUID, or 16 bytes in base 64. */
+/** Extracts the client ID. A member ID is the client ID followed by a UUID or by 16 bytes in Base64. */
 function toClientId(memberId: string): string {
   return shortClientId(memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, ''));
 }

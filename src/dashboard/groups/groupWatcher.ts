@@ -1,6 +1,6 @@
 /**
- * Samples the watched group and keeps the histories, so that they outlive a hidden or reloaded webview. It
- * decides nothing about when to poll and shows nothing.
+ * Samples the watched group and stores the lag histories, so that they survive a hidden or reloaded webview.
+ * The caller decides when to poll.
  */
 import type { ConfigEntry } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -20,10 +20,10 @@ import { buildGroupTimeline } from './groupStory.ts';
 import { historySpanMs, LagHistory } from './lagHistory.ts';
 import { isRebalancing } from './reading.ts';
 
-/** As Kafka's coordinator tells an application of Kafka Streams. */
+/** The status that Kafka's coordinator returns to a Kafka Streams application. */
 export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';
 
-/** Histories kept: switching between a few groups loses nothing, browsing through hundreds stays bounded. */
+/** Large enough to switch between a few groups without losing data, while memory stays bounded. */
 const maxHistories = 8;
 const maxEvents = 50;
 
@@ -32,7 +32,7 @@ interface GroupRecording {
   members: readonly GroupMember[] | undefined;
   events: readonly GroupEvent[];
   rebalancingSince: number | null;
-  /** Of a group of the new protocol with a practice consumer that was killed. */
+  /** Fetched only for a consumer-protocol group with a killed practice consumer. */
   sessionTimeoutMs?: Promise<number | undefined>;
 }
 
@@ -42,12 +42,12 @@ export class GroupWatcher {
   #sentKey = '';
   #sentUntil = Number.NEGATIVE_INFINITY;
 
-  /** The next snapshot carries the whole history: the webview is new. */
+  /** Makes the next snapshot include the whole history. Called for a new webview. */
   resend(): void {
     this.#sentKey = '';
   }
 
-  /** Another cluster: nothing sampled before means anything. */
+  /** Discards all samples. Called when another cluster is selected. */
   clear(): void {
     this.#recordings.clear();
     this.#retentionMinutes = undefined;
@@ -55,10 +55,11 @@ export class GroupWatcher {
   }
 
   /**
-   * Asks the cluster once and answers what is new; null when there is no such topic, or none was named and
-   * the group reads none.
-   * @throws {KafkaError} `MISSING_SOURCE_TOPICS` when an application of Kafka Streams waits for all it reads
-   * @param clusterEvents what the embedded cluster tells of itself; undefined for any other
+   * Samples the group once and returns a snapshot with the new points. Returns null if the topic does not
+   * exist, or if no topic is selected and the group reads none.
+   * @param clusterEvents The embedded cluster's events, or undefined for an attached cluster.
+   * @throws {KafkaError} `MISSING_SOURCE_TOPICS` if none of a Kafka Streams application's source topics
+   * exists.
    */
   async poll(
     service: Pick<ClusterService, 'describeGroup' | 'offsets' | 'admin'>,
@@ -121,7 +122,10 @@ export class GroupWatcher {
     });
   }
 
-  /** End offsets of the partitions the group's description is silent about: no commit, no owner. */
+  /**
+   * Fetches end offsets if the group's description omits partitions, as it does for those without a commit or
+   * an owner.
+   */
   async #fetchEndOffsets(
     service: Pick<ClusterService, 'offsets'>,
     detail: GroupDetail,
@@ -135,7 +139,10 @@ export class GroupWatcher {
     return new Map(offsets.map((entry) => [entry.partition, entry.high]));
   }
 
-  /** The history of a group on a topic; the one not watched for longest makes room. */
+  /**
+   * Returns the recording of a group on a topic, and evicts the least recently used one if there are too
+   * many.
+   */
   #getRecording(group: string, topic: string): GroupRecording {
     const key = historyKey(group, topic);
     const recording = this.#recordings.get(key) ?? {
@@ -174,7 +181,7 @@ function createMissingTopicsError(topics: readonly string[]): KafkaError {
   });
 }
 
-/** A cluster has one value for all brokers, as a rule: one of them is asked, once. */
+/** Fetches `offsets.retention.minutes` from one broker. All brokers normally have the same value. */
 async function fetchOffsetsRetention(
   admin: Pick<ClusterService['admin'], 'describeBrokerConfigs'>,
   broker: number,
@@ -188,8 +195,8 @@ async function fetchOffsetsRetention(
 }
 
 /**
- * During a rebalance a coordinator tells no assignment. What each member had stays in view until the new one
- * is known, so that nobody changes place twice.
+ * Fills in each member's last assignment during a rebalance, when the coordinator reports none. This prevents
+ * the view from changing twice.
  */
 function withLastAssignment(detail: GroupDetail, before: readonly GroupMember[]): GroupDetail {
   if (!isRebalancing(detail.state)) {

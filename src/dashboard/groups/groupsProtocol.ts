@@ -4,21 +4,24 @@ import type { StreamsTasks, Subtopology } from '../../client/model.ts';
 import type { NodeRequest, RebalanceReason } from '../../server/control.ts';
 import type { PracticeProtocol } from './groupsRequests.ts';
 
-/** To the webview. */
+/** A message from the host to the Groups view. */
 export type GroupsUpdate =
-  /** `rejected`: those that were asked for will not come. */
+  /** `rejected` means that the requested consumers will not be started. */
   | { readonly type: 'practice'; readonly practice: PracticeStatus; readonly rejected?: true }
   | { readonly type: 'newProtocol'; readonly support: ProtocolSupport }
-  /** `group` null: it reads no topic that can be shown; left out: nothing is known of it yet. */
+  /**
+   * `group` is null if the group reads no topic that can be shown, and absent if it has not been described
+   * yet.
+   */
   | { readonly type: 'group'; readonly group?: GroupSnapshot | null; readonly failure?: GroupFailure };
 
 /**
- * Of the cluster, for groups of the new protocol; `off` can be switched on, `absent` are brokers that do not
- * know it.
+ * The cluster's support for the consumer protocol. `off` means that it can be enabled, and `absent` that the
+ * brokers do not implement it.
  */
 export type ProtocolSupport = 'served' | 'off' | 'absent';
 
-/** Why a group cannot be described. */
+/** The error that prevents a group from being described. */
 export interface GroupFailure {
   /** Kafka's error name. */
   readonly name: string;
@@ -33,37 +36,39 @@ export interface PracticeStatus {
 }
 
 export interface PracticeRow {
-  /** The client id, e.g. `practice-1`. */
+  /** The client ID, such as `practice-1`. */
   readonly name: string;
   readonly phase: 'joining' | 'consuming' | 'idle' | 'closed' | 'killed' | 'failed';
   readonly partitions: readonly number[];
   readonly messagesPerSecond: number;
-  /** Kafka's error name, or NETWORK and the like. */
+  /** `name` is Kafka's error name, or a client error such as NETWORK. */
   readonly error: { readonly name: string; readonly message: string } | null;
 }
 
-/** One group on one topic, as of one poll, with the sampled points the webview does not have yet. */
+/**
+ * The state of one group on one topic at one poll, with the chart points that the webview does not have yet.
+ */
 export interface GroupSnapshot {
   readonly group: string;
   readonly topic: string;
   readonly kind: GroupKind;
-  /** Topics the group has an assignment or a commit on. */
+  /** The topics on which the group has an assignment or a committed offset. */
   readonly topics: readonly string[];
-  /** Kafka's state name, e.g. `Stable`. */
+  /** Kafka's state name, such as `Stable`. */
   readonly state: string;
   readonly coordinator: number;
-  /** Minutes that its offsets outlive its last member; null = not known. */
+  /** The time for which offsets are retained after the last member leaves, or null if unknown. */
   readonly retentionMinutes: number | null;
   readonly assignor: string;
-  /** Of a classic group; null = nobody tells: only the embedded cluster does. */
+  /** The generation of a classic group. null if unknown, because only the embedded cluster reports it. */
   readonly generation: number | null;
-  /** Of the newer kinds. */
+  /** The group epoch. Classic groups have none. */
   readonly epoch: number | null;
-  /** Whether one of its members can be removed from outside. */
+  /** True if at least one member can be removed with an admin request. */
   readonly canRemove: boolean;
-  /** Of an application of Kafka Streams; empty of others, and while it cannot be told. */
+  /** The topology of a Kafka Streams application. Empty for other groups, and while it is unavailable. */
   readonly topology: readonly SubtopologyRow[];
-  /** Since when the group hands out its partitions anew; null = it does not. */
+  /** The start time of the rebalance in progress, or null if there is none. */
   readonly rebalancingSince: number | null;
   readonly at: number;
   readonly partitions: readonly PartitionRow[];
@@ -71,7 +76,7 @@ export interface GroupSnapshot {
   readonly lag: number | null;
   readonly trend: LagTrend;
   readonly diagnosis: GroupDiagnosis;
-  /** True when `points` replace what the webview has. */
+  /** True if `points` replace the points that the webview has. */
   readonly reset: boolean;
   readonly points: readonly LagPoint[];
   readonly events: readonly GroupEvent[];
@@ -85,59 +90,64 @@ export interface SubtopologyRow extends Subtopology {
 export interface PartitionRow {
   readonly partition: number;
   readonly leader: number;
-  /** null when the partition cannot say, e.g. without a leader. */
+  /** null if unavailable, for example because the partition has no leader. */
   readonly end: number | null;
-  /** null = the group has committed nothing here. */
+  /** null if the group has no committed offset for this partition. */
   readonly committed: number | null;
-  /** Of a share group, which commits nothing; null = it has not read anything here. */
+  /**
+   * The start offset of a share group, which does not commit offsets. null if it has not read this partition.
+   */
   readonly startOffset: number | null;
-  /** null without a commit or an end, and when the commit is beyond the end. */
+  /** null if the committed or the end offset is missing, or if the committed offset is beyond the end. */
   readonly lag: number | null;
-  /** What was removed before the group had read it. */
+  /** The number of messages that were deleted before the group read them. */
   readonly removed: number;
-  /** Age of the oldest message that waits, from the sampled end offsets. */
+  /** The age of the oldest uncommitted message, estimated from the sampled end offsets. */
   readonly timeLag: { readonly milliseconds: number; readonly atLeast: boolean } | null;
   readonly trend: LagTrend;
-  /** `name` of the consumer that owns it; the consumers of a share group that read it, with commas. */
+  /** The name of the assigned consumer. For a share group, a comma-separated list of names. */
   readonly consumer: string | null;
 }
 
 export interface ConsumerRow {
-  /** The client id, with a number where several share one. */
+  /** The client ID, plus a number if several members share it. */
   readonly name: string;
   readonly practice: boolean;
   readonly host: string;
   readonly partitions: readonly number[];
-  /** Messages committed per second, over the last seconds. */
+  /** Committed messages per second, averaged over the last few seconds. */
   readonly perSecond: number | null;
-  /** Those of `partitions` that it has to give up, and another consumer waits for. */
+  /** The partitions that this consumer must release so that another one can take them. */
   readonly revoking: readonly number[];
-  /** The regular expression that it has subscribed to. */
+  /** The regular expression that the consumer subscribes to. */
   readonly pattern: string | null;
-  /** It speaks the classic protocol in a group of the new one. */
+  /** True for a classic-protocol member of a consumer-protocol group. */
   readonly isClassic: boolean;
-  /** Of an application of Kafka Streams. */
+  /** The tasks of a Kafka Streams member. */
   readonly tasks: StreamsTasks | null;
-  /** Where an application of Kafka Streams answers queries. */
+  /** The endpoint at which a Kafka Streams member serves interactive queries. */
   readonly endpoint: string | null;
-  /** Partitions of other topics it has; a consumer with none at all is idle. */
+  /** The number of assigned partitions of other topics. A consumer without any partition is idle. */
   readonly otherTopicPartitions: number;
-  /** The limit of a practice consumer that this window runs; null of any other. */
+  /** The rate limit of a practice consumer that runs in this window. null for other consumers. */
   readonly messagesPerSecond: number | null;
-  /** Stopped like a crash: the group counts it as a member until its session times out. */
+  /** True if the consumer was killed. It remains a group member until its session times out. */
   readonly killed: boolean;
 }
 
-/** Change of lag in messages per second. */
+/** The change of lag in messages per second. */
 export type LagTrend =
   | { readonly kind: 'unknown' | 'steady' }
   | { readonly kind: 'rising' | 'falling'; readonly perSecond: number };
 
-/** One second of history; `lags` by partition number. null = not known then. */
+/**
+ * One second of history. `lags` is indexed by partition number. Values that were unknown at that time are
+ * null.
+ */
 export interface LagPoint {
   readonly at: number;
   readonly lags: readonly (number | null)[];
-  /** Age of the oldest message that is not committed (ms), by partition number. */
+  /** The age of the oldest uncommitted message in milliseconds, indexed by partition number. */
   readonly ages: readonly (number | null)[];
   readonly total: number | null;
   readonly produced: number | null;
@@ -145,49 +155,46 @@ export interface LagPoint {
 }
 
 export type GroupEvent =
-  /** Seen by asking who the members are. */
+  /** Detected by comparing the members between polls. */
   | { readonly at: number; readonly kind: 'joined' | 'left'; readonly names: readonly string[] }
-  /** Told by the embedded cluster. */
+  /** Reported by the embedded cluster. */
   | {
       readonly at: number;
       readonly kind: 'rebalance';
       readonly from: number;
-      /** null while members are still waited for. */
+      /** null while the coordinator is waiting for members to join. */
       readonly to: number | null;
       readonly reason: RebalanceReason;
-      /**
-       * Client ids of members that the new generation has and the one before had not, and the other way
-       * round.
-       */
+      /** `joined` and `left` contain the client IDs that differ between the two generations. */
       readonly joined: readonly string[];
       readonly left: readonly string[];
     }
   | { readonly at: number; readonly kind: 'drill'; readonly request: NodeRequest };
 
-/** What the numbers say, by rule; the webview makes the sentence. */
+/** A rule-based interpretation of the group's numbers. The webview turns it into a sentence. */
 export type GroupDiagnosis =
   | { readonly kind: 'unknown' | 'rebalancing' | 'idle' | 'neverCommitted' }
-  /** An application of Kafka Streams waits for its source topics. */
+  /** A Kafka Streams application is waiting for its source topics. */
   | { readonly kind: 'missingTopics'; readonly topics: readonly string[] }
-  /** A practice consumer was killed, and its partitions are its own until its session times out. */
+  /** A practice consumer was killed. It keeps its partitions until its session times out. */
   | { readonly kind: 'killed'; readonly consumer: string; readonly seconds: number }
-  /** The log has become shorter than what was committed. */
+  /** The committed offset is beyond the end of the log. */
   | {
       readonly kind: 'beyondEnd';
       readonly partition: number;
       readonly committed: number;
       readonly end: number;
     }
-  /** `waiting` null = nobody can say. */
+  /** The group has no members. `waiting` is its lag, or null if unknown. */
   | { readonly kind: 'nobodyReads'; readonly waiting: number | null }
   | {
       readonly kind: 'fallsBehind';
       readonly partition: number;
-      /** null = no member owns it. */
+      /** null if the partition is not assigned. */
       readonly consumer: string | null;
       readonly consumedPerSecond: number;
       readonly producedPerSecond: number;
-      /** Partitions of this topic the same consumer has. */
+      /** The number of this topic's partitions that are assigned to the same consumer. */
       readonly ownedByConsumer: number;
       readonly idleConsumers: number;
     }
@@ -197,12 +204,12 @@ export type GroupDiagnosis =
       readonly consumer: string;
       readonly waiting: number;
     }
-  /** It has read what is committed; the rest comes when the transaction ends. */
+  /** The group has read all committed messages, and is waiting for an open transaction to end. */
   | {
       readonly kind: 'waits';
       readonly partition: number;
       readonly transactionalId: string;
-      /** Since it began. */
+      /** The time since the transaction started. */
       readonly seconds: number;
     }
   | {

@@ -1,4 +1,4 @@
-/** The host's side of the Groups view: samples the watched group, and holds the practice consumers. */
+/** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
 import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
@@ -19,25 +19,25 @@ type PracticeRequest = Extract<GroupsRequest, { readonly type: 'practice' }>;
 type PracticeCluster = Pick<ClusterService, 'describeGroup'>;
 
 export interface GroupsDependencies {
-  /** Practice consumers: those of the example, too. */
+  /** The practice consumers, including those of the example. */
   readonly practice: PracticePool;
-  /** All views show the same of a group. */
+  /** The shared cluster state, so that all views show the same data for a group. */
   readonly live: Pick<LiveCluster, 'describeGroup' | 'reading'>;
-  /** What the embedded cluster tells of itself; undefined while another one is worked with. */
+  /** Returns the embedded cluster, or undefined while another cluster is selected. */
   embedded(): OwnCluster | undefined;
-  /** The steps of a command on a group; resolves when they have ended. */
+  /** Runs a command on a group. Resolves when the command has finished. */
   groupAction(action: GroupAction, group: string): Promise<unknown>;
   /**
-   * Whether practice consumers may join a group that others use.
-   * @param totalLag messages they would take from it
+   * Prompts whether practice consumers may join a group that an application may be using.
+   * @param totalLag The number of messages that they would consume in place of the application.
    */
   confirmJoinGroup(group: string, totalLag: number): Promise<boolean>;
 }
 
-/** Errors that say nothing of the cluster: other groups can be described. */
+/** Errors that affect only one group. They do not indicate a problem with the cluster. */
 const groupSpecificErrors = new Set(['GROUP_AUTHORIZATION_FAILED', 'UNSUPPORTED', missingSourceTopicsError]);
 
-/** The name that the view suggests, and that of the example. */
+/** The group name that the view suggests, and the example's group. */
 const practiceGroups: readonly string[] = ['practice', exampleGroup];
 
 export class GroupsSession implements ViewSession {
@@ -47,8 +47,8 @@ export class GroupsSession implements ViewSession {
   readonly #pool: PracticePool;
   readonly #subscription: Disposable;
   /**
-   * Groups that practice consumers may join without asking again: their own, and those that somebody has
-   * agreed to.
+   * The groups that practice consumers may join without another prompt: practice groups, and groups that the
+   * user approved.
    */
   readonly #approvedGroups = new Set<string>();
   #watch: WatchTarget = { group: '', topic: '' };
@@ -102,7 +102,8 @@ export class GroupsSession implements ViewSession {
     );
     const snapshot = await polled.catch((error: unknown) => {
       const { name, message } = toKafkaError(error);
-      // Its coordinator may be gone while the cluster answers: that is no trouble of other views.
+      // The coordinator can be down while the rest of the cluster works. Other views must not show that as an
+      // error.
       if (!groupSpecificErrors.has(name) && this.#frame.view !== 'groups') return;
       if (!groupSpecificErrors.has(name)) throw error;
       this.#frame.post({ type: 'group', group: null, failure: { name, message } });
@@ -118,7 +119,7 @@ export class GroupsSession implements ViewSession {
     }
   }
 
-  /** The practice consumers leave their group. */
+  /** Stops the practice consumers, which leave their group. */
   async close(): Promise<void> {
     this.#subscription.dispose();
     await this.#pool.closeAll();
@@ -165,25 +166,28 @@ export class GroupsSession implements ViewSession {
     this.#frame.notifyActivity();
   }
 
-  /** What they read and commit, an application of the same group never sees. */
+  /**
+   * Returns true if practice consumers may join the group. An application in the same group would never
+   * receive the messages that they commit.
+   */
   async #mayJoin(service: PracticeCluster, group: string): Promise<boolean> {
     const isPracticeGroup = practiceGroups.includes(group);
     const isEmbedded = this.#deps.embedded() !== undefined;
-    // Nobody is asked about these: in a new cluster no coordinator would answer yet.
+    // These groups need no check. In a new cluster, no coordinator would respond yet.
     if (this.#approvedGroups.has(group) || (isPracticeGroup && isEmbedded)) return true;
     const { members, partitions } = await service.describeGroup(group);
     const isUnused = isPracticeGroup || (members.length === 0 && partitions.length === 0);
     const hasOnlyPracticeMembers =
       members.length > 0 && members.every(({ clientId }) => isPracticeName(clientId));
     const totalLag = partitions.reduce((sum, { lag }) => sum + (lag ?? 0), 0);
-    // Where another window practises in such a group, no application is in it.
+    // If a practice group has only practice consumers from another window, no application is using it.
     const isSafe = (isPracticeGroup && hasOnlyPracticeMembers) || (isUnused && isEmbedded);
     const isApproved = isSafe || (await this.#deps.confirmJoinGroup(group, totalLag));
     if (isApproved) this.#approvedGroups.add(group);
     return isApproved;
   }
 
-  /** Asked again until it is there: somebody may be switching it on. */
+  /** Checks on every poll until the consumer protocol is available, because it can be enabled at any time. */
   async #checkProtocolSupport(connection: SessionConnection | undefined): Promise<void> {
     if (connection === undefined || this.#support === 'served') return;
     const level = await connection.service.admin.featureLevel('group.version').catch(() => null);

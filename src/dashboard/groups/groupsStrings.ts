@@ -1,4 +1,4 @@
-/** The words of the Groups view, and of practice consumers wherever they show. */
+/** The localized strings of the Groups view and of practice consumers. */
 import type { Localizer } from '../../base/localizer.ts';
 
 export function groupsStrings(l10n: Localizer) {
@@ -136,7 +136,7 @@ function groupState(l10n: Localizer) {
   };
 }
 
-/** What only some kinds of groups have, in Kafka's words. */
+/** Kafka's terms for concepts that only some group types have. */
 function groupKinds(l10n: Localizer) {
   return {
     epoch: l10n.t('epoch'),

@@ -1,27 +1,27 @@
 /**
- * The last fifteen minutes of one group on one topic, sampled by polling. Pure data and arithmetic: time is
- * an argument. It keeps offsets, not lag, so that every number the panel shows is derived from the same
- * samples.
+ * The last 15 minutes of samples for one group on one topic. Samples store offsets instead of lag, so that
+ * every number in the dashboard derives from the same data. This module never reads the clock.
  */
 import { lagOf, nextOffset, type Progress } from '../../client/groups/lag.ts';
 
-/** How long samples are kept (ms), and the silence after which two samples are not joined by a line. */
+/** The retention time of samples, and the largest gap across which the chart connects two samples. */
 export const historySpanMs = 15 * 60_000;
 export const maxSampleGapMs = 3_000;
 
-/** A sample older than the last by this much (ms) means that the clock was set back. */
+/** A sample that is this much older than the previous one means that the clock was set back. */
 const clockJumpMs = 1_000;
 
-/** Log start, end and committed offsets by partition number; undefined where the cluster could not say. */
+/** Log start, end and committed offsets, indexed by partition number. Unavailable offsets are undefined. */
 export interface LagSample {
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly starts: readonly (number | undefined)[];
   readonly ends: readonly (number | undefined)[];
-  /** A share group's start offsets. */
+  /** For a share group, these are the start offsets. */
   readonly committed: readonly (number | undefined)[];
   /**
-   * Of a share group: what the cluster counts, since records behind the start offset may be done with, too.
+   * The lags that the cluster reports for a share group. They cannot be derived from offsets, because records
+   * after the start offset may already be acknowledged.
    */
   readonly lags?: readonly (number | undefined)[];
 }
@@ -33,14 +33,14 @@ export class LagHistory {
     return this.#samples;
   }
 
-  /** Adds the newest sample and forgets what is older than fifteen minutes before it. */
+  /** Adds the newest sample and drops samples that are more than 15 minutes older. */
   add(sample: LagSample): void {
     const last = this.#samples.at(-1);
     if (last !== undefined && sample.at <= last.at && last.at - sample.at < clockJumpMs) {
-      return; // Asked twice in a moment: the next poll brings what is new.
+      return; // Two polls overlapped. The next poll brings the new data.
     }
     if (last !== undefined && (sample.at <= last.at || wasRecreated(last, sample))) {
-      // A clock set back, or a topic deleted and made again: lines through both would mean nothing.
+      // The clock was set back or the topic was recreated, so earlier samples are not comparable.
       this.#samples = [];
     }
     this.#samples.push(sample);
@@ -50,7 +50,7 @@ export class LagHistory {
   }
 }
 
-/** What a sample says of one partition. */
+/** Returns the offsets of one partition in a sample. */
 export function getPartitionProgress({ starts, ends, committed }: LagSample, partition: number): Progress {
   return { start: starts[partition], end: ends[partition], committed: committed[partition] };
 }
@@ -59,19 +59,19 @@ export function getPartitionLag(sample: LagSample, partition: number): number | 
   return sample.lags === undefined ? lagOf(getPartitionProgress(sample, partition)) : sample.lags[partition];
 }
 
-/** As an offset: how much the group has done. */
+/** Returns the group's progress as an offset. For a share group, this is the end offset minus the lag. */
 export function getProcessedOffset(sample: LagSample, partition: number): number | undefined {
   if (sample.lags === undefined) return sample.committed[partition];
   const [end, lag] = [sample.ends[partition], sample.lags[partition]];
   return end === undefined || lag === undefined ? undefined : end - lag;
 }
 
-/** Whether a partition does not tell its end: its leader is gone. */
+/** Returns true if an end offset is missing, which happens when a partition has no leader. */
 export function isPartial({ ends }: Pick<LagSample, 'ends'>): boolean {
   return ends.includes(undefined);
 }
 
-/** The sum of the lags that are known; undefined when none is. */
+/** Returns the sum of the known lags, or undefined if none is known. */
 export function getTotalLag(sample: LagSample): number | undefined {
   let total: number | undefined;
   for (let partition = 0; partition < sample.ends.length; partition++) {
@@ -82,8 +82,8 @@ export function getTotalLag(sample: LagSample): number | undefined {
 }
 
 /**
- * Age of the oldest message that waits: the time since the end offset went past the place where the group
- * goes on, read off the samples. `atLeast` when it was past it already in the first sample.
+ * Estimates the age of the oldest uncommitted message: the time since the end offset passed the group's next
+ * offset. `atLeast` is true if that happened before the first sample.
  */
 export function estimateTimeLag(
   samples: readonly LagSample[],
@@ -93,7 +93,7 @@ export function estimateTimeLag(
   const next = latest && nextOffset(getPartitionProgress(latest, partition));
   const lag = latest && getPartitionLag(latest, partition);
   if (latest === undefined || next === undefined || lag === undefined) return undefined;
-  // A share group may be done with all that lies behind its start offset.
+  // A share group may have acknowledged all records after its start offset.
   if (lag === 0) return { milliseconds: 0, atLeast: false };
   let earlier: { readonly at: number; readonly end: number } | undefined;
   for (const sample of samples) {
@@ -111,7 +111,8 @@ export function estimateTimeLag(
 }
 
 /**
- * `estimateTimeLag` of one partition at each sample, as far as it is known then: one walk, since commits go forward.
+ * Returns a partition's time lag at each sample. One pass is enough, because committed offsets normally only
+ * increase.
  */
 export function estimateTimeLagSeries(
   samples: readonly LagSample[],
@@ -123,7 +124,7 @@ export function estimateTimeLagSeries(
     const next = nextOffset(getPartitionProgress(sample, partition));
     const lag = getPartitionLag(sample, partition);
     if (next === undefined || lag === undefined) return null;
-    // Offsets that were reset go back: then the walk begins anew.
+    // Start again after the offsets were reset to an earlier position.
     if (next < previousOffset) passedIndex = 0;
     previousOffset = next;
     while (
@@ -136,7 +137,7 @@ export function estimateTimeLagSeries(
   });
 }
 
-/** When the end went past `next`, given the first sample in which it had. */
+/** Estimates when the end offset passed `next`. `index` is the first sample in which it had. */
 function estimatePassTime(
   samples: readonly LagSample[],
   index: number,
@@ -162,8 +163,8 @@ function interpolate(
 }
 
 /**
- * End offsets fall only when the topic was made again. A new leader's high watermark may be a little behind
- * the old one's for a moment; that must not cost the history, so a small step back does not count.
+ * Detects a recreated topic by a large drop in end offsets. Small drops are ignored, because a new leader's
+ * high watermark can briefly be behind the old leader's.
  */
 function wasRecreated(before: LagSample, after: LagSample): boolean {
   const sum = (sample: LagSample): number =>

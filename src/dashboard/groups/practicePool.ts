@@ -1,6 +1,6 @@
 /**
- * The practice consumers of the panel: at most five, all in one group on one topic. They are real clients
- * over the wire; this only counts, names and stops them.
+ * Manages the dashboard's practice consumers: at most five, all in one group on one topic. They are real
+ * Kafka clients. The pool only starts, names and stops them.
  */
 
 import { Emitter } from '../../base/emitter.ts';
@@ -38,15 +38,18 @@ export class PracticePool {
   readonly #activities: Activities;
   readonly #live: Pick<LiveCluster, 'reading'>;
   readonly #changeEmitter = new Emitter();
-  /** Calls back when `view` has changed, not at every record. */
+  /** Fires when `view` changes, not for every record. */
   readonly onDidChange = this.#changeEmitter.event;
-  /** The cluster that they run on. */
+  /** The cluster that the consumers run on. */
   #profile: ClusterProfile | undefined;
   #watch: WatchTarget = { group: '', topic: '' };
   #protocol: PracticeProtocol = 'classic';
   #running: PracticeConsumer[] = [];
   #killed: PracticeConsumer[] = [];
-  /** Of all that it has ever started: the last reading may still list those that have left. */
+  /**
+   * The member IDs of all consumers that this pool ever started. Cached metadata may still list those that
+   * have left.
+   */
   readonly #memberIds = new Set<string>();
   #rate = defaultRate;
   #lastStatusJson = '';
@@ -61,7 +64,10 @@ export class PracticePool {
     return { ...this.#watch, protocol: this.#protocol, consumers: this.#running.map(toPracticeRow) };
   }
 
-  /** The practice consumers of a group by client id; killed ones stay until `forgetKilled`. */
+  /**
+   * Returns a group's practice consumers by client ID. Killed ones are included until `forgetKilled` removes
+   * them.
+   */
   getConsumerInfo(group: string): ReadonlyMap<string, PracticeConsumerInfo> {
     const infos = new Map<string, PracticeConsumerInfo>();
     const all = group === this.#watch.group ? [...this.#killed, ...this.#running] : [];
@@ -74,7 +80,9 @@ export class PracticePool {
     return infos;
   }
 
-  /** The practice consumers of a group with what each has read, killed ones too. */
+  /**
+   * Returns a group's practice consumers, including killed ones, with the offset ranges that each has read.
+   */
   listConsumers(group: string): readonly ConsumerProgress[] {
     if (group !== this.#watch.group) return [];
     return [...this.#killed, ...this.#running].map((consumer) => ({
@@ -85,8 +93,8 @@ export class PracticePool {
   }
 
   /**
-   * Starts or stops consumers until `count` run. Another cluster, group, topic or protocol stops the earlier
-   * ones first. Calls are served one after another, so the last one holds.
+   * Starts or stops consumers until `count` are running. If the cluster, group, topic or protocol differs,
+   * the previous consumers are stopped first. Calls run in order, so the last one wins.
    */
   set(
     starter: PracticeStarter,
@@ -95,7 +103,7 @@ export class PracticePool {
     protocol: PracticeProtocol = 'classic',
   ): Promise<void> {
     const done = this.#queue.then(() => this.#set(starter, watch, count, protocol));
-    this.#queue = done.catch(() => undefined); // The caller hears of it; the next call starts fresh.
+    this.#queue = done.catch(() => undefined); // The caller receives the error. It must not fail the next call.
     return done;
   }
 
@@ -121,7 +129,7 @@ export class PracticePool {
     await Promise.all(surplus.map((consumer) => consumer.close()));
   }
 
-  /** The speed of one consumer, or of all and of those started later. */
+  /** Sets the rate of one consumer. If `name` is null, sets it for all current and future consumers. */
   setRate(name: string | null, messagesPerSecond: number): void {
     this.#rate = name === null ? messagesPerSecond : this.#rate;
     for (const consumer of this.#running) {
@@ -132,7 +140,10 @@ export class PracticePool {
     this.#fireIfChanged();
   }
 
-  /** Stops one like a crash, without leaving the group: the session timeout is then seen at work. */
+  /**
+   * Stops a consumer without leaving the group, as in a crash, so that the user can observe the session
+   * timeout.
+   */
   async kill(name: string): Promise<void> {
     const consumer = this.#running.find((candidate) => candidate.options.clientId === name);
     if (consumer === undefined) {
@@ -145,26 +156,25 @@ export class PracticePool {
   }
 
   /**
-   * @returns the name of the running consumer that is this member; undefined when another window has started
-   * it
+   * Returns the name of the running consumer with this member ID, or undefined if another window started it.
    */
   findName(memberId: string): string | undefined {
     return this.#running.find(({ state }) => state.memberId === memberId)?.options.clientId;
   }
 
-  /** Frees the names of killed consumers the group has noticed to be gone. */
+  /** Frees the names of killed consumers that are no longer group members. */
   forgetKilled(clientIds: ReadonlySet<string>): void {
     this.#killed = this.#killed.filter((consumer) => clientIds.has(consumer.options.clientId));
   }
 
-  /** Stops those that run on another cluster than this one. */
+  /** Stops all consumers if they run on another cluster than the given one. */
   async switchCluster(profile: ClusterProfile | undefined): Promise<void> {
     if (profile === this.#profile) return;
     this.#profile = profile;
-    await this.closeAll().catch(() => undefined); // Their cluster is gone: there is nobody to tell.
+    await this.closeAll().catch(() => undefined); // Their cluster may be down, so leaving the group can fail.
   }
 
-  /** Stops all; they leave the group. */
+  /** Stops all consumers, which leave the group. */
   async closeAll(): Promise<void> {
     const running = this.#running;
     this.#running = [];
@@ -201,7 +211,7 @@ export class PracticePool {
     return practiceName(number);
   }
 
-  /** Of members that other windows have started. */
+  /** Returns the client IDs of the members that this pool did not start, such as those of other windows. */
   #listForeignClientIds(): readonly string[] {
     const group = this.#live.reading?.groups.find(({ groupId }) => groupId === this.#watch.group);
     const others = group?.members.filter(({ memberId }) => !this.#memberIds.has(memberId)) ?? [];

@@ -1,7 +1,4 @@
-/**
- * Messages per second out of sampled offsets: what arrives, what is committed, and whether lag grows.
- * Pure; the windows below are the only judgement in it.
- */
+/** Computes produce rates, commit rates and the lag trend from sampled offsets. */
 import type { LagPoint, LagTrend } from '../panelProtocol.ts';
 import {
   estimateTimeLagSeries,
@@ -13,23 +10,26 @@ import {
 } from './lagHistory.ts';
 
 /**
- * Arrivals are told from the last samples only: after a burst the next reading must say that none arrive.
- * Commits come in bursts themselves (every 5 s by Kafka's default), so two of them must fit.
+ * The produce window is short, so that the rate drops to zero soon after a burst. The commit window must fit
+ * two commits, which Kafka clients send every 5 s by default.
  */
 const produceWindowMs = 2_500;
 const commitWindowMs = 10_000;
-/** For a consumer without lag: its rate must not outlive its work for long. */
+/**
+ * The window for a consumer without lag. It is short, so that the rate drops soon after the consumer becomes
+ * idle.
+ */
 const idleWindowMs = 5_000;
 const minSpanMs = 900;
 
 export interface PartitionRates {
   readonly producedPerSecond: number | undefined;
   readonly consumedPerSecond: number | undefined;
-  /** How long commits were watched for `consumedPerSecond`, in ms. */
+  /** The period over which `consumedPerSecond` was measured. */
   readonly observedMs: number;
 }
 
-/** Rates of one partition as of the last sample; undefined while there are too few samples to tell. */
+/** Returns a partition's rates at the last sample. A rate is undefined while there are too few samples. */
 export function computePartitionRates(samples: readonly LagSample[], partition: number): PartitionRates {
   const recent = takeSinceLastGap(samples);
   const busy = takeBusyPeriod(recent, partition);
@@ -40,7 +40,7 @@ export function computePartitionRates(samples: readonly LagSample[], partition: 
   };
 }
 
-/** Adds up rates; undefined when none is known. */
+/** Adds up rates. A sum is undefined if none of its rates is known. */
 export function sumRates(rates: readonly PartitionRates[]): PartitionRates {
   return {
     producedPerSecond: sumKnown(rates, 'arriving'),
@@ -49,14 +49,14 @@ export function sumRates(rates: readonly PartitionRates[]): PartitionRates {
   };
 }
 
-/** Whether lag grows: arrivals against commits, steady when they differ by less than a tenth. */
+/** Compares the produce rate with the commit rate. Lag is steady if they differ by less than 10%. */
 export function computeLagTrend(rates: Omit<PartitionRates, 'watched'>, lag: number | undefined): LagTrend {
   const { producedPerSecond, consumedPerSecond } = rates;
   if (producedPerSecond === undefined || consumedPerSecond === undefined || lag === undefined) {
     return { kind: 'unknown' };
   }
   const difference = producedPerSecond - consumedPerSecond;
-  // Less than three seconds' worth of messages is what lies between two commits, not a backlog.
+  // Less than three seconds' worth of messages is normal between two commits, and is not a backlog.
   const isSmallLag = lag <= Math.max(1, consumedPerSecond * 3) && difference > 0;
   if (
     isSmallLag ||
@@ -68,7 +68,7 @@ export function computeLagTrend(rates: Omit<PartitionRates, 'watched'>, lag: num
   return { kind: difference > 0 ? 'rising' : 'falling', perSecond: Math.abs(difference) };
 }
 
-/** The samples after `since` as points of the chart, rates smoothed over three seconds. */
+/** Converts the samples after `since` into chart points. Rates are smoothed over three seconds. */
 export function buildLagPoints(samples: readonly LagSample[], since: number): readonly LagPoint[] {
   const points: LagPoint[] = [];
   const partitionCount = samples.reduce((count, sample) => Math.max(count, sample.ends.length), 0);
@@ -87,7 +87,7 @@ export function buildLagPoints(samples: readonly LagSample[], since: number): re
       at: sample.at,
       lags,
       ages: partitions.map((partition) => ages[partition]?.[index] ?? null),
-      // A sum over fewer partitions would look like a leap.
+      // A sum that omits partitions would look like a jump in the chart.
       total: known.length === 0 || isPartial(sample) ? null : known.reduce((sum, lag) => sum + lag, 0),
       produced: sumOfSlopes(window, partitions, (point, partition) => point.ends[partition]),
       consumed: sumOfSlopes(window, partitions, (point, partition) => getProcessedOffset(point, partition)),
@@ -116,7 +116,10 @@ function sumKnown(rates: readonly PartitionRates[], field: 'arriving' | 'handled
   return known.length === 0 ? undefined : known.reduce((sum, rate) => sum + rate, 0);
 }
 
-/** (last − first) per second; never negative: an offset reset is not a negative rate. */
+/**
+ * Returns the increase per second from the first to the last sample. It is never negative, even after an
+ * offset reset.
+ */
 function slope(
   samples: readonly LagSample[],
   pick: (sample: LagSample) => number | undefined,
@@ -136,7 +139,7 @@ function takeWindow(samples: readonly LagSample[], windowMs: number): readonly L
   return last === undefined ? [] : samples.filter((sample) => last.at - sample.at <= windowMs);
 }
 
-/** The samples since the last silence: a rate across it would be an average over nobody knows what. */
+/** Returns the samples since the last gap. A rate that spans a gap would be meaningless. */
 function takeSinceLastGap(samples: readonly LagSample[]): readonly LagSample[] {
   for (let index = samples.length - 1; index > 0; index--) {
     const sample = samples[index];
@@ -149,8 +152,8 @@ function takeSinceLastGap(samples: readonly LagSample[]): readonly LagSample[] {
 }
 
 /**
- * The samples that tell how fast a consumer works. With lag: from the last moment without lag on, since only
- * then it has work. Without: the last few seconds.
+ * Returns the samples that show a consumer's speed. With lag, they start at the last sample without lag,
+ * because the consumer was idle before it. Without lag, they cover the last few seconds.
  */
 function takeBusyPeriod(recent: readonly LagSample[], partition: number): readonly LagSample[] {
   const last = recent.at(-1);

@@ -1,6 +1,6 @@
 /**
- * What the numbers of a group say, by rule, as one reading: the worst thing first. Pure; the sentence is made
- * from it in the webview, so no words here.
+ * Diagnoses a group from its numbers. Rules are checked from the most to the least severe. The webview turns
+ * the result into a sentence.
  */
 import { isBeyondEnd, type Progress } from '../../client/groups/lag.ts';
 import type { GroupDiagnosis } from '../panelProtocol.ts';
@@ -8,18 +8,19 @@ import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
 export interface DiagnosisPartition extends PartitionRates, Progress {
   readonly partition: number;
-  /** undefined = nothing committed, no end offset, or a commit beyond it. */
+  /**
+   * undefined if the committed or the end offset is missing, or if the committed offset is beyond the end.
+   */
   readonly lag: number | undefined;
   readonly consumer: string | undefined;
 }
 
 export interface DiagnosisInput {
-  /** Kafka's state of the group. */
+  /** Kafka's name for the group state. */
   readonly state: string;
   readonly members: number;
-  /** One that was killed, and that the group has not missed yet. */
+  /** The name of a killed consumer whose session has not timed out yet. */
   readonly killed?: string | undefined;
-  /** Milliseconds after which the group misses it. */
   readonly sessionTimeoutMs: number;
   readonly idleConsumers: number;
   readonly partitions: readonly DiagnosisPartition[];
@@ -32,10 +33,10 @@ const rebalancingStates: ReadonlySet<string> = new Set([
   'Reconciling',
 ]);
 
-/** Clients commit every 5 s by default: a shorter silence says nothing (ms). */
+/** Clients commit every 5 s by default, so a shorter period without commits is normal. */
 const stallThresholdMs = 8_000;
 
-/** True for the states, old protocol and new, in which partitions are handed out again. */
+/** Returns true for the rebalancing states of both the classic and the consumer protocol. */
 export function isRebalancing(state: string): boolean {
   return rebalancingStates.has(state);
 }
@@ -100,7 +101,9 @@ function checkFallingBehind(input: DiagnosisInput): GroupDiagnosis | undefined {
   };
 }
 
-/** Messages wait, somebody owns them, and nothing is committed for longer than commits take. */
+/**
+ * Finds an assigned partition that has lag but has had no commit for longer than the usual commit interval.
+ */
 function checkStalled(input: DiagnosisInput): GroupDiagnosis | undefined {
   const stalled = input.partitions.find(
     (partition) =>
@@ -133,7 +136,7 @@ function describeProgress(
     : { kind: 'idle' };
 }
 
-/** The slowest partition decides: the others are done before it. */
+/** Returns the time that the slowest partition needs to catch up. */
 function secondsToCatchUp(partitions: readonly DiagnosisPartition[]): number {
   return partitions.reduce((longest, { lag, producedPerSecond, consumedPerSecond }) => {
     const gain = (consumedPerSecond ?? 0) - (producedPerSecond ?? 0);

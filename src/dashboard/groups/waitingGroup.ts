@@ -1,11 +1,11 @@
 /**
- * A group that has read all that it may, and waits for an open transaction: that explains more than its lag
- * does. Pure.
+ * Detects a group that has read all committed messages and is waiting for an open transaction. That diagnosis
+ * is more useful than its lag.
  */
 import { type HeldPartition, waitOf } from '../../clusters/live/transactionReading.ts';
 import type { GroupDiagnosis, GroupSnapshot } from '../panelProtocol.ts';
 
-/** What is worse, or must come first. */
+/** The diagnoses that take precedence over an open transaction. */
 const higherPriorityKinds: ReadonlySet<GroupDiagnosis['kind']> = new Set([
   'rebalancing',
   'killed',

@@ -1,5 +1,6 @@
 /**
- * The dead letters of the list: sends them back, and remembers which ones for as long as the panel is open.
+ * Sends dead letters back to their original topics, and tracks which ones were sent while the dashboard is
+ * open.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
@@ -16,7 +17,7 @@ export interface DeadLetterDependencies {
 export class DeadLetters {
   readonly #frame: DashboardFrame;
   readonly #dialogs: SendBackDialogs;
-  /** Places by topic. */
+  /** The position keys of the records that were sent back, by topic. */
   readonly #sentKeys = new Map<string, Set<string>>();
 
   constructor(frame: DashboardFrame, { sendBackDialogs }: DeadLetterDependencies) {
@@ -24,7 +25,7 @@ export class DeadLetters {
     this.#dialogs = sendBackDialogs;
   }
 
-  /** @param position null = all that are shown */
+  /** @param position The record to send back, or null for all records that are shown. */
   async sendBack(position: RecordPosition | null, list: RecordList, state: MessagesState): Promise<void> {
     const record = position && list.find(position.partition, position.offset);
     if (record === undefined) return this.#frame.post({ type: 'recordsResult', result: { kind: 'gone' } });
@@ -44,13 +45,13 @@ export class DeadLetters {
     this.#frame.notifyActivity();
   }
 
-  /** Tells of a message of this topic whether it was sent back. */
+  /** Returns a function that checks whether a message of this topic was sent back. */
   createSentCheck(topic: string): (position: RecordPosition) => boolean {
     const sentKeys = this.#getSentKeys(topic);
     return (position) => sentKeys.has(toPositionKey(position));
   }
 
-  /** A topic that is created anew has other messages. */
+  /** The key includes the topic ID, because a recreated topic has different messages at the same offsets. */
   #getSentKeys(topic: string): Set<string> {
     const { cluster } = this.#frame;
     const id = cluster?.topics.find(({ name }) => name === topic)?.id;

@@ -1,4 +1,4 @@
-/** An export from the wish to the last word about it. */
+/** Runs an export: prompts for the scope and the file, writes the records, and reports the result. */
 import { errorMessage } from '../../base/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type ExportFormat, type ExportTarget, writeRecords } from './exportRecords.ts';
@@ -6,7 +6,7 @@ import type { MessagesActionResult } from './recordsProtocol.ts';
 
 export type ExportScope = 'shown' | 'all' | 'selected';
 
-/** How many records there are of each kind. */
+/** The number of records in each export scope. */
 export interface ExportChoices {
   readonly topic: string;
   readonly shown: number;
@@ -22,7 +22,7 @@ interface RecordLocation {
 export interface OpenExport extends ExportTarget {
   readonly scope: ExportScope;
   readonly format: ExportFormat;
-  /** The file's name, as a person is told of it. */
+  /** The file name to show to the user. */
   readonly name: string;
   close(): Promise<void>;
 }
@@ -34,9 +34,7 @@ interface ExportableRecords {
   readonly selected: StoredRecord | undefined;
 }
 
-/**
- * Failures are told as a result, never thrown. The lists are those of this moment, whatever comes meanwhile.
- */
+/** Exports the lists as they were at the time of the call. Reports failures as a result, and never throws. */
 export async function runExport(
   records: ExportableRecords,
   choose: (choices: ExportChoices) => Promise<OpenExport | undefined>,

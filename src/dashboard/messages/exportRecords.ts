@@ -1,4 +1,4 @@
-/** Records as JSON or CSV, written piece by piece: neither the text nor the file is ever held as a whole. */
+/** Writes records as JSON or CSV in chunks, so that the whole output is never in memory. */
 import { setImmediate as turn } from 'node:timers/promises';
 import { exactText } from '../../messages/bytes.ts';
 import { csvHead, decodedCsvHead, isoTime, writeCsvRow, writeDecodedCsvRow } from '../../messages/csvRow.ts';
@@ -10,17 +10,17 @@ import { getUncommittedStatus } from './recordViews.ts';
 export type ExportFormat = 'json' | 'jsonl' | 'csv';
 
 export interface ExportTarget {
-  /** Resolves when more may be written. */
+  /** Resolves when the target is ready for more data. */
   write(text: string): Promise<void>;
 }
 
-/** Without it Excel takes UTF-8 for an older encoding. */
+/** Without it, Excel reads UTF-8 as a legacy encoding. */
 const byteOrderMark = '\uFEFF';
 
-/** Characters that are gathered before they are written. */
+/** The number of characters to buffer before a write. */
 const chunkLength = 64 * 1024;
 
-/** `onProgress` hears after each piece how many records have been written. */
+/** Writes the records. After each chunk, calls `onProgress` with the number of records written so far. */
 export async function writeRecords(
   records: readonly StoredRecord[],
   format: ExportFormat,
@@ -53,7 +53,7 @@ const layouts = {
   jsonl: { head: '', between: '\n', foot: '\n', text: formatJsonLine },
 } as const;
 
-/** With more columns only where they are needed: a script may count columns. */
+/** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
 function csvLayout(records: readonly StoredRecord[]): Layout {
   const [head, row] = records.some(isDecoded) ? [decodedCsvHead, writeDecodedCsvRow] : [csvHead, writeCsvRow];
   const hasUncommitted = records.some(getUncommittedStatus);
@@ -65,7 +65,10 @@ function csvLayout(records: readonly StoredRecord[]): Layout {
   };
 }
 
-/** As `writeJsonLine` has it. Only a message of an aborted or open transaction names it. */
+/**
+ * Formats a record with `writeJsonLine`, and adds a `transaction` field if its transaction is aborted or
+ * open.
+ */
 function formatJsonLine(record: StoredRecord): string {
   const uncommitted = getUncommittedStatus(record);
   const line = writeJsonLine(record);
@@ -73,8 +76,9 @@ function formatJsonLine(record: StoredRecord): string {
 }
 
 /**
- * One object. A value that is JSON stands there as it is, digit for digit; other text is a string, and bytes
- * that are no text are `{"base64": …}`. `exactValue` is there only where that does not tell the bytes.
+ * Formats a record as one JSON object. A JSON value is embedded verbatim, so numbers keep their digits. Other
+ * text becomes a string, and binary data becomes `{"base64": …}`. `exactValue` is added only if `value` does
+ * not determine the original bytes.
  */
 export function formatRecordJson(record: StoredRecord): string {
   const { partition, offset, timestamp, value, headers, decoded } = record;

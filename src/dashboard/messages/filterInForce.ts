@@ -1,6 +1,5 @@
 /**
- * The filter of the Messages view: what it lets through, what is wrong with it, and which records it could
- * not judge.
+ * The active filter of the Messages view, its validation error, and the records that it could not evaluate.
  */
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -10,20 +9,23 @@ import type { FilterError, RecordsFilter, UnevaluatedRecords } from './recordsPr
 const maxReasons = 3;
 
 export class ActiveFilter {
-  /** Why the filter that was asked for last is not the one in force. */
+  /** The validation error of the last requested filter. While it is set, the previous filter stays active. */
   error: FilterError | null = null;
-  /** It is being asked about what has been read. */
+  /** True while the filter is being applied to the records that were already read. */
   isFiltering = false;
   #test: RecordTest | undefined;
   #onlyUnevaluated = false;
   #reasons = new WeakMap<StoredRecord, Unjudged>();
   #hasUnevaluated = false;
-  /** The last answer, and of what: lists are replaced, never changed. */
+  /** The last summary and its input. Lists are immutable, so they can be compared by identity. */
   #cachedCount:
     | { readonly input: readonly StoredRecord[]; readonly records: UnevaluatedRecords | null }
     | undefined;
 
-  /** What a list shows: those that pass, or those alone that could not be judged; undefined = everything. */
+  /**
+   * The predicate for the list. It accepts either the matching records or only the unevaluated ones.
+   * undefined accepts all records.
+   */
   get test(): RecordTest | undefined {
     const test = this.#test;
     const reasons = this.#reasons;
@@ -42,7 +44,7 @@ export class ActiveFilter {
     );
   }
 
-  /** False when the filter is not valid: then the last one stays in force. */
+  /** Activates a filter. Returns false and keeps the previous filter if the new one is invalid. */
   change(filter: RecordsFilter): boolean {
     const compiled = compileFilter(filter);
     this.error = 'error' in compiled ? compiled.error : null;
@@ -56,7 +58,7 @@ export class ActiveFilter {
     this.#reset(only);
   }
 
-  /** Of the records in a list; null when it could judge them all. */
+  /** Summarizes the records that the filter could not evaluate. Returns null if there are none. */
   summarizeUnevaluated(records: readonly StoredRecord[]): UnevaluatedRecords | null {
     if (this.isFiltering) return this.#count(records);
     if (this.#cachedCount?.input !== records) {

@@ -4,7 +4,7 @@ import type { RecordsFilter } from '../../messages/filter.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
 import { messagesFilter } from './recordsRequests.ts';
 
-/** From the webview. */
+/** A request from the filter box to the host. */
 export type FiltersRequest = Infer<typeof filtersRequest>;
 export const filtersRequest = z.discriminatedUnion('type', [
   // Adds the filter to the recently used ones.
@@ -13,7 +13,7 @@ export const filtersRequest = z.discriminatedUnion('type', [
   request('chooseFilter', { topic: resourceName, filter: messagesFilter }),
 ]);
 
-/** To the webview. */
+/** A message from the host to the filter box. */
 export interface FiltersUpdate {
   readonly type: 'filterChosen';
   readonly filter: RecordsFilter;

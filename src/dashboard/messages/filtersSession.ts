@@ -1,4 +1,4 @@
-/** The host's side of saved and recent filters: remembers them for each topic, and has one chosen. */
+/** The host side of saved and recent filters. Stores them per topic and prompts the user to pick one. */
 import { compileFilter } from '../../messages/filter.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type FiltersRequest, filtersRequest } from './filtersProtocol.ts';
@@ -7,7 +7,7 @@ import { SavedFilters, type WorkspaceState } from './savedFilters.ts';
 
 export interface FiltersDependencies {
   readonly workspaceState: WorkspaceState;
-  /** Offers the topic's filters; undefined = none was chosen. */
+  /** Prompts for one of the topic's filters. Returns undefined if the user cancels. */
   pickFilter(topic: string, saved: SavedFilters, current: RecordsFilter): Promise<RecordsFilter | undefined>;
 }
 

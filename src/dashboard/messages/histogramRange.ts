@@ -1,7 +1,7 @@
 /**
- * The range of time that a histogram shows: the last minutes of a topic that is written to, else the time of
- * nearly all its records. A few whose timestamps are far off (microseconds, the year 1970) would leave
- * nothing but empty bars.
+ * Finds the time range of the histogram: the last few minutes of an active topic, or else the range of nearly
+ * all records. Outliers, such as timestamps in microseconds or in 1970, are excluded because they would leave
+ * only empty bars.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -10,15 +10,18 @@ import { fetchOffsetsForTime, type ReaderService } from './readingEnds.ts';
 import type { TimeRange } from './recordsProtocol.ts';
 import type { TimedCount, TimeSamples } from './timeSamples.ts';
 
-/** Records whose timestamps are far too late. Behind the first one Kafka's offsets for times tell nothing. */
+/**
+ * Records with timestamps far in the future. Kafka's lookup of offsets by time does not work after the first
+ * such record.
+ */
 export interface FutureOutliers {
-  /** From here on it is too late. */
+  /** Timestamps at or after this time are outliers. */
   readonly limit: number;
-  /** The first one of each partition that has any. */
+  /** The offset of the first outlier in each partition that has one. */
   readonly offsets: ReadonlyMap<number, number>;
-  /** What stands behind those, and is not too late. */
+  /** The records with plausible timestamps that follow the first outlier. */
   readonly hidden: readonly TimedCount[];
-  /** Right before those. */
+  /** The timestamp of the record just before each partition's first outlier. */
   readonly before: readonly number[];
 }
 
@@ -26,27 +29,24 @@ interface ChartRange {
   readonly range: TimeRange;
   readonly live: boolean;
   readonly future: FutureOutliers;
-  /** Records before the range that are far from all others. */
+  /** The number of outliers before the range. */
   readonly early: number;
 }
 
 type BoundaryLookup = (time: number) => Promise<ReadonlyMap<number, number>>;
 
-/** A topic that is written to is shown for so long (ms). */
+/** The time range that is shown for an active topic. */
 export const recentWindowMs = 5 * 60_000;
-/** Clocks of producers may be wrong by so much (ms). */
+/** The largest plausible error of a producer's clock. */
 const maxClockSkewMs = 24 * 3_600_000;
-/** So much of the topic may lie outside. */
+/** The fraction of the topic's records that may be excluded from the range. */
 const maxOutlierRatio = 0.01;
 const minRecords = 10;
-/**
- * Each look divides the range into so many parts, and leaves those out at its beginning that hold next to
- * nothing.
- */
+/** Each round divides the range into this many parts, and drops the leading parts that are almost empty. */
 const partsPerRound = 8;
 const maxRounds = 12;
 
-/** undefined when the partitions hold no record. */
+/** Returns the range to chart, or undefined if the partitions contain no records. */
 export async function findChartRange(
   service: ReaderService,
   samples: TimeSamples,
@@ -120,7 +120,9 @@ function toTimedCount({ timestamp }: StoredRecord): TimedCount {
   return { timestamp, count: 1 };
 }
 
-/** Where the cluster does not tell the last timestamp (before Kafka 3.0): none is later than this. */
+/**
+ * Returns an upper bound of the timestamps. Brokers before Kafka 3.0 cannot look up the maximum timestamp.
+ */
 async function estimateMaxTimestamp(
   service: ReaderService,
   { topic, partitions, now }: HistogramQuery,
@@ -158,7 +160,8 @@ async function trimEarlyOutliers(
       if (before > maxOutliers) break;
       [next, skipped] = [from + index * part, before];
     }
-    // Unless nearly all the time is empty, it is a slow beginning and no outlier.
+    // The early records are outliers only if nearly the whole range is empty. Otherwise, the topic just
+    // started slowly.
     const isGap = next > from + (partsPerRound - 2) * part;
     if (isGap || from !== range.from) [from, early] = [next, skipped];
     if (!isGap) break;

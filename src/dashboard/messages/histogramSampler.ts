@@ -1,7 +1,7 @@
 /**
- * Counts the records of a topic over time without reading them: it asks for the offsets at the borders of
- * buckets and subtracts. Borders that are past are asked for once, and nothing while the topic stays as it
- * is. What range of time that is, `histogramRange.ts` finds.
+ * Counts a topic's records over time without reading them, by looking up the offsets at bucket boundaries and
+ * subtracting them. Past boundaries are cached, and none is requested while the topic is unchanged.
+ * `histogramRange.ts` finds the time range.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
 import { bordersOf, countsOf, stepFor } from '../../messages/buckets.ts';
@@ -14,16 +14,19 @@ import { TimeSamples } from './timeSamples.ts';
 export interface HistogramQuery {
   readonly topic: string;
   readonly partitions: readonly number[];
-  /** null = the last minutes of a topic that is written to, else all of it, as from 0. */
+  /**
+   * If null, the range is the last few minutes of an active topic, or else the whole topic. A range that
+   * starts at 0 also selects the whole topic.
+   */
   readonly range: TimeRange | null;
-  /** The right edge is now, if there is anything of late. */
+  /** If true and the topic has recent records, the range ends at the current time. */
   readonly live: boolean;
   readonly now: number;
-  /** Those that are in the list. */
+  /** The records in the list. */
   readonly records: readonly StoredRecord[];
 }
 
-/** A border this far back (ms) gets no more records before it, unless clocks are wrong. */
+/** A boundary this far in the past no longer changes, unless producer clocks are wrong. */
 const settleTimeMs = 10_000;
 const maxConcurrentRequests = 6;
 const maxCachedBoundaries = 600;
@@ -36,7 +39,9 @@ interface CachedHistogram {
 
 export class HistogramSampler {
   readonly #service: ReaderService;
-  /** Offsets at a time by partition; the key says which partitions, too. */
+  /**
+   * The offset of each partition at a boundary. The key consists of the time, the partitions and the topic.
+   */
   readonly #boundaries = new Map<string, ReadonlyMap<number, number>>();
   readonly #samples: TimeSamples;
   #last: CachedHistogram | undefined;
@@ -46,7 +51,7 @@ export class HistogramSampler {
     this.#samples = new TimeSamples(service);
   }
 
-  /** null when the partitions hold no record. */
+  /** Returns the histogram, or null if the partitions contain no records. */
   async sample(query: HistogramQuery): Promise<Histogram | null> {
     const { topic, partitions, now, records } = query;
     const requested = new Set(partitions);

@@ -1,4 +1,4 @@
-/** Keeps the webview's histogram up to date, never with two questions at once. */
+/** Keeps the webview's histogram up to date. Runs at most one query at a time. */
 import { toKafkaError } from '../../client/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
@@ -6,15 +6,15 @@ import { recentWindowMs } from './histogramRange.ts';
 import { type HistogramQuery, HistogramSampler } from './histogramSampler.ts';
 import type { Histogram, TimeRange } from './recordsProtocol.ts';
 
-/** Milliseconds between two counts of a topic that is written to. */
+/** The refresh interval for an active topic. */
 const refreshIntervalMs = 2_000;
 
 type HistogramTarget = Omit<HistogramQuery, 'range' | 'now' | 'records'>;
 
-/** What the view has read of the topic. */
+/** The records that the view has read from the topic. */
 interface ReadProgress {
   readonly records: readonly StoredRecord[];
-  /** How many there were so far; undefined when it does not notice what comes. */
+  /** The number of records read so far, or undefined if the view is not following new records. */
   readonly count: number | undefined;
 }
 
@@ -23,7 +23,7 @@ export class HistogramUpdater {
   #connection: SessionConnection | undefined;
   #sampler: HistogramSampler | undefined;
   #range: TimeRange | null = null;
-  /** What was counted last, and when. */
+  /** The target, record count and time of the last refresh. */
   #targetKey = '';
   #count: number | undefined;
   #refreshedAt = Number.NEGATIVE_INFINITY;
@@ -35,13 +35,13 @@ export class HistogramUpdater {
     this.#frame = frame;
   }
 
-  /** null = chosen by what there is. */
+  /** Sets the time range. If null, the range is chosen from the topic's data. */
   set range(range: TimeRange | null) {
     this.#range = range;
     this.#refreshedAt = Number.NEGATIVE_INFINITY;
   }
 
-  /** The topic is another one, also when it has the same name. */
+  /** Discards the histogram. Called when another topic is selected or the topic was recreated. */
   reset(): void {
     this.#connection = undefined;
     this.#range = null;
@@ -55,7 +55,7 @@ export class HistogramUpdater {
     this.#frame.post({ type: 'histogram', histogram: this.#histogram, error: this.#error });
   }
 
-  /** Counts anew when it is time to and something has changed, in the background. */
+  /** Starts a background refresh if the target has changed or the refresh interval has elapsed. */
   refreshIfDue(target: HistogramTarget, { records, count }: ReadProgress): void {
     const now = this.#frame.now();
     const targetKey = JSON.stringify(target);

@@ -1,6 +1,6 @@
 /**
- * Reads the newest records there are, backwards from the end of each partition: stretch by stretch, until
- * there are enough.
+ * Reads the newest records of a topic. It steps backwards from the end of each partition, one range at a
+ * time, until it has enough.
  */
 import type { OpenTransactions } from '../../client/clusterService.ts';
 import { NewestPlan, type RecordMark, type Stretch } from '../../client/consume/newestPlan.ts';
@@ -17,24 +17,24 @@ import type { RecordStore } from './recordStore.ts';
 interface ReadNewestOptions {
   readonly topic: string;
   readonly store: RecordStore;
-  /** Nothing is read before `next`. All of them stand at their ends afterwards. */
+  /** Nothing before `next` is read. Afterwards, every position is at its end. */
   readonly positions: readonly ReadPosition[];
-  /** Those that are open at the end. */
+  /** The transactions that are open at the end of the partitions. */
   readonly transactions: OpenTransactions;
   readonly read: RunReadStep;
 }
 
 /**
- * A stretch further back that holds so many times the records that are kept is read again in shorter ones.
+ * An older range that holds this many times the store's limit is abandoned and read again in shorter ranges.
  */
 const maxOverreadFactor = 4;
 
-/** False when it did not get there. */
+/** Reads the newest records into the store. Returns false if reading was interrupted or failed. */
 export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
   const { store, positions } = options;
   const starts = new Map(positions.map(({ partition, next }) => [partition, next]));
   const getStart = (partition: number): number => starts.get(partition) ?? Number.POSITIVE_INFINITY;
-  // What an interrupted reading has brought is read again.
+  // Drop the records of an interrupted attempt, because they are read again.
   store.retain(({ partition, offset }) => offset < getStart(partition));
   const plan = new NewestPlan(
     store.bounds.records,
@@ -53,13 +53,17 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
     isFirst = false;
   }
   for (const position of positions) position.next = position.end;
-  // How those have ended that were open is told by what was passed by.
+  // The markers of older open transactions may be in the skipped range, so their outcome is unknown. Drop
+  // their records.
   const isOpen = ({ transaction }: StoredRecord): boolean => transaction?.outcome === 'open';
   store.retain((record) => record.offset >= getStart(record.partition) || !isOpen(record));
   return true;
 }
 
-/** The first ones are shown as they come; those further back together, or there would be gaps. */
+/**
+ * Reads one set of ranges. Records of the first set are shown as they arrive. Older sets are added as a
+ * whole, to avoid gaps.
+ */
 async function readRanges(
   { topic, store, positions, transactions, read }: ReadNewestOptions,
   ranges: readonly Stretch[],
@@ -82,7 +86,7 @@ async function readRanges(
     return marks.length < maxRecords * maxOverreadFactor && bytes < maxBytes;
   };
   for (const part of splitByIsolation(topic, ranges, positions)) {
-    // A transaction that ends in one stretch may have begun in an earlier one, which is read later.
+    // A transaction that ends in one range may have started in an earlier range, which is read later.
     const result = await read(part, onRecords, isFirst ? transactions : new Map());
     if (result !== 'read') return result;
   }

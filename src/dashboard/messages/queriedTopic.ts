@@ -1,14 +1,17 @@
-/** The topic that a query is about, as the cluster has it. */
+/** Looks up the topic of a query in the cluster metadata. */
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
 import type { MessagesQuery } from './recordsRequests.ts';
 
-/** Another one when the topic was created anew or has other partitions; empty while there is none. */
+/**
+ * Returns a key that changes when the topic is recreated or its partition count changes. It is empty if the
+ * topic does not exist.
+ */
 export function getTopicIdentity(cluster: ClusterInfo | undefined, query: MessagesQuery): string {
   const topic = findTopic(cluster, query);
   return topic === undefined ? '' : `${topic.id} ${topic.partitions.length}`;
 }
 
-/** Those of its partitions that are to be read. */
+/** Returns the topic's partitions that the query selects. */
 export function getQueriedPartitions(
   cluster: ClusterInfo | undefined,
   query: MessagesQuery,

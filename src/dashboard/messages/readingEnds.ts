@@ -1,4 +1,4 @@
-/** Where the partitions of a reading begin and end, as their leaders say it. */
+/** Fetches the offsets at which reading starts and ends in each partition. */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { MessagesQuery } from './recordsRequests.ts';
@@ -8,13 +8,13 @@ export type ReaderService = Pick<ClusterService, 'offsets' | 'read'> & {
 };
 
 export interface PartitionBounds extends PartitionOffsets {
-  /** Where committed records end. */
+  /** The last stable offset. */
   readonly stable: number;
-  /** Where the records end that are asked for. */
+  /** The end offset for the query's isolation level. */
   readonly end: number;
 }
 
-/** By partition; one that has no leader is left out. */
+/** Returns the bounds by partition. Partitions without a leader are omitted. */
 export async function fetchPartitionBounds(
   service: ReaderService,
   { topic, uncommitted }: MessagesQuery,
@@ -36,7 +36,7 @@ export async function fetchPartitionBounds(
   return bounds;
 }
 
-/** The first offset at or after a time, for the partitions that have one. */
+/** Returns the first offset at or after a time, for each partition that has one. */
 export async function fetchOffsetsForTime(
   service: ReaderService,
   topic: string,

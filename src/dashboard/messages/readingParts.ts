@@ -1,4 +1,4 @@
-/** What of a topic is read at once, and how that ends. */
+/** Splits offset ranges into read steps, each with one isolation level. */
 import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
 import type { Stretch } from '../../client/consume/newestPlan.ts';
@@ -8,24 +8,27 @@ export interface ReadPosition {
   readonly partition: number;
   /** The next offset to read. */
   next: number;
-  /** Where what is to be read first ends. */
+  /** The end of the range that is currently being read. */
   end: number;
-  /** Where the partition ended. */
+  /** The partition's end offset when reading started. */
   readonly last: number;
-  /** Where committed records ended: behind it transactions may be open. */
+  /** The last stable offset when reading started. Transactions after it may be open. */
   readonly stable: number;
 }
 
-/** Every partition with the same isolation. */
+/** Ranges that are read together with the same isolation level. */
 export interface ReadStep {
   readonly isolation: Isolation;
   readonly ranges: readonly ReadRange[];
 }
 
-/** Takes what is read; false = that is enough. */
+/** Receives the records of a step. Returns false to stop reading. */
 export type RecordsHandler = (records: readonly StoredRecord[]) => Promise<boolean>;
 
-/** `over`: it was interrupted, or has failed for good. */
+/**
+ * `read` means that the step completed, `enough` that the handler stopped it, and `over` that it was
+ * interrupted or failed permanently.
+ */
 export type ReadStepResult = 'read' | 'enough' | 'over';
 
 export type RunReadStep = (
@@ -34,7 +37,10 @@ export type RunReadStep = (
   transactions?: OpenTransactions,
 ) => Promise<ReadStepResult>;
 
-/** First what is committed or aborted, then what lies behind. */
+/**
+ * Returns a step for the offsets before the last stable offset, then one for the offsets after it. Empty
+ * steps are omitted.
+ */
 export function splitByIsolation(
   topic: string,
   offsetRanges: readonly Stretch[],

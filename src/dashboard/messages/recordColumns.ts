@@ -1,4 +1,4 @@
-/** The columns that a person has added to a topic's messages, and what stands in them. */
+/** The custom columns that the user added for a topic, and their cell values. */
 import { compilePart } from '../../messages/expression.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { pathOf, pathsIn } from '../../messages/partPath.ts';
@@ -7,13 +7,13 @@ import type { WorkspaceState } from './savedFilters.ts';
 
 export interface ColumnsDependencies {
   readonly workspaceState: WorkspaceState;
-  /** Asks for a column: one of these paths, or any expression; undefined = none. */
+  /** Prompts for one of these paths or for any expression. Returns undefined if the user cancels. */
   pickColumn(paths: readonly string[]): Promise<string | undefined>;
 }
 
 const maxColumns = 20;
 const maxCellLength = 120;
-/** Records that are looked at for fields to offer. */
+/** The number of records that are searched for fields to suggest. */
 const sampleSize = 50;
 
 export class RecordColumns {
@@ -21,7 +21,7 @@ export class RecordColumns {
   #topic = '';
   #paths: readonly string[] = [];
   #accessors: readonly ((record: StoredRecord) => unknown)[] = [];
-  /** Rows are told many times over, and most of them are the same. */
+  /** Cached because the same rows are posted many times. */
   #cells = new WeakMap<StoredRecord, readonly (string | null)[]>();
 
   constructor(dependencies: ColumnsDependencies) {
@@ -49,7 +49,7 @@ export class RecordColumns {
     return cells;
   }
 
-  /** @param records where fields may be found */
+  /** @param records The records whose fields are suggested. */
   async change(request: ColumnsRequest, records: readonly StoredRecord[]): Promise<void> {
     if (request.type === 'removeColumn') {
       return await this.#save(this.#paths.filter((path) => path !== request.path));
@@ -85,7 +85,7 @@ export class RecordColumns {
   }
 }
 
-/** null for what is missing. */
+/** Formats a value for a cell. Returns null for a missing value. */
 function formatCell(value: unknown): string | null {
   if (value === null || value === undefined) {
     return null;

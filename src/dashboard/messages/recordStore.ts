@@ -1,6 +1,6 @@
 /**
- * The records of one reading: the list that is looked at, and what has come since it is held still. A filter
- * is asked about each record once; another filter is asked about all of them, in slices.
+ * Stores the records of one query: the visible list, and the records that arrive while it is paused. The
+ * filter is applied once to each record. A new filter is applied to all records in time slices.
  */
 
 import { forEachInSlices } from '../../base/slices.ts';
@@ -8,10 +8,10 @@ import type { RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byTime, type RecordBounds, RecordList, type RecordOrder } from '../../messages/recordList.ts';
 
-/** Milliseconds for which a record that came is new. */
+/** A record is marked as new for this long after it arrives. */
 const newRecordMs = 10_000;
 
-/** The same records in the same order, with what schemas make of them. It never rejects. */
+/** Decodes records with their schemas and preserves their order. Never rejects. */
 type Decode = (records: readonly StoredRecord[]) => Promise<readonly StoredRecord[]>;
 
 export class RecordStore {
@@ -19,13 +19,13 @@ export class RecordStore {
   readonly list: RecordList;
   readonly #now: () => number;
   readonly #decode: Decode;
-  /** When records came into the list that were not there before. */
+  /** The time at which each live record was added to the list. */
   readonly #arrivalTimes = new WeakMap<StoredRecord, number>();
   #buffered = new RecordList();
   #test: RecordTest | undefined;
-  /** Filters that were asked for; only the last one counts. */
+  /** Incremented for each new filter, so that work for an outdated filter is discarded. */
   #filterVersion = 0;
-  /** Records are added and filters asked one after the other. */
+  /** Serializes the adding and filtering of records. */
   #queue: Promise<void> = Promise.resolve();
   #isPaused = false;
   #newer = 0;
@@ -45,7 +45,7 @@ export class RecordStore {
     this.#decode = decode;
   }
 
-  /** Records that came, those that have left included. */
+  /** The total number of records added, including evicted ones. */
   get read(): number {
     return this.#read;
   }
@@ -54,17 +54,17 @@ export class RecordStore {
     return this.#isPaused;
   }
 
-  /** Records that have come since it is held and that the filter lets through. */
+  /** The number of matching records that arrived while the list was paused. */
   get newer(): number {
     return this.#newer;
   }
 
-  /** How many more records there is room for, by their number. */
+  /** The number of records that can be added before the record limit is reached. */
   get remainingCapacity(): number {
     return Math.max(0, this.bounds.records - this.list.all.length - this.#buffered.all.length);
   }
 
-  /** True when the next record makes another leave. */
+  /** True if the next record evicts another one. */
   get isFull(): boolean {
     return this.remainingCapacity === 0 || this.isFullOfBytes;
   }
@@ -73,15 +73,15 @@ export class RecordStore {
     return this.list.bytes + this.#buffered.bytes >= this.bounds.bytes;
   }
 
-  /** Whether it has come just now: its place in the list may be anywhere. */
+  /** Returns true if the record arrived recently. A new record can appear anywhere in the list. */
   isNew(record: StoredRecord): boolean {
     return this.#now() - (this.#arrivalTimes.get(record) ?? Number.NEGATIVE_INFINITY) < newRecordMs;
   }
 
   /**
-   * Takes records in any order. At the bounds those leave that are in their partition, or came, before the
-   * others.
-   * @param isLive false for what was there before
+   * Adds records in any order. At the limits, the records that are oldest in their partition or arrived first
+   * are evicted.
+   * @param isLive false for records that existed before reading started.
    */
   async add(records: readonly StoredRecord[], isLive = true): Promise<void> {
     const task = this.#queue.then(async () => this.#add(await this.#decode(records), isLive));
@@ -89,12 +89,12 @@ export class RecordStore {
     await task;
   }
 
-  /** Nothing moves until `resume`. */
+  /** Freezes the list until `resume` is called. */
   pause(): void {
     this.#isPaused = true;
   }
 
-  /** Takes in what has come meanwhile. */
+  /** Moves the buffered records into the list. */
   resume(): void {
     this.#isPaused = false;
     this.#newer = 0;
@@ -104,7 +104,7 @@ export class RecordStore {
     this.#buffered = new RecordList();
   }
 
-  /** Lets all go that are not to be kept. */
+  /** Removes all records that fail the test. */
   retain(test: (record: StoredRecord) => boolean): void {
     this.list.keep(test);
     this.#buffered.keep(test);
@@ -112,7 +112,8 @@ export class RecordStore {
   }
 
   /**
-   * Shows what another filter lets through, as soon as it has been asked about everything; true when it was.
+   * Applies a new filter to all records, then updates the list. Returns false if a newer filter superseded
+   * it.
    */
   async refilter(test: RecordTest | undefined): Promise<boolean> {
     const filterVersion = ++this.#filterVersion;
@@ -121,7 +122,7 @@ export class RecordStore {
     return await task;
   }
 
-  /** Decodes all that is here anew. The filter is to be asked again afterwards. */
+  /** Decodes all records again. The caller must apply the filter again afterwards. */
   async decodeAgain(): Promise<void> {
     this.#queue = this.#queue.then(async () => {
       const before = [...this.list.all, ...this.#buffered.all];
@@ -144,7 +145,7 @@ export class RecordStore {
       if (filterVersion !== this.#filterVersion) {
         return false;
       }
-      // A release in between has moved what waited into the list.
+      // Retry if `resume` moved the buffered records into the list in the meantime.
       if (this.list.all === all && this.#buffered.all === buffered) {
         this.#test = test;
         this.list.shown = shown;

@@ -1,7 +1,4 @@
-/**
- * What is done with the records that are in view: they are copied, filled into the Publish form, and
- * exported.
- */
+/** Actions on the records in the list: copy, edit and resend, and export. */
 import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
 import { exactText, hexOf } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -16,11 +13,11 @@ import type { RecordPart } from './recordsRequests.ts';
 
 export interface RecordActionsDependencies {
   copyText(text: string): Promise<void>;
-  /** Asks what to export and where to; undefined = given up. */
+  /** Prompts for the scope and the target file. Returns undefined if the user cancels. */
   chooseExport(choices: ExportChoices): Promise<OpenExport | undefined>;
 }
 
-/** A record that is asked for may have left the list: then it is undefined, and that is said. */
+/** A record is undefined if it was evicted from the list. The action then reports that to the user. */
 export class RecordActions {
   readonly #frame: DashboardFrame;
   readonly #deps: RecordActionsDependencies;
@@ -62,7 +59,10 @@ export class RecordActions {
   }
 }
 
-/** JSON with its schema, where Publish makes the same message of that; else the bytes. */
+/**
+ * Converts a record for the Publish form. Uses decoded JSON and its schema if they reproduce the same
+ * message, and otherwise the raw bytes.
+ */
 function toEditableText(record: StoredRecord, inspected: InspectedSides): ProducerText {
   let text = producerTextOf(record);
   for (const side of ['key', 'value'] as const) {
@@ -76,7 +76,10 @@ function toEditableText(record: StoredRecord, inspected: InspectedSides): Produc
   return text;
 }
 
-/** Bytes that are no text are in hex, as they are shown and as the Publish form takes them. */
+/**
+ * Formats part of a record as text. Binary data becomes hex, as the view shows it and the Publish form
+ * accepts it.
+ */
 function formatForClipboard(record: StoredRecord, part: RecordPart, inspected: InspectedSides): string {
   if (part === 'kafka') return writeProducerText(producerTextOf(record));
   const bytes = record[part];

@@ -1,4 +1,4 @@
-/** A record as the webview gets it: a row of the table, or all of it. Pure. */
+/** Converts a record for the webview, either into a table row or into its full details. */
 import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';
 import { originalTopicOf } from '../../messages/deadLetter.ts';
 import type { Decoded } from '../../messages/decoded.ts';
@@ -15,9 +15,9 @@ import type {
 const maxKeyLength = 120;
 const maxValueLength = 320;
 const maxHexBytes = 24;
-/** Bytes of a key or value that are sent unless all are asked for. */
+/** The number of bytes of a key or value that are sent unless the user requests all of them. */
 export const previewBytes = 256 * 1024;
-/** More of one value is not sent at all: a string in a webview has its limits. */
+/** The hard limit for one key or value, because a webview limits the length of strings. */
 const maxDetailBytes = 64 * 1024 * 1024;
 const maxHeaders = 500;
 const maxHeaderBytes = 8 * 1024;
@@ -57,12 +57,12 @@ export function toRecordRow(
   };
 }
 
-/** As it is now: a transaction that was open may have ended since the record was read. */
+/** Returns the current status of the record's transaction, which may have ended since the record was read. */
 export function getUncommittedStatus({ transaction }: StoredRecord): UncommittedStatus | null {
   return transaction === undefined || transaction.outcome === 'committed' ? null : transaction.outcome;
 }
 
-/** `all` = more than the first 256 KB of key and value. */
+/** Returns a record's details. Unless `all` is true, key and value are truncated to 256 KB. */
 export function toRecordDetail(
   record: StoredRecord,
   all: boolean,
@@ -105,14 +105,17 @@ function toFieldBytes(bytes: Uint8Array, inspected: InspectedSides['key'], maxBy
   };
 }
 
-/** The text of a header's value, or its bytes in hex. */
+/** Formats a header value as text, or as hex if it is binary. */
 function formatHeaderValue(value: Uint8Array): string {
   return isReadable(value)
     ? textOf(wholeCharacters(value.subarray(0, maxHeaderBytes)))
     : hexOf(value, maxHeaderBytes);
 }
 
-/** A copy: the record's own bytes lie in a buffer with its neighbours', all of which would travel. */
+/**
+ * Copies the bytes. A record shares its buffer with other records, and posting a view would send the whole
+ * buffer.
+ */
 function copyBytes(bytes: Uint8Array, maxBytes: number): RecordBytes {
   const isText = isReadable(bytes);
   const part = bytes.subarray(0, maxBytes);

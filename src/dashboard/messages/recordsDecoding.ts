@@ -1,7 +1,4 @@
-/**
- * The schemas of the topic that the Messages view reads: which decoder is in force, and what it says of one
- * message.
- */
+/** Decodes the records of the Messages view with the schemas of the current topic. */
 import type { Disposable } from '../../base/disposable.ts';
 import type { Inspected, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
@@ -10,17 +7,20 @@ import type { Side } from '../../schema/wire.ts';
 
 export interface TopicDecoder {
   readonly decoder: RecordDecoder;
-  /** Of `.eddy/schemas.json`. */
+  /** The problems found in `.eddy/schemas.json`. */
   readonly problems: readonly string[];
 }
 
 export interface TopicSchemas {
-  /** A new one, with the registry and the choices of this moment. Never rejects. */
+  /** Creates a decoder from the current registry and schema settings. Never rejects. */
   createDecoder(topic: string): Promise<TopicDecoder>;
-  /** Asks how to decode; false = nothing has changed. @param messages those of the Protobuf schema in use */
+  /**
+   * Prompts for a way to decode. Returns false if nothing changed.
+   * @param messages The message types of the current Protobuf schema.
+   */
   choose(topic: string, side: Side, messages: readonly string[]): Promise<boolean>;
   open(schema: SchemaInfo): Promise<void>;
-  /** The choices of the workspace or a schema file were saved. */
+  /** Fires when the workspace's schema settings or a schema file are saved. */
   onDidSave(listener: () => void): Disposable;
 }
 
@@ -29,25 +29,25 @@ export type InspectedSides = { readonly [side in Side]?: Inspected | undefined }
 export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
   #current: TopicDecoder | undefined;
-  /** Of the records in view, which stay when their reading has ended. */
+  /** The decoder for the listed records, which remain after reading has ended. */
   #last: RecordDecoder | undefined;
 
   constructor(schemas: TopicSchemas) {
     this.#schemas = schemas;
   }
 
-  /** What keeps more than one message from being decoded. */
+  /** A problem that affects the decoding of more than one message, or null. */
   get problem(): string | null {
     return this.#current?.decoder.trouble ?? this.#current?.problems[0] ?? null;
   }
 
-  /** Forgets all schemas and failures. */
+  /** Creates a new decoder, which discards all cached schemas and failures. */
   async start(topic: string): Promise<void> {
     this.#current = await this.#schemas.createDecoder(topic);
     this.#last = this.#current.decoder;
   }
 
-  /** What is being decoded stays as it is. */
+  /** Stops decoding. Records in progress remain undecoded. */
   stop(): void {
     this.#current = undefined;
   }
@@ -63,7 +63,7 @@ export class MessagesDecoder {
     return { key: await decoder.inspect(record, 'key'), value: await decoder.inspect(record, 'value') };
   }
 
-  /** False when all stays as it is. */
+  /** Prompts for another schema. Returns false if nothing changed. */
   async choose(record: StoredRecord | undefined, side: Side): Promise<boolean> {
     const messages = (await this.inspect(record))[side]?.messages ?? [];
     return record !== undefined && (await this.#schemas.choose(record.topic, side, messages));

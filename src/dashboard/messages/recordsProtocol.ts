@@ -1,4 +1,6 @@
-/** The messages that the host sends to the Messages view. The view's requests are in `recordsRequests.ts`. */
+/**
+ * The messages that the host sends to the Messages view. The view's requests are in `messagesRequests.ts`.
+ */
 import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { FilterError } from '../../messages/filter.ts';
@@ -13,134 +15,134 @@ export type { FilterError, RecordsFilter } from '../../messages/filter.ts';
 export type { Unjudged } from '../../messages/unjudged.ts';
 export type { Side } from '../../schema/wire.ts';
 
-/** To the webview. */
+/** A message from the host to the Messages view. */
 export type MessagesUpdate =
   | { readonly type: 'records'; readonly records: MessagesState }
   | { readonly type: 'recordRows'; readonly rows: RecordRows }
   | { readonly type: 'recordDetail'; readonly detail: RecordDetail | null }
-  /** null = nothing to count, or why it could not be counted. */
+  /** `histogram` is null if there is nothing to count. `error` is set if counting failed. */
   | {
       readonly type: 'histogram';
       readonly histogram: Histogram | null;
       readonly error: { readonly name: string; readonly message: string } | null;
     }
-  /** A record as the Publish form takes it. */
+  /** A record to load into the Publish form. */
   | { readonly type: 'draft'; readonly draft: Draft }
-  /** What became of a copy, an export or the like; null = nothing to say. */
+  /** The result of an action such as a copy or an export. null clears it. */
   | { readonly type: 'recordsResult'; readonly result: MessagesActionResult | null };
 
 export type MessagesPhase =
-  /** Nothing is asked for. */
+  /** There is no query. */
   | 'idle'
   /** The topic does not exist yet. */
   | 'waiting'
-  /** What was there when it began is being read. */
+  /** The existing records are being read. */
   | 'loading'
-  /** A range of time has been read: records of it that were written later are being looked for. */
+  /** The time range has been read. Later offsets are being searched for timestamps in that range. */
   | 'searching'
-  /** All that was there has been read: records show as they come. */
+  /** All existing records have been read. New records appear as they arrive. */
   | 'live'
-  /** Everything asked for has been read. */
+  /** All requested records have been read. */
   | 'ended'
-  /** No more is kept: the rest was not read. */
+  /** The limit was reached, and the remaining records were not read. */
   | 'full'
   | 'cancelled'
   | 'failed';
 
-/** How far the reading is, and how much of it is shown. */
+/** The progress of reading and the state of the list. */
 export interface MessagesState {
   readonly query: MessagesQuery;
   readonly phase: MessagesPhase;
-  /** Records that have been read, those that have left the list included. */
+  /** The number of records read, including evicted ones. */
   readonly read: number;
-  /** Records in the list, before the filter. */
+  /** The number of records in the list, before filtering. */
   readonly retained: number;
-  /** Records in the list that the filter lets through. */
+  /** The number of records in the list that match the filter. */
   readonly shown: number;
-  /** While loading: the most records there can have been to read when it began. */
+  /** An upper bound of the number of records to load, computed when reading started. */
   readonly total: number;
-  /** Offsets behind a range of time that were not searched for records of it. */
+  /** The number of offsets after the time range that were not searched for timestamps in that range. */
   readonly unsearched: number;
-  /** The most records that are kept, and the most bytes. */
+  /** The maximum number of retained records. `limitBytes` is their maximum total size. */
   readonly limit: number;
   readonly limitBytes: number;
-  /** Records have left the list, or were not read, because of the bound on bytes. */
+  /** True if the size limit caused records to be evicted or not read. */
   readonly isLimitedByBytes: boolean;
   readonly isPaused: boolean;
-  /** Held: records that have come since and that the filter lets through. */
+  /** The number of matching records that arrived while the list was paused. */
   readonly newer: number;
   readonly selected: SelectedRecord | null;
-  /** Expressions whose values stand in columns of their own. */
+  /** The expressions of the custom columns. */
   readonly columns: readonly string[];
-  /** Why the filter that was asked for is not the one in force. */
+  /** The validation error of the requested filter. While it is set, the previous filter stays active. */
   readonly filterError: FilterError | null;
-  /** The filter is being asked about what has been read. */
+  /** True while the filter is being applied to the records that were already read. */
   readonly filtering: boolean;
-  /** null when the filter could judge all that is kept. */
+  /** null if the filter could evaluate all retained records. */
   readonly unevaluated: UnevaluatedRecords | null;
-  /** The earliest and the latest timestamp in the list. */
+  /** The earliest and latest timestamps in the list. */
   readonly span: TimeRange | null;
-  /** What could not be read as asked, one for each partition at most. */
+  /** Read errors, at most one per partition. */
   readonly problems: readonly MessagesProblem[];
-  /** What is wrong with the schema registry or with `.eddy/schemas.json`. */
+  /** A problem with the schema registry or with `.eddy/schemas.json`. */
   readonly schemaProblem: string | null;
 }
 
 export interface UnevaluatedRecords {
   readonly count: number;
-  /** The commonest first, and not all of them. */
+  /** The most common reasons, in descending order of frequency. */
   readonly reasons: readonly Unjudged[];
-  /** Only these are shown. */
+  /** True if the list shows only these records. */
   readonly only: boolean;
 }
 
 export interface SelectedRecord extends RecordPosition {
-  /** Where it stands among those shown; -1 when the filter hides it. */
+  /** The record's index among the shown records, or -1 if the filter hides it. */
   readonly index: number;
   readonly uncommitted: UncommittedStatus | null;
 }
 
-/** The transaction of a record was aborted, or has not ended yet. */
+/** The status of a record whose transaction was aborted or has not ended yet. */
 export type UncommittedStatus = 'aborted' | 'open';
 
 export interface MessagesProblem {
-  /** null = all of them. */
+  /** null if the problem affects all partitions. */
   readonly partition: number | null;
   /** Kafka's error name. */
   readonly name: string;
-  /** What the client says of it; empty where the name and the partition say all. */
+  /** The client's error message. Empty if the name and the partition are sufficient. */
   readonly message: string;
-  /** Where it is read from instead, when the offset asked for lies outside; else null. */
+  /** The offset that is used instead of an out-of-range offset. null for other problems. */
   readonly offset: number | null;
 }
 
-/** A stretch of the list, the newest first. */
+/** A window of the list, newest first. */
 export interface RecordRows {
   readonly first: number;
-  /** Rows of the whole list. */
+  /** The number of rows in the whole list. */
   readonly total: number;
   readonly items: readonly RecordRow[];
 }
 
 export interface RecordRow extends RecordPosition {
-  /** It came a moment ago. */
+  /** True if the record arrived in the last few seconds. */
   readonly isNew: boolean;
-  /** -1 = none, as everywhere. */
+  /** -1 if the record has no timestamp, as in Kafka. */
   readonly timestamp: number;
-  /** Shortened; null = no key. */
+  /** The truncated key, or null if the record has none. */
   readonly key: string | null;
   readonly binaryKey: boolean;
-  /** The beginning, in one line: text, or bytes in hex. */
+  /** The start of the value on one line, as text or hex. */
   readonly value: string;
   readonly kind: ValueKind;
-  /** Why key or value is not decoded, though it seems to have a schema. */
+  /** The reason why a key or value that seems to have a schema could not be decoded. */
   readonly undecoded?: { readonly [side in Side]: string | undefined };
-  /** What stands in the columns that were added; null = missing. */
+  /** The values of the custom columns. A missing value is null. */
   readonly cells: readonly (string | null)[];
-  /** To its original topic, since the panel was opened. */
+  /** True if the record was sent back to its original topic since the dashboard was opened. */
   readonly sentBack: boolean;
   readonly headers: number;
-  /** Bytes of key, value and headers. */
+  /** The total size of key, value and headers in bytes. */
   readonly size: number;
   readonly uncommitted: UncommittedStatus | null;
 }
@@ -151,51 +153,53 @@ export interface RecordDetail extends RecordPosition {
   readonly timestamp: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
   readonly size: number;
-  /** Records in the batch, as stored. */
+  /** The number of records in the stored batch. */
   readonly batchRecords: number;
   readonly batchBytes: number;
   readonly codec: string;
   readonly leaderEpoch: number;
   readonly transactional: boolean;
   readonly key: RecordBytes | null;
-  /** A value may be null. */
   readonly headers: readonly { readonly key: string; readonly value: string | null }[];
-  /** Of a dead letter, when its headers say so. */
+  /** The original topic of a dead letter, if its headers contain one. */
   readonly originalTopic: string | null;
-  /** Headers beyond those that are sent. */
+  /** The number of headers that were omitted. */
   readonly moreHeaders: number;
-  /** null = tombstone. */
+  /** null for a tombstone. */
   readonly value: RecordBytes | null;
 }
 
 export interface RecordBytes {
-  /** All of it, or the first 256 KB. */
+  /** The complete data, or its first 256 KB. */
   readonly bytes: Uint8Array;
   readonly size: number;
-  /** False when it is no UTF-8 text. */
+  /** False if the data is not UTF-8 text. */
   readonly text: boolean;
-  /** Absent where nothing says that it has a schema. */
+  /** Absent unless the data appears to have a schema. */
   readonly decoding?: RecordDecoding;
 }
 
 export interface RecordDecoding {
   readonly schema: SchemaInfo | null;
-  /** null where there is a reason. */
+  /** null if decoding failed. `reason` then explains why. */
   readonly json: RecordBytes | null;
   readonly reason: string | null;
   readonly unknownFields: number;
 }
 
-/** Records per stretch of time, from the offsets at its borders: nothing is read for it. */
+/**
+ * Record counts per time bucket. They are computed from the offsets at bucket boundaries, without reading
+ * records.
+ */
 export interface Histogram {
   readonly topic: string;
   readonly from: number;
-  /** Milliseconds of a bucket. */
+  /** The width of a bucket. */
   readonly stepMs: number;
   readonly counts: readonly number[];
-  /** The right edge is now, and moves. */
+  /** True if the right edge follows the current time. */
   readonly live: boolean;
-  /** Records that are not in it because their timestamps are far from the others. */
+  /** The number of records that are excluded because their timestamps are far from the others. */
   readonly outliers: number;
 }
 

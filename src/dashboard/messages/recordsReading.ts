@@ -1,11 +1,10 @@
 /**
- * One reading of a topic: from where it was asked to begin to where the topic ended at that moment, then,
- * unless an end was asked for, what comes. It can be interrupted and goes on where it was. It joins no group
- * and commits nothing.
+ * Reads a topic from the requested start to its current end, then follows new records unless the query has an
+ * end time. Reading can be interrupted and resumed. The reader joins no group and commits no offsets.
  *
- * For who reads committed records a partition ends where its oldest open transaction begins. Who reads the
- * others, too, gets those up to there in the same way, since only then Kafka tells which were aborted, and
- * what lies behind as it stands.
+ * With read_committed, a partition ends at its last stable offset. A query that includes uncommitted records
+ * also uses read_committed up to that offset, because only then does Kafka report aborted transactions. It
+ * reads the rest with read_uncommitted.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';
@@ -32,27 +31,27 @@ import type { MessagesQuery } from './recordsRequests.ts';
 export interface MessagesReaderOptions {
   readonly service: ReaderService;
   readonly query: MessagesQuery;
-  /** Those of the topic that the query is about. */
+  /** The partitions that the query selects. */
   readonly partitions: readonly number[];
   readonly store: RecordStore;
-  /** Something of it has changed. */
+  /** Called when the phase, the problems or the records change. */
   readonly onChange: () => void;
 }
 
-/** Bytes of one answer: it is decoded without a pause. */
+/** The size limit of a fetch response. It is small because a response is decoded synchronously. */
 const maxResponseBytes = 512 * 1024;
 const maxPartitionBytes = 128 * 1024;
 
-/** Milliseconds between looks for partitions that have no leader. */
+/** The interval at which leaderless partitions are checked for a new leader. */
 const leaderPollIntervalMs = 500;
 
-/** Bytes that are searched behind a range of time for records whose timestamps lie in it. */
+/** The number of bytes after a time range that are searched for timestamps in that range. */
 const maxSearchBytes = 128 * 1024 * 1024;
 
 export class MessagesReader {
   readonly #options: MessagesReaderOptions;
   readonly #transactions: OpenTransactions = new Map();
-  /** Partitions whose brokers stamp the records: there timestamps are in order. */
+  /** The partitions with broker-assigned timestamps, which are in offset order. */
   readonly #logAppendTimePartitions = new Set<number>();
   #positions: ReadPosition[] = [];
   #phase: MessagesPhase = 'loading';
@@ -60,12 +59,12 @@ export class MessagesReader {
   #total = 0;
   #searchedBytes = 0;
   #reading: Reading | undefined;
-  /** Of the reading that counts; one that was interrupted says nothing any more. */
+  /** Identifies the current run. Callbacks of an interrupted run are ignored. */
   #runId = 0;
   #hasStarted = false;
   /**
-   * Records on their way into the store, which may wait for a schema: the positions are behind them only
-   * afterwards.
+   * Resolves when the last records are in the store, which may need to wait for a schema. Positions advance
+   * only after that.
    */
   #pendingAdd: Promise<unknown> = Promise.resolve();
 
@@ -77,17 +76,20 @@ export class MessagesReader {
     return this.#phase;
   }
 
-  /** There is more to come, unless it is interrupted. */
+  /** True if more records can arrive, unless reading is interrupted. */
   get isActive(): boolean {
     return this.#phase === 'loading' || this.#phase === 'searching' || this.#phase === 'live';
   }
 
-  /** The most records there can have been to read when it began: offsets have gaps. */
+  /** An upper bound of the number of records to load. It is not exact, because offsets can have gaps. */
   get total(): number {
     return this.#total;
   }
 
-  /** Offsets behind a range of time where records of it may be, and which were not looked at. */
+  /**
+   * The number of offsets after the time range that were not searched, although they may hold records in that
+   * range.
+   */
   get unsearched(): number {
     return this.#hasEndTime && this.#phase !== 'loading' ? this.#remainingOffsets : 0;
   }
@@ -96,7 +98,7 @@ export class MessagesReader {
     return [...this.#problems.values()];
   }
 
-  /** Begins, or goes on after `interrupt`. Failures are told as problems, never thrown. */
+  /** Starts reading, or resumes after `interrupt`. Reports failures as problems, and never throws. */
   async run(): Promise<void> {
     const runId = ++this.#runId;
     try {
@@ -105,7 +107,7 @@ export class MessagesReader {
       if (!this.#hasStarted) await this.#initPositions(ends);
       if (runId !== this.#runId) return;
       this.#hasStarted = true;
-      this.#problems.delete(null); // What still fails will be told again.
+      this.#problems.delete(null); // An error that persists is reported again.
       if (this.#isTail)
         this.#positions = this.#positions.map((position) =>
           extendToEnd(position, ends.get(position.partition)),
@@ -117,7 +119,7 @@ export class MessagesReader {
     }
   }
 
-  /** Reads no further until `run`. */
+  /** Pauses reading until `run` is called. */
   async interrupt(): Promise<void> {
     this.#runId++;
     const reading = this.#reading;
@@ -125,7 +127,7 @@ export class MessagesReader {
     await reading?.close();
   }
 
-  /** Ends it for good. */
+  /** Stops reading permanently. */
   async cancel(): Promise<void> {
     await this.interrupt();
     this.#phase = 'cancelled';
@@ -166,7 +168,7 @@ export class MessagesReader {
   ): number {
     const { from } = this.#options.query;
     switch (from.kind) {
-      case 'tail': // As far back as it takes: see `#readNewest`.
+      case 'tail': // `#readNewest` decides how far back to read.
       case 'earliest':
         return low;
       case 'latest':
@@ -205,10 +207,10 @@ export class MessagesReader {
       this.#advance(records);
       return true;
     });
-    if (result === 'read') this.#setPhase('failed'); // It does not end by itself.
+    if (result === 'read') this.#setPhase('failed'); // A live read ends only if it fails.
   }
 
-  /** Reads what was there from the first to the last; false when it did not get there. */
+  /** Reads the existing records in offset order. Returns false if it stopped early. */
   async #readForward(runId: number): Promise<boolean> {
     const { store, query } = this.#options;
     const remaining = this.#positions.map(({ partition, next, end }) => ({
@@ -243,7 +245,7 @@ export class MessagesReader {
   async #addRecords(records: readonly StoredRecord[]): Promise<boolean> {
     const { store, query } = this.#options;
     const inRange = records.filter((record) => !isOutsideTimeRange(record, query));
-    const accepted = this.#isTail ? inRange : inRange.slice(0, store.remainingCapacity); // What was read first stays.
+    const accepted = this.#isTail ? inRange : inRange.slice(0, store.remainingCapacity); // At the limit, keep the earliest records.
     await store.add(accepted, false);
     this.#advance(accepted.length < inRange.length ? accepted : records);
     if (this.#phase === 'searching') {
@@ -255,9 +257,9 @@ export class MessagesReader {
   }
 
   /**
-   * Behind the first record that is later than a range there are more of it where producers set the
-   * timestamps: their clocks differ, and some send late. Only the end of the partition is the end of that, or
-   * when it gets too much.
+   * Searches the offsets after a time range for more records in that range. Producer timestamps can be out of
+   * order, because clocks differ and sends can be delayed. The search ends at the end of the partition or
+   * after `maxSearchBytes`.
    */
   async #searchAfterRange(runId: number): Promise<boolean> {
     for (const position of this.#positions) position.end = position.last;
@@ -267,14 +269,16 @@ export class MessagesReader {
     return await this.#readForward(runId);
   }
 
-  /** Where brokers set the timestamps, nothing of the range comes behind its end. */
+  /**
+   * Ends the search in partitions with broker-assigned timestamps, where no later record can be in the range.
+   */
   #skipLogAppendTimePartitions(): void {
     for (const position of this.#positions) {
       if (this.#logAppendTimePartitions.has(position.partition)) position.end = position.next;
     }
   }
 
-  /** Partitions without a leader when it began are read as soon as they have one. */
+  /** Waits for leaderless partitions, and starts reading each one as soon as it has a leader. */
   async #awaitLeaders(runId: number): Promise<void> {
     const isRead = (partition: number): boolean =>
       this.#positions.some((position) => position.partition === partition);
@@ -312,9 +316,9 @@ export class MessagesReader {
         const pendingAdd = handleRecords(records);
         this.#pendingAdd = pendingAdd;
         isEnough = !(await pendingAdd);
-        this.#problems.delete(null); // It works again.
+        this.#problems.delete(null); // Reading has recovered.
         onChange();
-        if (isEnough) void this.#reading?.close(); // It cannot wait for its end within itself.
+        if (isEnough) void this.#reading?.close(); // Awaiting the close inside this callback would deadlock.
       },
       onError: (error) => isCurrent() && this.#reportError(error),
       onRecovered: () => {
@@ -327,7 +331,7 @@ export class MessagesReader {
     if (!isCurrent()) return 'over';
     this.#reading = undefined;
     if (isEnough) return 'enough';
-    // One that ended without having read everything has failed for good; why, it has said.
+    // A read that ended early has failed permanently, and has already reported its error.
     if (this.#problems.has(null)) this.#setPhase('failed');
     return this.#phase === 'failed' ? 'over' : 'read';
   }
@@ -342,7 +346,7 @@ export class MessagesReader {
     return from.kind === 'time' && from.until !== null;
   }
 
-  /** Offsets between what was read and where that ends. */
+  /** The number of offsets that remain to be read. */
   get #remainingOffsets(): number {
     return this.#positions.reduce((sum, { next, end }) => sum + end - next, 0);
   }
@@ -355,7 +359,7 @@ export class MessagesReader {
     }
   }
 
-  /** The last offsets may hold no records. */
+  /** Moves the positions to the ends of the ranges, whose last offsets may hold no records. */
   #finish(ranges: readonly ReadRange[]): void {
     const endOffsets = new Map(ranges.map(({ partition, until }) => [partition, until]));
     for (const position of this.#positions) {
@@ -398,14 +402,14 @@ export class MessagesReader {
   }
 }
 
-/** As it is after an interruption: a tail reads again to where the partition ends now. */
+/** Extends a position to the partition's current end, so that a tail catches up after an interruption. */
 function extendToEnd(position: ReadPosition, ends: PartitionBounds | undefined): ReadPosition {
   if (ends === undefined) return position;
   const end = Math.max(position.next, ends.end);
   return { ...position, end, last: end, stable: ends.stable };
 }
 
-/** Whether a range of time was asked for and the record is of another time. */
+/** Returns true if the query has a time range and the record's timestamp is outside it. */
 function isOutsideTimeRange({ timestamp }: StoredRecord, { from }: MessagesQuery): boolean {
   return from.kind === 'time' && from.until !== null && !(timestamp >= from.at && timestamp < from.until);
 }

@@ -1,7 +1,6 @@
 /**
- * The host's side of the Messages view: holds the records, the filter and the selection, and tells the
- * webview the stretch of the list that it looks at. It reads while the view is in front of the user, and
- * rests else.
+ * The host side of the Messages view. Holds the records, the filter and the selection, and posts the visible
+ * rows to the webview. It reads from the topic only while the view is active.
  */
 import type { Disposable } from '../../base/disposable.ts';
 import type { StoredRecord } from '../../messages/message.ts';
@@ -33,10 +32,10 @@ export interface MessagesDependencies
 }
 
 const megabyte = 1024 * 1024;
-/** What is kept: the newest of a tail, more of a reading that has a beginning. */
+/** The retention limits. A tail keeps the newest records. A query with a start position keeps more. */
 const tailBounds = { records: 5_000, bytes: 64 * megabyte };
 const rangeBounds = { records: 100_000, bytes: 192 * megabyte };
-/** Milliseconds between two messages about a list that changes by itself. */
+/** The minimum interval between updates that the user did not trigger. */
 const postIntervalMs = 100;
 
 const orders: Readonly<Record<MessagesOrder, RecordOrder>> = { time: byTime, offset: byOffset };
@@ -58,23 +57,23 @@ export class MessagesSession implements ViewSession {
   readonly #histogram: HistogramUpdater;
   #query = noQuery;
   #store: RecordStore;
-  /** What was shown before, until something has been read. */
+  /** The previous records, which stay visible until the new query has read something. */
   #previousStore: RecordStore | undefined;
   #reader: MessagesReader | undefined;
-  /** Which topic, as it was created, and how many partitions of it are being read. */
+  /** Identifies the topic that is being read, by its ID and partition count. */
   #topicIdentity = '';
-  /** It does not exist yet, and is waited for. */
+  /** True while the view is waiting for the topic to be created. */
   #isTopicMissing = false;
   #order: MessagesOrder = 'time';
   readonly #filter = new ActiveFilter();
   readonly #columns: RecordColumns;
   #selected: StoredRecord | undefined;
   #window = { first: 0, count: 0 };
-  /** Rows in view are marked as new: soon they are not. */
+  /** True if a visible row is marked as new. The rows must be posted again when the mark expires. */
   #hasNewRows = false;
   #isActive = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** Beginnings and interruptions follow one another. */
+  /** Serializes the starting and interrupting of the reader. */
   #queue: Promise<void> = Promise.resolve();
 
   constructor(frame: DashboardFrame, dependencies: MessagesDependencies) {
@@ -124,7 +123,7 @@ export class MessagesSession implements ViewSession {
     this.#histogram.reset();
   }
 
-  /** The topic may be there now, or have other partitions, or be another one of the same name. */
+  /** Restarts reading if the topic was created, was recreated, or has new partitions. */
   listed(): void {
     if (this.#isActive && this.#getTopicIdentity() !== this.#topicIdentity) {
       this.#histogram.reset();
@@ -134,7 +133,7 @@ export class MessagesSession implements ViewSession {
 
   async poll(): Promise<void> {
     if (this.#isActive && this.#query.uncommitted) {
-      this.#postAll(); // Transactions end without a record.
+      this.#postAll(); // A transaction can end without a new record.
     } else if (this.#hasNewRows) {
       this.#postRows();
     }
@@ -223,7 +222,7 @@ export class MessagesSession implements ViewSession {
     this.#restart();
   }
 
-  /** Reads what is asked for from its beginning. */
+  /** Runs the query again from its start position. */
   #restart(): void {
     this.#topicIdentity = this.#getTopicIdentity();
     this.#selected = undefined;
@@ -256,7 +255,7 @@ export class MessagesSession implements ViewSession {
     this.#store = this.#newStore(from.kind === 'tail' || from.kind === 'latest' ? tailBounds : rangeBounds);
     const reader = new MessagesReader({
       service,
-      // All that a topic has that was waited for has come since.
+      // If the view was waiting for the topic, all of its records are new, so none must be skipped.
       query: hasWaited && from.kind === 'latest' ? { ...this.#query, from: { kind: 'tail' } } : this.#query,
       partitions: getQueriedPartitions(this.#frame.cluster, this.#query),
       store: this.#store,
@@ -281,12 +280,12 @@ export class MessagesSession implements ViewSession {
     this.#schedulePost();
   }
 
-  /** Empty while the topic is not known. */
+  /** Returns an empty string while the topic is unknown. */
   #getTopicIdentity(): string {
     return getTopicIdentity(this.#frame.cluster, this.#query);
   }
 
-  /** The list and the selection stay. */
+  /** Reloads the schemas and decodes all records again. Keeps the list and the selection. */
   async #decodeAgain(): Promise<void> {
     await this.#enqueue(() => this.#decoder.start(this.#query.topic));
     await this.#store.decodeAgain();
@@ -329,12 +328,12 @@ export class MessagesSession implements ViewSession {
     return this.#visibleStore.list.find(partition, offset);
   }
 
-  /** The records that are in view. */
+  /** The store whose records the view shows. */
   get #visibleStore(): RecordStore {
     return this.#previousStore ?? this.#store;
   }
 
-  /** Tells the webview soon. */
+  /** Schedules an update of the webview. */
   #schedulePost(): void {
     const reader = this.#reader;
     if (this.#store.read > 0 || (reader !== undefined && reader.phase !== 'loading')) {

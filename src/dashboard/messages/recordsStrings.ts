@@ -1,4 +1,4 @@
-/** The words of the Messages view. */
+/** The localized strings of the Messages view. */
 import type { Localizer } from '../../base/localizer.ts';
 
 export function messagesStrings(l10n: Localizer) {

@@ -1,4 +1,4 @@
-/** How far a reading is and how much of it is shown, as the webview gets it. */
+/** Summarizes the progress of reading and the state of the list for the webview. */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { ActiveFilter } from './filterInForce.ts';
@@ -10,11 +10,10 @@ import { getUncommittedStatus } from './recordViews.ts';
 
 interface SummaryInput {
   readonly query: MessagesQuery;
-  /** undefined before anything is read. */
+  /** undefined before reading starts. */
   readonly reader: MessagesReader | undefined;
-  /** The topic does not exist yet. */
   readonly isTopicMissing: boolean;
-  /** The records that are in view. */
+  /** The store whose records the view shows. */
   readonly store: RecordStore;
   readonly selected: StoredRecord | undefined;
   readonly filter: ActiveFilter;
@@ -57,7 +56,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
   };
 }
 
-/** Whether all messages of the topic are in the list, before the filter. */
+/** Returns true if the unfiltered list contains all messages of the topic. */
 export function hasWholeTopic(state: MessagesState): boolean {
   const { query, phase, read, retained, limit, isLimitedByBytes, problems } = state;
   const { kind } = query.from;
@@ -66,7 +65,7 @@ export function hasWholeTopic(state: MessagesState): boolean {
   return fromBeginning && isRead && query.partitions === null;
 }
 
-/** The earliest and the latest timestamp; null where there is none. */
+/** Returns the earliest and latest timestamps, or null if no record has one. */
 function getTimeSpan({ all }: RecordList): TimeRange | null {
   let from = Number.POSITIVE_INFINITY;
   let until = Number.NEGATIVE_INFINITY;

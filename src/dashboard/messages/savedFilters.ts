@@ -1,13 +1,13 @@
 /**
- * The filters of each topic as the workspace remembers them: those with a name until they are deleted, and
- * the last few without.
+ * Stores each topic's filters in the workspace state: named filters until they are deleted, and the last few
+ * unnamed ones.
  */
 import * as z from 'zod/mini';
 import { type Infer, text } from '../requestSchema.ts';
 import type { RecordsFilter } from './recordsProtocol.ts';
 import { messagesFilter } from './recordsRequests.ts';
 
-/** What VS Code keeps for a workspace. */
+/** The part of VS Code's `Memento` that the dashboard uses. */
 export interface WorkspaceState {
   get(key: string): unknown;
   update(key: string, value: unknown): PromiseLike<void>;
@@ -33,13 +33,13 @@ export class SavedFilters {
     this.#key = `eddy.messages.filters.${topic}`;
   }
 
-  /** Those with a name by their names, then the others, the last one first. */
+  /** The named filters sorted by name, followed by the recent filters, newest first. */
   get all(): readonly SavedFilter[] {
     const stored = this.#workspaceState.get(this.#key);
     return Array.isArray(stored) ? stored.flatMap((entry) => savedFilter.safeParse(entry).data ?? []) : [];
   }
 
-  /** One that was used; unless it has a name already. */
+  /** Adds a filter to the recent ones, unless it is empty or already has a name. */
   async remember(filter: RecordsFilter): Promise<void> {
     if (
       filter.text.trim() !== '' &&
@@ -52,7 +52,7 @@ export class SavedFilters {
     }
   }
 
-  /** Another one of the same name gives way. */
+  /** Saves a filter under a name, and replaces any filter with that name. */
   async save(name: string, filter: RecordsFilter): Promise<void> {
     const others = this.all.filter(
       (entry) => entry.name !== name && !(entry.name === null && isSameFilter(entry.filter, filter)),

@@ -1,6 +1,6 @@
 /**
- * Dead letters on their way back: finds where each is from, has that confirmed, and sends them. Knows no
- * dialogs.
+ * Sends dead letters back: finds the original topic of each, gets a confirmation, and publishes them. The
+ * caller provides the dialogs.
  */
 
 import { type Outcome, sendMessages } from '../../client/produce/fileMessages.ts';
@@ -16,20 +16,20 @@ export interface SendBackRoute {
   readonly count: number;
 }
 
-/** What is asked about before the first message is sent. */
+/** The plan that the user confirms before the first message is sent. */
 export interface SendBackPlan {
   readonly cluster: string;
   readonly routes: readonly SendBackRoute[];
-  /** Topics that do not exist: what is from them stays here. */
+  /** The original topics that do not exist. Their messages are not sent. */
   readonly missing: readonly SendBackRoute[];
-  /** Messages that stay here because nobody knows where they are from. */
+  /** The number of messages that are not sent because their original topic is unknown. */
   readonly unknownOriginCount: number;
-  /** Messages that were sent before. They stay here, unless there are no others. */
+  /** The number of messages that were sent back before. They are skipped unless there are no others. */
   readonly alreadySentCount: number;
   readonly isResend: boolean;
-  /** The list is not all of its topic. */
+  /** True if the list contains only part of its topic. */
   readonly isPartial: boolean;
-  /** Some have headers about the error. */
+  /** True if some messages have headers that describe the error. */
   readonly hasErrorHeaders: boolean;
 }
 
@@ -39,16 +39,16 @@ export interface SendBackResult extends Outcome {
 }
 
 export interface SendBackDialogs {
-  /** False, and says so, where the cluster is read-only. */
+  /** Returns false and notifies the user if the cluster is read-only. */
   checkWritable(service: Service): boolean;
   /**
-   * For messages that do not say where they are from: null = they stay here, undefined = nothing is sent at
-   * all.
+   * Prompts for a topic for messages without an original topic. Returns null to skip them, or undefined to
+   * cancel everything.
    */
   chooseTopic(count: number, total: number, topics: readonly string[]): Promise<string | null | undefined>;
-  /** undefined = nothing is sent. */
+  /** Returns undefined if the user cancels. */
   confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined>;
-  /** Shows how far it is, and may stop it. */
+  /** Runs the work with a cancellable progress notification. */
   withProgress<Result>(
     count: number,
     work: (signal: AbortSignal, onProgress: (sent: number) => void) => Promise<Result>,
@@ -60,7 +60,7 @@ export interface DeadLetterSelection {
   readonly records: readonly StoredRecord[];
   readonly isPartial: boolean;
   wasSent(record: StoredRecord): boolean;
-  /** They are there now. */
+  /** Called with the records that the broker acknowledged. */
   onSent(records: readonly StoredRecord[]): void;
 }
 
@@ -96,7 +96,7 @@ export async function sendBack(
   });
   if (confirmation === undefined) return;
   const currentTopics = await fetchTopicNames(service);
-  // One was deleted during the questions, and sending might create it.
+  // Start again if a topic was deleted during the prompts, because sending could auto-create it.
   if (!existingRoutes.every(({ topic }) => currentTopics.includes(topic)))
     return await sendBack(selection, service, dialogs);
   dialogs.showResults(await sendAll(existingRoutes, confirmation.keepsError, selection, service, dialogs));
@@ -107,7 +107,9 @@ interface RouteRecords {
   readonly records: readonly StoredRecord[];
 }
 
-/** `home` = for those that do not say where they are from. */
+/**
+ * Groups records by original topic. Records without one go to `fallbackTopic`, or are skipped if it is null.
+ */
 function groupByOriginalTopic(
   records: readonly StoredRecord[],
   fallbackTopic: string | null,
@@ -127,7 +129,7 @@ function toRoute({ topic, records }: RouteRecords): SendBackRoute {
   return { topic, count: records.length };
 }
 
-/** A topic that fails does not keep the others from theirs. */
+/** Sends to each topic in turn. A failure on one topic does not stop the others. */
 async function sendAll(
   routes: readonly RouteRecords[],
   keepsError: boolean,

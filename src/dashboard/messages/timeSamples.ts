@@ -1,7 +1,7 @@
 /**
- * Timestamps of a stretch of a partition where Kafka does not find messages by time, since one before it is
- * far too late. Some messages are read, each once, and those between two of them are spread over the time
- * between.
+ * Estimates timestamps in an offset range where Kafka's lookup by time fails, because an earlier record has a
+ * timestamp far in the future. It reads a few messages, caches their timestamps, and interpolates between
+ * them.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReaderService } from './readingEnds.ts';
@@ -16,23 +16,26 @@ interface Sample {
   readonly timestamp: number;
 }
 
-/** About so many messages are read of a stretch. */
+/** The approximate number of messages to read from a range. */
 const targetSampleCount = 32;
 const maxConcurrentReads = 6;
-/** Places among which the messages between two samples are spread. */
+/** The messages between two samples are spread over at most this many timestamps. */
 const maxInterpolationPoints = 16;
 const maxCacheSize = 5_000;
 
 export class TimeSamples {
   readonly #service: ReaderService;
-  /** By partition and offset; a message does not change. */
+  /** Timestamps by topic, partition and offset. They never change. */
   readonly #cache = new Map<string, number | undefined>();
 
   constructor(service: ReaderService) {
     this.#service = service;
   }
 
-  /** All messages from an offset to before another; none where no timestamp is usual. */
+  /**
+   * Estimates the timestamps of the messages from `from` (inclusive) to `end` (exclusive). Returns nothing if
+   * no sample is plausible.
+   */
   async estimateRange(
     topic: string,
     partition: number,
@@ -40,7 +43,7 @@ export class TimeSamples {
     end: number,
     isPlausible: (timestamp: number) => boolean,
   ): Promise<readonly TimedCount[]> {
-    // Multiples of one number, so that a partition that grows is not sampled anew.
+    // Sample at multiples of a power of two, so that cached samples are reused as the partition grows.
     const step = 2 ** Math.ceil(Math.log2(Math.max(1, (end - from) / targetSampleCount)));
     const offsets = [from];
     for (let next = (Math.floor(from / step) + 1) * step; next < end - 1; next += step) offsets.push(next);
@@ -60,7 +63,7 @@ export class TimeSamples {
     );
   }
 
-  /** The timestamp of the first message at or after an offset. */
+  /** Returns the timestamp of the first message at or after an offset. */
   async getTimestamp(
     topic: string,
     partition: number,
@@ -79,7 +82,7 @@ export class TimeSamples {
     let first: StoredRecord | undefined;
     let close = (): void => undefined;
     const reading = await this.#service.read(
-      // One batch comes however large it is.
+      // Kafka returns one batch even if it exceeds the size limits.
       { ranges: [{ topic, partition, offset, until: end }], maxBytes: 1, maxPartitionBytes: 1 },
       {
         onRecords: (records) => {

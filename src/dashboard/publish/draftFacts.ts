@@ -1,16 +1,14 @@
-/**
- * What can be said about the topic and the key in the form before anything is sent. Pure.
- */
+/** Inspects the topic and the key of the Publish form before anything is sent. */
 import type { ClusterInfo } from '../../client/model.ts';
 import { partitionForKey } from '../../client/produce/partitioner.ts';
 import { isTemplate, literalKey } from '../../kafkaFile/producerText.ts';
 import type { DraftInfo, TopicNameProblem } from '../panelProtocol.ts';
 
-/** How the linter and the settings judge the name of a topic, among the names there are. */
+/** Checks a topic name against the linter rules, the settings and the existing names. */
 export interface TopicNameRules {
-  /** null = nothing to say. */
+  /** Returns the problem with the name, or null if there is none. */
   check(name: string, existing: readonly string[]): TopicNameProblem | null;
-  /** Why a topic of this name may not be created; undefined when it may. */
+  /** Returns the reason why a topic with this name may not be created, or undefined if it may. */
   validateCreation(name: string, existing: readonly string[]): string | undefined;
 }
 
@@ -25,7 +23,7 @@ export interface DraftInfoInput {
   readonly keyFormat: string;
   readonly cluster: ClusterInfo;
   readonly rules: TopicNameRules;
-  /** How a topic is made that is created from the form. */
+  /** The defaults for a topic that is created from the form. */
   readonly defaults: TopicDefaults;
 }
 
@@ -51,7 +49,7 @@ export function inspectDraft(input: DraftInfoInput): DraftInfo {
   };
 }
 
-/** The defaults as far as the cluster can follow: never more replicas than there are brokers. */
+/** Limits the default replication factor to the number of brokers. */
 function limitToCluster(cluster: ClusterInfo, defaults: TopicDefaults): TopicDefaults {
   return { partitions: defaults.partitions, replicas: Math.min(defaults.replicas, cluster.brokers.length) };
 }

@@ -1,5 +1,6 @@
 /**
- * The schemas of the form: which one a key or value has, what it says of the text, and the presses beside it.
+ * Resolves the schemas of the Publish form's key and value, validates their text, and runs the schema
+ * buttons.
  */
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
@@ -25,7 +26,7 @@ import type { SchemaAction, SchemaField } from './publishRequests.ts';
 export interface FormSchemas {
   readonly l10n: Localizer;
   load(request: EncoderRequest, registry: RegistryService | undefined): Promise<LoadedEncoder>;
-  /** Asks the person; undefined when they cancel. */
+  /** Prompts for a schema. Returns undefined if the user cancels. */
   pick(
     topic: string,
     side: Side,
@@ -42,7 +43,7 @@ export class DraftSchemas {
   readonly #deps: FormSchemas;
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
   readonly #recent = new RecentEncoders();
-  /** What was asked last: only that is answered. */
+  /** The last field that was checked on each side. Results for earlier ones are discarded. */
   readonly #latestFields = new Map<Side, SchemaField>();
 
   constructor(idLabel: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
@@ -59,7 +60,7 @@ export class DraftSchemas {
       this.#frame.post({ type: 'schemaFacts', about: { side, topic, format, schema }, facts: status });
   }
 
-  /** The registry or a file may have changed. */
+  /** Clears the cache and checks again, because the registry or a schema file may have changed. */
   async recheck(): Promise<void> {
     this.#recent.clear();
     await Promise.all([...this.#latestFields.values()].map((field) => this.check({ ...field })));
@@ -87,7 +88,10 @@ export class DraftSchemas {
     });
   }
 
-  /** For a format without a schema, the topic's own: it is offered. */
+  /**
+   * Loads the field's encoder. For a format without a schema, loads the topic's schema so that the form can
+   * suggest it.
+   */
   #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
     const requested = parseSchemaFormat(format, schema) ?? {
       kind: undefined,
@@ -109,7 +113,7 @@ export class DraftSchemas {
     const functions = encoder && text !== null && isTemplate(text) ? await this.#loadTemplates() : undefined;
     const encoded =
       encoder && text !== null ? tryEncoding(text, encoder, this.#frame.now(), functions) : undefined;
-    // The form says already that no cluster runs.
+    // The form already shows that no cluster is running.
     const isAlreadyShown = failure?.cause === 'noRegistry' && this.#frame.connection === undefined;
     return {
       resolved: encoder === undefined ? null : this.#describeSchema(encoder, failure === undefined),

@@ -1,14 +1,14 @@
 /**
- * Keeps a value of the Publish form that is too long for what a page or a workspace remembers, so that it
- * outlives the window.
+ * Stores a Publish form value in a file if it is too large for the webview or workspace state, so that it
+ * survives a restart.
  */
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 export interface LargeValueStore {
-  /** Empty when there is none. */
+  /** Returns the stored value, or an empty string if there is none. */
   read(): Promise<string>;
-  /** An empty one is forgotten. */
+  /** Stores the value. An empty value deletes the file. */
   write(value: string): Promise<void>;
 }
 
@@ -22,8 +22,8 @@ export function createLargeValueStore(path: string): LargeValueStore {
   return {
     read: async () => await readFile(path, 'utf8').catch(() => ''),
     async write(value) {
-      // One after another: the last one holds. A disk that takes nothing costs the value only when the window
-      // closes.
+      // Writes run in order, so the last one wins. Errors are ignored, because the value stays in memory
+      // until the window closes.
       writeQueue = writeQueue.then(() => save(value)).catch(() => undefined);
       await writeQueue;
     },

@@ -7,82 +7,81 @@ import type { Draft, SchemaField } from './publishRequests.ts';
 
 export type { ProducerField } from '../../kafkaFile/producerFields.ts';
 
-/** To the webview. */
+/** A message from the host to the Publish view. */
 export type PublishUpdate =
   | { readonly type: 'facts'; readonly facts: DraftInfo }
   | { readonly type: 'schemaFacts'; readonly about: Omit<SchemaField, 'text'>; readonly facts: SchemaStatus }
   | { readonly type: 'schemaPicked'; readonly side: Side; readonly format: string; readonly schema: string }
   | { readonly type: 'schemaExample'; readonly side: Side; readonly text: string }
-  /** For a new page: the long value that an earlier one had in the form. */
+  /** Restores a large value from the previous page's form. */
   | { readonly type: 'largeValue'; readonly value: string }
-  /** Nothing was sent, for these reasons. */
+  /** The validation problems that prevented publishing. */
   | { readonly type: 'draftProblems'; readonly id: string; readonly problems: readonly DraftProblem[] }
-  /** null = none runs. */
+  /** `schedule` is null if none is running. */
   | { readonly type: 'schedule'; readonly schedule: ScheduleStatus | null }
   | { readonly type: 'progress'; readonly id: string; readonly sent: number; readonly total: number }
-  /** The newest first. `finished` is the id of the publish that has just ended. */
+  /** The publish history, newest first. `finished` is the ID of the publish that has just ended. */
   | { readonly type: 'sends'; readonly sends: readonly PublishResult[]; readonly finished: string | null };
 
-/** Of the schema that a field names; for a format without one, of the topic's. */
+/** The status of a field's schema. For a format without a schema, it describes the topic's schema. */
 export interface SchemaStatus {
-  /** `avro`, `orders-value, version 3`, `shop.Order · ID 7`. */
+  /** For example, format `avro`, label `orders-value, version 3`, and detail `shop.Order · ID 7`. */
   readonly resolved: { readonly format: string; readonly label: string; readonly detail: string } | null;
   readonly failure: { readonly message: string; readonly canRegister: boolean } | null;
   readonly problems: readonly SchemaProblem[];
-  /** Once encoded; null when the text was not checked, or does not match. */
+  /** The encoded size. null if the text was not validated or does not match the schema. */
   readonly bytes: number | null;
 }
 
-/** Why the form cannot be sent. */
+/** A problem that prevents the form from being published. */
 export interface DraftProblem {
-  /** null = it shows only when the record is made. */
+  /** null if the problem appears only when the record is rendered. */
   readonly field: ProducerField | null;
-  /** Translated. */
+  /** The localized message. */
   readonly message: string;
 }
 
-/** Publishing that repeats itself. */
+/** The status of repeated publishing. */
 export interface ScheduleStatus {
-  /** Of the send that it adds up to. */
+  /** The ID of the history entry that accumulates the results. */
   readonly id: string;
   readonly topic: string;
-  /** Milliseconds. */
   readonly intervalMs: number;
-  /** Records so far. */
+  /** The number of records sent so far. */
   readonly sent: number;
-  /** It ends with the send that is under way. */
+  /** True if the schedule ends after the send in progress. */
   readonly isStopping: boolean;
 }
 
-/** What is known about the topic and the key in the form, before anything is sent. */
+/** Information about the form's topic and key, before anything is sent. */
 export interface DraftInfo {
   readonly topic: string;
   readonly key: string;
   readonly keyFormat: string;
   readonly exists: boolean;
-  /** Partitions of the topic; of the topic that would be created when it does not exist. */
+  /** The topic's partition count. If the topic does not exist, the count that it would be created with. */
   readonly partitions: number;
   readonly replicas: number;
-  /** Where the key lands; null without a key or a topic, or when it is not the same each time. */
+  /** The partition that the key maps to. null if there is no key or topic, or if the key varies. */
   readonly keyPartition: number | null;
-  /** The key is a template: each copy has its own. */
+  /** True if the key is a template, so that each copy gets a different key. */
   readonly keyVaries: boolean;
   readonly nameProblem: TopicNameProblem | null;
-  /** Why a topic of this name may not be created, translated; null when it may, or is there already. */
+  /** The localized reason why this topic may not be created. null if it may be created or already exists. */
   readonly creationError: string | null;
 }
 
-/** The linter's word on a topic name. */
+/** The linter's result for a topic name. */
 export interface TopicNameProblem {
-  /** Kafka itself refuses the name: nothing can be created or sent. */
+  /** True if Kafka itself rejects the name, so that nothing can be created or sent. */
   readonly blocking: boolean;
-  /** Translated; one sentence each. */
+  /** Localized messages of one sentence each. */
   readonly messages: readonly string[];
-  /** A better name. */
+  /** A better name, if there is one. */
   readonly suggestion: string | null;
   /**
-   * The part of it that only a person knows, such as `<service>`: to be typed over. null when it can be used
-   * as it is.
+   * The range of the suggestion that the user must replace, such as `<service>`. null if the suggestion is
+   * complete.
    */
   readonly placeholder: { readonly start: number; readonly end: number } | null;
   readonly segments: readonly {
@@ -92,17 +91,17 @@ export interface TopicNameProblem {
   }[];
 }
 
-/** One press of Publish and what became of it. */
+/** The result of one click on Publish. */
 export interface PublishResult {
   readonly id: string;
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly topic: string;
-  /** The key, shortened; empty without a key. */
+  /** The truncated key, or an empty string if there is none. */
   readonly key: string;
   readonly tombstone: boolean;
   readonly copies: number;
-  /** Where the records went: first and last offset per partition. */
+  /** The first and last offset written to each partition. */
   readonly partitions: readonly {
     readonly partition: number;
     readonly first: number;
@@ -111,23 +110,25 @@ export interface PublishResult {
   }[];
   readonly durationMs: number;
   readonly acks: Acks;
-  /** Of the partition that had fewest in sync when it was sent to; null when nothing was sent. */
+  /**
+   * The replica counts of the partition with the smallest ISR at the time of the send. null if nothing was
+   * sent.
+   */
   readonly replicas: { readonly inSync: number; readonly all: number } | null;
-  /** What failed on the way and was sent again; each reason once. */
+  /** The number of retries and the distinct errors that caused them. */
   readonly retries: { readonly count: number; readonly reasons: readonly string[] };
   readonly error: PublishError | null;
-  /** For the pencil; null when the record was too large to be kept. */
+  /** The draft for "Edit and publish again". null if it was too large to retain. */
   readonly draft: Draft | null;
 }
 
 export interface PublishError {
-  /** As Kafka calls it. */
+  /** Kafka's error name. */
   readonly name: string;
   readonly message: string;
   readonly retriable: boolean;
   /**
-   * Why acks=all was refused, where that was it: how many replicas were in sync, and how many
-   * `min.insync.replicas` wants.
+   * The ISR size and `min.insync.replicas`, if an acks=all send was rejected for too few in-sync replicas.
    */
   readonly isrShortage?: { readonly inSync: number; readonly needed: number } | undefined;
 }

@@ -1,4 +1,6 @@
-/** The host's side of the Publish view: what is known of the form's topic, sending, and what was sent. */
+/**
+ * The host side of the Publish view. Inspects the form, publishes messages, and keeps the publish history.
+ */
 
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
@@ -25,24 +27,24 @@ import { withIsrShortage } from './shortage.ts';
 
 export interface PublishDependencies {
   readonly rules: TopicNameRules;
-  /** The settings' partitions and replicas of a new topic. */
+  /** Returns the configured partition and replica counts for a new topic. */
   topicDefaults(): TopicDefaults;
   explainNaming(): void;
   readonly formSchemas: FormSchemas;
-  /** Functions of templates, loaded when a record first needs them. */
+  /** Loads the template functions when a record first needs them. */
   loadTemplates(): Promise<TemplateFunctions>;
-  /** A problem of a template or a format, translated. */
+  /** Returns the localized message for a template or format problem. */
   problemText(problem: KafkaFileProblem): string;
-  /** Says that the clipboard holds no PRODUCER block, translated. */
+  /** The localized message for a clipboard without a PRODUCER block. */
   readonly noProducerText: string;
   readClipboard(): Promise<string>;
-  /** Opens a text as a .kafka document that is not saved yet. */
+  /** Opens the text as an untitled .kafka document. */
   openKafkaText(text: string): Promise<void>;
-  /** undefined = a topic is asked for. */
+  /** Publishes messages from a file. Prompts for a topic if it is undefined. */
   publishFile(topic: string | undefined): Promise<void>;
   every(intervalMs: number, tick: () => void): () => void;
   readonly activities: Activities;
-  /** What the window before had in its form. */
+  /** Persists a large form value across restarts. */
   readonly largeValueStore: LargeValueStore;
 }
 
@@ -50,7 +52,9 @@ type SendRequest = Extract<PublishRequest, { readonly type: 'publish' | 'schedul
 
 interface PreparedSend {
   readonly id: string;
-  /** The cluster that was in view when it was asked for: it goes to no other. */
+  /**
+   * The connection that was selected when the user clicked Publish. The send never goes to another cluster.
+   */
   readonly connection: SessionConnection;
   readonly draft: Draft;
   readonly plan: ProducerPlan;
@@ -67,10 +71,13 @@ export class PublishSession implements ViewSession {
   #inspected = { topic: '', key: '', keyFormat: '' };
   #history: readonly PublishResult[] = [];
   #schedule: { readonly runner: PublishSchedule; readonly status: ScheduleStatus } | undefined;
-  /** Whole once it is as long as it is to be; undefined until this window has had one, or none. */
+  /**
+   * The large form value, which arrives in parts. It is complete when `text` reaches `length`, and undefined
+   * until it is first loaded or received.
+   */
   #largeValue: { readonly text: string; readonly length: number } | undefined;
   #isClosed = false;
-  /** By id, of those that are under way. */
+  /** The controllers of the sends in progress, by send ID. */
   readonly #abortControllers = new Map<string, AbortController>();
 
   constructor(frame: DashboardFrame, dependencies: PublishDependencies) {
@@ -94,7 +101,7 @@ export class PublishSession implements ViewSession {
     if (view === 'publish') void this.#schemas.recheck();
   }
 
-  /** What is sent to one cluster must not go on to another. */
+  /** Stops the schedule, which must not continue on another cluster. */
   reconnect(): void {
     this.#schedule?.runner.stop();
     this.#endSchedule();
@@ -158,7 +165,7 @@ export class PublishSession implements ViewSession {
 
   #inspect({ topic, key, keyFormat }: Extract<PublishRequest, { readonly type: 'inspect' }>): void {
     if (topic !== this.#inspected.topic) {
-      this.#frame.clearActionError(); // What failed was about the topic before.
+      this.#frame.clearActionError(); // The error concerned the previous topic.
     }
     this.#inspected = { topic, key, keyFormat };
     this.#postDraftInfo();
@@ -178,8 +185,8 @@ export class PublishSession implements ViewSession {
   }
 
   /**
-   * undefined when it cannot be sent: what is wrong with the form is posted, and the facts say when the topic
-   * has gone.
+   * Validates the draft and plans its records. Returns undefined if it cannot be sent. Form problems are
+   * posted here, and the draft info reports a deleted topic.
    */
   async #prepare(id: string, draft: Draft): Promise<PreparedSend | undefined> {
     const { connection } = this.#frame;
@@ -197,7 +204,10 @@ export class PublishSession implements ViewSession {
     return undefined;
   }
 
-  /** As the registry has them now, which the form then shows, too. Cancel holds while it is asked. */
+  /**
+   * Loads the current schemas from the registry and refreshes them in the form. The user can cancel while
+   * they load.
+   */
   async #withSchemas(prepared: PreparedSend): Promise<PreparedSend | undefined> {
     const { id, plan, connection } = prepared;
     if (plan.keyFormat.name !== 'schema' && plan.valueFormat.name !== 'schema') return prepared;
@@ -237,12 +247,15 @@ export class PublishSession implements ViewSession {
     }).finally(() => this.#abortControllers.delete(id));
   }
 
-  /** Loading templates takes a while, in which the cluster may become another one and the panel may close. */
+  /**
+   * Returns false if the cluster was switched or the dashboard was closed, which can happen while templates
+   * load.
+   */
   #isCurrent({ connection }: PreparedSend): boolean {
     return !this.#isClosed && this.#frame.connection === connection;
   }
 
-  /** The same send, later, takes its own place. */
+  /** Adds a result to the history, or replaces the entry with the same ID. */
   #addToHistory(send: PublishResult): void {
     const others = this.#history.filter(({ id }) => id !== send.id);
     const isNew = others.length === this.#history.length;
@@ -281,7 +294,7 @@ export class PublishSession implements ViewSession {
       },
       ended: () => {
         if (this.#schedule?.runner !== runner) return;
-        // While it is still the schedule in view, so that the form shows what it came to, and why it ended.
+        // Post before the schedule is cleared, so that the form shows its total and why it ended.
         this.#postHistory(id);
         this.#endSchedule();
       },
@@ -294,7 +307,7 @@ export class PublishSession implements ViewSession {
     runner.start();
   }
 
-  /** It is over when its last send is. */
+  /** Stops the schedule. It ends when its last send completes. */
   #stopSchedule(): void {
     this.#schedule?.runner.stop();
     if (this.#schedule === undefined) return;

@@ -1,4 +1,4 @@
-/** The words of the Publish view. */
+/** The localized strings of the Publish view. */
 import type { Localizer } from '../../base/localizer.ts';
 
 export function publishStrings(l10n: Localizer) {
@@ -77,7 +77,6 @@ function form(l10n: Localizer) {
   };
 }
 
-/** How often, where to and when. */
 function options(l10n: Localizer) {
   return {
     options: l10n.t('Options'),

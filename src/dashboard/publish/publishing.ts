@@ -1,6 +1,6 @@
 /**
- * From the form to records and from the brokers' answers to one line of "Recent sends". It sends in batches
- * that a broker takes, one after the other, so that 10,000 copies never stand in memory or in one request.
+ * Renders the form into records, publishes them, and summarizes the responses as one history entry. Records
+ * are sent in sequential batches, so that 10,000 copies are never in memory or in one request.
  */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { SentRecord } from '../../client/model.ts';
@@ -19,25 +19,25 @@ const maxKeyLength = 100;
 export interface PublishOptions {
   readonly id: string;
   readonly draft: Draft;
-  /** What the draft comes to. */
+  /** The parsed draft. */
   readonly plan: ProducerPlan;
-  /** Of the plan's templates. */
+  /** The functions that the plan's templates use. */
   readonly functions: TemplateFunctions | undefined;
-  /** Partitions of the topic; copies without key and partition are dealt out to them evenly. */
+  /** The topic's partition count. Copies without a key or partition are distributed evenly. */
   readonly partitions: number;
-  /** Ends it, with the error `CANCELLED`. */
+  /** Aborts publishing with the error `CANCELLED`. */
   readonly signal: AbortSignal;
   readonly now: () => number;
-  /** A new seed for each copy's templates. */
+  /** Returns a new seed for each copy's templates. */
   readonly seed: () => number;
   readonly problemText: (problem: KafkaFileProblem) => string;
-  /** Called after each batch but the last. */
+  /** Called after each batch except the last. */
   readonly onProgress: (sent: number) => void;
 }
 
 /**
- * Sends all copies; a failure ends it and is part of the answer, never thrown. A problem: the first record
- * cannot be made.
+ * Publishes all copies. A failure stops publishing and is returned in the result, not thrown. Returns a
+ * problem if the first record cannot be rendered.
  */
 export async function publish(
   service: Pick<ClusterService, 'produce'>,
@@ -90,8 +90,8 @@ export async function publish(
 }
 
 /**
- * Renders the copies lazily. Copies without a key and a partition are dealt out to all partitions in turn: a
- * producer would keep a whole batch together, which looks like a mistake in a form that says "3 partitions".
+ * Renders the copies lazily. Copies without a key or partition are distributed round-robin. A normal producer
+ * would send a whole batch to one partition, which looks like a bug next to "3 partitions" in the form.
  */
 export function* renderCopies({
   draft,
@@ -119,7 +119,7 @@ class RenderError extends Error {
   }
 }
 
-/** What two sends of one record come to, the earlier first. */
+/** Merges the results of two consecutive sends of the same draft. */
 export function mergePublishResults(before: PublishResult, after: PublishResult): PublishResult {
   return {
     ...before,
@@ -142,7 +142,7 @@ function findSmallestIsr(sent: readonly SentRecord[]): PublishResult['replicas']
   return { inSync: smallest.inSync, all: smallest.replicas };
 }
 
-/** First and last offset per partition, in order of partition. */
+/** Returns the first and last offset per partition, sorted by partition. */
 export function toOffsetRanges(sent: readonly SentRecord[]): PublishResult['partitions'] {
   return mergeRanges(
     sent.map(({ partition, offset }) => ({ partition, first: offset, last: offset, count: 1 })),

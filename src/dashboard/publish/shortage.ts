@@ -1,16 +1,20 @@
 /**
- * Why acks=all was refused: how many replicas are in sync, and how many the topic wants. It asks only then.
+ * Explains a rejected acks=all send with the ISR size and `min.insync.replicas`. It queries the cluster only
+ * after such a rejection.
  */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PublishResult } from './publishProtocol.ts';
 
-/** Kafka's names for it: before the append, and after. */
+/** Kafka's errors for too few in-sync replicas, before and after the append. */
 const notEnoughReplicasErrors: ReadonlySet<string> = new Set([
   'NOT_ENOUGH_REPLICAS',
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ]);
 
-/** The send with the reason of its refusal; as it is when it was not refused for that, or nobody can say. */
+/**
+ * Adds the ISR shortage to the result's error. Returns the result unchanged for other errors, or if the
+ * lookup fails.
+ */
 export async function withIsrShortage(
   service: Pick<ClusterService, 'metadata' | 'admin'>,
   send: PublishResult,
@@ -23,7 +27,7 @@ export async function withIsrShortage(
     ]);
     const partitions = cluster.topics.find(({ name }) => name === send.topic)?.partitions ?? [];
     const entry = configs.values.get(send.topic)?.find(({ name }) => name === 'min.insync.replicas');
-    // More than there are replicas nobody can ask for (KIP-966).
+    // The effective minimum never exceeds the replication factor (KIP-966).
     const [isrShortage] = partitions
       .map(({ isr, replicas }) => ({
         inSync: isr.length,
@@ -33,7 +37,7 @@ export async function withIsrShortage(
       .toSorted((a, b) => a.inSync - b.inSync);
     return isrShortage === undefined ? send : { ...send, error: { ...send.error, isrShortage } };
   } catch {
-    // A cluster in trouble may not answer this either: the error by its name has to do.
+    // An unhealthy cluster may fail these requests too. The error name alone must then be enough.
     return send;
   }
 }
