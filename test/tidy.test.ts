@@ -76,7 +76,7 @@ describe('tidy rules bite', () => {
   );
   bites(
     'and of these only types',
-    findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/panelProtocol.ts';"),
+    findForbiddenImports('webview/a.ts', "import { A } from '../src/dashboard/dashboardProtocol.ts';"),
   );
   bites(
     'a folder of ui may not import a higher one',

@@ -60,7 +60,7 @@ const typeBridges: Readonly<Record<string, readonly string[]>> = {
     (folder) => `src/${folder}`,
   ),
   'src/lint/control.ts': ['src/host', 'src/ui'],
-  'src/dashboard/panelProtocol.ts': ['webview'],
+  'src/dashboard/dashboardProtocol.ts': ['webview'],
   'src/learn/learnProtocol.ts': ['webview/learn'],
 };
 

@@ -3,7 +3,7 @@
  * tells the host. It renders nothing.
  */
 import { effect } from '@preact/signals-core';
-import type { PanelView } from '../src/dashboard/panelProtocol.ts';
+import type { PanelView } from '../src/dashboard/dashboardProtocol.ts';
 import * as example from './example/exampleState.ts';
 import { listen, onEnd, post, readState, writeState } from './host.ts';
 import * as state from './state.ts';

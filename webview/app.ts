@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterSummary, DashboardError, PanelStrings } from '../src/dashboard/panelProtocol.ts';
+import type { ClusterSummary, DashboardError, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
 import { button, dropdown, iconButton } from './controls.ts';

@@ -1,7 +1,7 @@
 /** Describes an injected fault, for the cluster timeline and the lag chart. */
 
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterEvent, PanelStrings } from '../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
 
 type Drill = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
 

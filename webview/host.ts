@@ -2,7 +2,7 @@
  * The one place that speaks to the extension: typed posting, checked arrival, and the state that is kept
  * while the webview is hidden or closed. It must not know what the messages are for.
  */
-import type { DashboardRequest, DashboardUpdate } from '../src/dashboard/panelProtocol.ts';
+import type { DashboardRequest, DashboardUpdate } from '../src/dashboard/dashboardProtocol.ts';
 
 interface VsCodeApi {
   postMessage(message: unknown): void;

@@ -1,7 +1,7 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterEvent, PanelStrings } from '../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];

@@ -10,7 +10,7 @@ import type {
   DashboardUpdate,
   PanelStrings,
   PanelView,
-} from '../src/dashboard/panelProtocol.ts';
+} from '../src/dashboard/dashboardProtocol.ts';
 import { isUtc } from './timeZone.ts';
 import { Numbers } from './words.ts';
 

@@ -1,7 +1,7 @@
 /** What each of the panel's views is to the frame around it. */
 import type { ReadonlySignal } from '@preact/signals-core';
 import type { TemplateResult } from 'lit-html';
-import type { DashboardUpdate, PanelStrings, PanelView } from '../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, PanelStrings, PanelView } from '../src/dashboard/dashboardProtocol.ts';
 
 /** A view without what it looks like. */
 export interface ViewModel {

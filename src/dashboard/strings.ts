@@ -7,7 +7,7 @@ import { clusterStrings } from './cluster/clusterStrings.ts';
 import { comparisonStrings } from './comparison/comparisonStrings.ts';
 import { exampleStrings } from './example/exampleStrings.ts';
 import { groupsStrings } from './groups/groupsStrings.ts';
-import { messagesStrings } from './messages/recordsStrings.ts';
+import { messagesStrings } from './messages/messagesStrings.ts';
 import { publishStrings } from './publish/publishStrings.ts';
 
 export type DashboardStrings = ReturnType<typeof dashboardStrings>;

@@ -6,7 +6,7 @@ import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import type { DashboardUpdate, PanelView } from './panelProtocol.ts';
+import type { DashboardUpdate, PanelView } from './dashboardProtocol.ts';
 
 export interface SessionConnection {
   readonly service: Pick<

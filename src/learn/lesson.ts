@@ -5,9 +5,9 @@
 
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import type { CommandId } from '../commands/table.ts';
+import type { PanelView } from '../dashboard/dashboardProtocol.ts';
+import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
-import type { PanelView } from '../dashboard/panelProtocol.ts';
-import type { DashboardViewState } from '../dashboard/shownInPanel.ts';
 import type { ClusterEvent, NodeStatus } from '../server/control.ts';
 
 /** The lessons' own: they write to no other topic, and read with no other group. */

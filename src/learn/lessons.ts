@@ -1,6 +1,6 @@
 /** All lessons, in the order in which they build on each other. */
 import type { Localizer } from '../base/localizer.ts';
-import type { TopicNameRules } from '../dashboard/publish/draftFacts.ts';
+import type { TopicNameRules } from '../dashboard/publish/inspectDraft.ts';
 import type { Lesson } from './lesson.ts';
 import { controller } from './lessons/controller.ts';
 import { coordinator } from './lessons/coordinator.ts';

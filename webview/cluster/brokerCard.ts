@@ -7,7 +7,7 @@ import type {
   PanelStrings,
   ReplicaRole,
   TopicChips,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { type IconName, icon } from '../icons.ts';
 import * as frame from '../state.ts';

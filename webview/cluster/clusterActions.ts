@@ -2,7 +2,7 @@
  * What a person can do in the Cluster view: each function changes the state and tells the host. It renders
  * nothing.
  */
-import type { BrokerAction } from '../../src/dashboard/panelProtocol.ts';
+import type { BrokerAction } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { post } from '../host.ts';

@@ -6,7 +6,7 @@ import type {
   DashboardUpdate,
   RequestTrace,
   TransactionList,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 
 const mostEvents = 2_000;
 const mostRequests = 5_000;

@@ -2,7 +2,7 @@
  * A timeline out of events: what follows from a cause stands under it, in the order in which it came; the
  * newest cause first. Pure.
  */
-import type { ClusterEvent } from '../../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
 
 export interface EventBlock {
   readonly cause: ClusterEvent;

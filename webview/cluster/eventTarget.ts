@@ -1,5 +1,5 @@
 /** What an event of the timeline is about, where the panel can show it. Pure. */
-import type { ClusterEvent } from '../../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
 
 export type EventTarget =
   | { readonly view: 'groups'; readonly group: string }

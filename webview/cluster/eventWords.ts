@@ -1,7 +1,7 @@
 /** Events in words: a kind, what happened, and why. Pure. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ClusterEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { drillWords } from '../drillWords.ts';
 import type { IconName } from '../icons.ts';
 import { reasonWords } from '../reasonWords.ts';

@@ -5,7 +5,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ClusterView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { ClusterView, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { comparisonView, faultChoice } from '../comparison/comparisonView.ts';
 import { button, checkbox, choice, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';

@@ -1,6 +1,6 @@
 /** What happened, newest cause first; and what clients asked. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClusterEvent, PanelStrings, RequestTrace } from '../../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent, PanelStrings, RequestTrace } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
 import { clock } from '../words.ts';

@@ -1,7 +1,7 @@
 /** Transactions that stay open, above the brokers; nothing while there are none. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, TransactionRow } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, TransactionRow } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import * as frame from '../state.ts';
 import { abortTransaction } from './clusterActions.ts';

@@ -1,6 +1,10 @@
 /** What the comparison with ZooKeeper shows, as signals, and what a person chooses there. */
 import { signal } from '@preact/signals-core';
-import type { Comparison, ComparisonSelection, DashboardUpdate } from '../../src/dashboard/panelProtocol.ts';
+import type {
+  Comparison,
+  ComparisonSelection,
+  DashboardUpdate,
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 
 export const comparison = signal<Comparison | null>(null);

@@ -12,7 +12,7 @@ import type {
   Comparison,
   FaultComparison,
   PanelStrings,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { dropdown } from '../controls.ts';
 import { emptyState } from '../emptyState.ts';
 import * as frame from '../state.ts';

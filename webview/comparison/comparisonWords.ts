@@ -1,7 +1,7 @@
 /** What the table says of a fault: a row for each question, with KRaft's answer and ZooKeeper's. Pure. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { FaultComparison, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { FaultComparison, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Numbers } from '../words.ts';
 
 export interface Row {

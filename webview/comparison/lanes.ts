@@ -1,7 +1,7 @@
 /** A time axis, and lanes on it: where a cluster waits, where it works, and from when on all is led again. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
 import type { Numbers } from '../words.ts';
 

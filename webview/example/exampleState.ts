@@ -1,6 +1,6 @@
 /** What the example does, as the host told it last. */
 import { signal } from '@preact/signals-core';
-import type { DashboardUpdate, ExampleView } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, ExampleView } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** null = there is none. */
 export const example = signal<ExampleView | null>(null);

@@ -1,7 +1,7 @@
 /** One line above every view while there is an example: what runs, how to end it, and what to try next. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';

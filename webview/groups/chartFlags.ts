@@ -5,7 +5,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { GroupEvent, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { GroupEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { drillWords } from '../drillWords.ts';
 import { place } from '../place.ts';
 import { reasonWords } from '../reasonWords.ts';

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { mark } from '../marks.ts';

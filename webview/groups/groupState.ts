@@ -4,7 +4,7 @@
  */
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { type IconName, icon } from '../icons.ts';
 import type { Numbers } from '../words.ts';
 

@@ -1,6 +1,6 @@
 /** The user's actions in the Groups view. Each function updates the state and notifies the host. */
 import { computed } from '@preact/signals-core';
-import type { DashboardUpdate, GroupAction, WatchTarget } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, GroupAction, WatchTarget } from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { practice, protocol } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';

@@ -1,6 +1,6 @@
 /** The display options of the Groups view, and the handler of the host's messages about groups. */
 import { computed, signal } from '@preact/signals-core';
-import type { DashboardUpdate, GroupSnapshot } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, GroupSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
 import { practice, support, wantedPractice } from '../practice/practiceState.ts';
 import { failure, held, live, watch } from '../practice/watchedGroup.ts';
 

@@ -13,7 +13,7 @@ import type {
   PracticeStatus,
   ProtocolSupport,
   WatchTarget,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, choice, dropdown, iconButton } from '../controls.ts';

@@ -6,7 +6,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { LagPoint, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { LagPoint, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { lookOf, mark } from '../marks.ts';
 import { place } from '../place.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';

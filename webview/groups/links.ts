@@ -2,7 +2,7 @@
  * Where the lines between partitions and their consumers run. Pure geometry: the rows have fixed heights, so
  * nothing is measured. The lines are decoration; the same is written in the rows.
  */
-import type { ConsumerRow } from '../../src/dashboard/panelProtocol.ts';
+import type { ConsumerRow } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** Width of the drawing in its own units; it is stretched to the space between the tables. */
 const width = 100;

@@ -9,7 +9,7 @@ import type {
   LagTrend,
   PanelStrings,
   PartitionRow,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { lookClass, mark } from '../marks.ts';
 import { openMessage } from '../messages/openMessage.ts';

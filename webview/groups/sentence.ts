@@ -10,7 +10,7 @@ import type {
   GroupSnapshot,
   PanelStrings,
   PartitionRow,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { reasonWords } from '../reasonWords.ts';
 import type { Numbers } from '../words.ts';
 

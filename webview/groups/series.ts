@@ -1,7 +1,7 @@
 /**
  * Sampled points as columns of a chart: which lines are drawn, and where they break. Pure.
  */
-import type { LagPoint } from '../../src/dashboard/panelProtocol.ts';
+import type { LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** Above this many partitions the chart draws the worst few; a line for each would be a tangle. */
 const allLines = 12;

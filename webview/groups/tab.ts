@@ -1,7 +1,7 @@
 /** The Groups view as the frame sees it: where its parts come from, its status line and keys. */
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';

@@ -3,7 +3,7 @@
  * internal ones behind it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupSnapshot, PanelStrings, SubtopologyRow } from '../../src/dashboard/panelProtocol.ts';
+import type { GroupSnapshot, PanelStrings, SubtopologyRow } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
 export function topology(

@@ -1,7 +1,7 @@
 /**
  * Which buckets of a histogram a stretch of time selects, and how keys and the pointer move its edges. Pure.
  */
-import type { Histogram, TimeRange } from '../../src/dashboard/panelProtocol.ts';
+import type { Histogram, TimeRange } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** The first bucket selected, and the one after the last. */
 export interface Brush {

@@ -1,7 +1,7 @@
 /** The table's header: names of the columns, and between them what makes them wider. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesOrder, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesOrder, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resize, sortBy } from './recordsActions.ts';

@@ -1,7 +1,7 @@
 /** The Messages view without a message: what hides them all, and one button that shows them again. */
 import type { TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesState, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyOptions, emptyState } from '../emptyState.ts';
 import { changeDraft } from '../publish/publishActions.ts';

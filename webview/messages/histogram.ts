@@ -10,7 +10,7 @@ import type {
   MessagesState,
   PanelStrings,
   TimeRange,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls.ts';
 import { place } from '../place.ts';
 import { clock, type Numbers } from '../words.ts';

@@ -1,6 +1,6 @@
 /** Opens one message by its place, such as the next that a group will read, in the Messages view. */
 import { effect } from '@preact/signals-core';
-import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { read } from './recordsActions.ts';

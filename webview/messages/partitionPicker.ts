@@ -2,7 +2,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox } from '../controls.ts';
 import { icon } from '../icons.ts';
 

@@ -1,7 +1,7 @@
 /** What could not be read as asked, at the foot of the view; what works goes on above it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesProblem, MessagesState, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { MessagesProblem, MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { readAgain } from './recordsActions.ts';

@@ -6,7 +6,7 @@ import type {
   RecordBytes,
   RecordDetail,
   SelectedRecord,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { isUtc } from '../timeZone.ts';
 import { type Numbers, size, timestampText } from '../words.ts';

@@ -10,7 +10,7 @@ import type {
   PanelStrings,
   RecordRow,
   UncommittedStatus,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { place } from '../place.ts';
 import { type Numbers, size } from '../words.ts';

@@ -14,7 +14,7 @@ import type {
   RecordPosition,
   RecordsFilter,
   TimeRange,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';

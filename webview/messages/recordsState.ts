@@ -12,7 +12,7 @@ import type {
   RecordRows,
   RecordsFilter,
   TimeRange,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 

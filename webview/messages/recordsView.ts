@@ -10,7 +10,7 @@ import type {
   RecordDetail,
   RecordsFilter,
   TimeRange,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { emptyState } from '../emptyState.ts';
 import { island } from '../island.ts';

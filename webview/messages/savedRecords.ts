@@ -4,7 +4,7 @@ import type {
   MessagesOrder,
   MessagesQuery,
   RecordsFilter,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { fields, isCount, text } from '../saved.ts';
 import type { ColumnName, ValueFormat } from './recordsState.ts';
 

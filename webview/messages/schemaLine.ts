@@ -7,7 +7,7 @@ import type {
   RecordBytes,
   SchemaInfo,
   Side,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';

@@ -3,7 +3,11 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesActionResult, MessagesState, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type {
+  MessagesActionResult,
+  MessagesState,
+  PanelStrings,
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { type Numbers, size } from '../words.ts';
 import { problemWords } from './problems.ts';

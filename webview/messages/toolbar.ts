@@ -11,7 +11,7 @@ import type {
   MessagesState,
   PanelStrings,
   RecordsFilter,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
 import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
 import { icon } from '../icons.ts';

@@ -6,7 +6,7 @@ import type {
   PanelStrings,
   UnevaluatedRecords,
   Unjudged,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import type { Numbers } from '../words.ts';
 

@@ -1,6 +1,6 @@
 /** A value in the form one wants to see it in: as it is, set out, or its bytes. */
 import { html, type TemplateResult } from 'lit-html';
-import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineMaker } from './codeView.ts';
 import { fieldAt } from './fieldAt.ts';

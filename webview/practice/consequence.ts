@@ -3,7 +3,7 @@
  */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** `own` are members of the group that are no practice consumers. */
 export function consequenceOf(

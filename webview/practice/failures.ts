@@ -2,7 +2,7 @@
  * Practice consumers that could not join, in words: which, why, and what can be done. A group they never
  * joined cannot show them, so somebody has to say it. Pure.
  */
-import type { PanelStrings, PracticeRow } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, PracticeRow } from '../../src/dashboard/dashboardProtocol.ts';
 
 interface PracticeFailure {
   /** Those that failed in the same way. */

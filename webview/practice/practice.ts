@@ -9,7 +9,7 @@ import type {
   PracticeStatus,
   ProtocolSupport,
   WatchTarget,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { choice, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
 import type { Numbers } from '../words.ts';

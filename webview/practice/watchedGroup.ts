@@ -5,7 +5,7 @@ import type {
   GroupSnapshot,
   LagPoint,
   WatchTarget,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 
 export interface LiveGroup {

@@ -1,6 +1,6 @@
 /** What is wrong with some fields of the form, under them. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { DraftProblem } from '../../src/dashboard/panelProtocol.ts';
+import type { DraftProblem } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
 /** Announced, since it answers a press. */

@@ -1,7 +1,7 @@
 /** The headers of the form: a row each, and an empty one to type the next into. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
 import { problemLines } from './draftProblems.ts';
 import { formatChoice } from './formatChoice.ts';

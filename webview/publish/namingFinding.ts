@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, TopicNameProblem } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, TopicNameProblem } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { changeDraft, explainNaming, keepName } from './publishActions.ts';

@@ -4,7 +4,7 @@
  */
 import { computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
-import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
 import { fields } from '../saved.ts';

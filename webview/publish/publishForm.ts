@@ -12,7 +12,7 @@ import type {
   PanelStrings,
   PublishResult,
   ScheduleStatus,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { startCluster } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';

@@ -1,7 +1,7 @@
 /** The options of the form: where a record goes, when, how often, and who has to have it. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
 import { problemLines } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';

@@ -7,7 +7,7 @@ import type {
   DraftProblem,
   PublishResult,
   ScheduleStatus,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 
 /** The form as a person meets it for the first time: a record that can be sent as it is. */
 export const firstDraft: Draft = {

@@ -11,7 +11,7 @@ import type {
   ProtocolSupport,
   PublishResult,
   WatchTarget,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { practiceBar, protocolOf, runningHere } from '../practice/practice.ts';

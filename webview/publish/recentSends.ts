@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, PublishResult } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { clock, type Numbers } from '../words.ts';

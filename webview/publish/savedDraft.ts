@@ -1,5 +1,5 @@
 /** The form as it comes back after the page was hidden or VS Code restarted. */
-import type { Draft } from '../../src/dashboard/panelProtocol.ts';
+import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { fields, isCount, text } from '../saved.ts';
 
 /** The saved form, with `otherwise` in place of every part that is missing or not what it should be. */

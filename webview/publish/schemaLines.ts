@@ -6,7 +6,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, SchemaStatus } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, SchemaStatus } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { schemaFormatIn } from './formats.ts';

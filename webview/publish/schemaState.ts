@@ -6,7 +6,7 @@ import type {
   SchemaAction,
   SchemaField,
   SchemaStatus,
-} from '../../src/dashboard/panelProtocol.ts';
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
 import { schemaFormatIn } from './formats.ts';
 import { isLarge } from './largeValue.ts';

@@ -3,7 +3,7 @@
  */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, PublishResult } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { IconName } from '../icons.ts';
 import type { Numbers } from '../words.ts';
 

@@ -1,7 +1,7 @@
 /** The Publish view as the frame sees it: where its parts come from, and its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { practiceTarget } from '../practice/practiceActions.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';

@@ -2,7 +2,7 @@
  * What in a text is filled in when it is sent, and what is not. Pure; as `src/kafkaFile/template.ts` has it,
  * for colours and hints.
  */
-import type { Draft } from '../../src/dashboard/panelProtocol.ts';
+import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** `{{'{{name}}'}}`: sent as it stands between the quotes. */
 export const literalPattern = String.raw`\{\{'(?:\{\{|\}\})[^\n]{0,300}?'\}\}`;

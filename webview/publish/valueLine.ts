@@ -1,7 +1,7 @@
 /** The value with what is said of it: its size, whether it is JSON, in which form it is written. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Draft, PanelStrings } from '../../src/dashboard/panelProtocol.ts';
+import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { byteLength, type Numbers } from '../words.ts';

@@ -9,7 +9,7 @@ import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { KnownTransactions } from '../../clusters/live/transactionReading.ts';
 import type { Fault } from '../../server/control.ts';
-import type { PanelView } from '../panelProtocol.ts';
+import type { PanelView } from '../dashboardProtocol.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { TransactionList } from './clusterProtocol.ts';
 import type { ClusterRequest } from './clusterRequests.ts';

@@ -3,8 +3,8 @@
  * visible.
  */
 import type { ClusterDependencies } from '../cluster/clusterSession.ts';
-import type { PanelView } from '../panelProtocol.ts';
-import type { DashboardViewState } from '../shownInPanel.ts';
+import type { PanelView } from '../dashboardProtocol.ts';
+import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { buildComparison } from './comparison.ts';
 import { type ComparisonSelection, comparisonRequest } from './comparisonProtocol.ts';

@@ -1,5 +1,5 @@
 /** The topic name, messages and rates of the example. */
-import type { Draft } from '../panelProtocol.ts';
+import type { Draft } from '../dashboardProtocol.ts';
 
 export const ordersPerSecond = 20;
 /**

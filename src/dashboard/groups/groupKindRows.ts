@@ -1,6 +1,6 @@
 /** Builds the parts of the Groups view that only some group types have. */
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
-import type { ConsumerRow, SubtopologyRow } from '../panelProtocol.ts';
+import type { ConsumerRow, SubtopologyRow } from '../dashboardProtocol.ts';
 
 type TypeSpecificFields = Pick<ConsumerRow, 'revoking' | 'pattern' | 'isClassic' | 'tasks' | 'endpoint'>;
 

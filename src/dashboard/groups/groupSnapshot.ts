@@ -7,7 +7,8 @@ import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
 import { removedOf } from '../../client/groups/lag.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
-import type { ConsumerRow, GroupEvent, GroupSnapshot, PartitionRow } from '../panelProtocol.ts';
+import type { ConsumerRow, GroupEvent, GroupSnapshot, PartitionRow } from '../dashboardProtocol.ts';
+import { diagnoseGroup } from './diagnosis.ts';
 import { buildSubtopologyRows, getTypeSpecificFields } from './groupKindRows.ts';
 import {
   estimateTimeLag,
@@ -24,7 +25,6 @@ import {
   type PartitionRates,
   sumRates,
 } from './rates.ts';
-import { diagnoseGroup } from './reading.ts';
 
 export interface SnapshotInput {
   readonly detail: GroupDetail;

@@ -7,7 +7,8 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError } from '../../client/errors.ts';
 import type { ClusterInfo, GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
-import type { GroupEvent, GroupSnapshot, WatchTarget } from '../panelProtocol.ts';
+import type { GroupEvent, GroupSnapshot, WatchTarget } from '../dashboardProtocol.ts';
+import { isRebalancing } from './diagnosis.ts';
 import { buildSubtopologyRows } from './groupKindRows.ts';
 import {
   buildGroupSnapshot,
@@ -16,9 +17,8 @@ import {
   listGroupTopics,
   type PracticeConsumerInfo,
 } from './groupSnapshot.ts';
-import { buildGroupTimeline } from './groupStory.ts';
+import { buildGroupTimeline } from './groupTimeline.ts';
 import { historySpanMs, LagHistory } from './lagHistory.ts';
-import { isRebalancing } from './reading.ts';
 
 /** The status that Kafka's coordinator returns to a Kafka Streams application. */
 export const missingSourceTopicsError = 'MISSING_SOURCE_TOPICS';

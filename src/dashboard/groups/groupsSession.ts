@@ -5,7 +5,7 @@ import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { WatchTarget } from '../panelProtocol.ts';
+import type { WatchTarget } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import type { ProtocolSupport } from './groupsProtocol.ts';
 import type { GroupAction, GroupsRequest } from './groupsRequests.ts';
@@ -13,7 +13,7 @@ import { groupsRequest } from './groupsRequests.ts';
 import { GroupWatcher, missingSourceTopicsError } from './groupWatcher.ts';
 import type { PracticePool } from './practicePool.ts';
 import { exampleGroup } from './practicePool.ts';
-import { withTransactionWait } from './waitingGroup.ts';
+import { withTransactionWait } from './transactionWait.ts';
 
 type PracticeRequest = Extract<GroupsRequest, { readonly type: 'practice' }>;
 type PracticeCluster = Pick<ClusterService, 'describeGroup'>;

@@ -13,7 +13,7 @@ import {
 import type { ClusterProfile } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { PracticeProtocol, PracticeRow, PracticeStatus, WatchTarget } from '../panelProtocol.ts';
+import type { PracticeProtocol, PracticeRow, PracticeStatus, WatchTarget } from '../dashboardProtocol.ts';
 import type { PracticeConsumerInfo } from './groupSnapshot.ts';
 import { maxPracticeConsumers } from './groupsRequests.ts';
 

@@ -1,5 +1,5 @@
 /** Computes produce rates, commit rates and the lag trend from sampled offsets. */
-import type { LagPoint, LagTrend } from '../panelProtocol.ts';
+import type { LagPoint, LagTrend } from '../dashboardProtocol.ts';
 import {
   estimateTimeLagSeries,
   getPartitionLag,

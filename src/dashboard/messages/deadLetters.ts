@@ -5,9 +5,9 @@
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import type { DashboardFrame } from '../viewSession.ts';
-import type { MessagesState } from './recordsProtocol.ts';
-import type { RecordPosition } from './recordsRequests.ts';
-import { hasWholeTopic } from './recordsSummary.ts';
+import type { MessagesState } from './messagesProtocol.ts';
+import type { RecordPosition } from './messagesRequests.ts';
+import { hasWholeTopic } from './messagesSummary.ts';
 import { type SendBackDialogs, sendBack } from './sendBack.ts';
 
 export interface DeadLetterDependencies {

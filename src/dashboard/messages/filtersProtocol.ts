@@ -2,7 +2,7 @@
 import * as z from 'zod/mini';
 import type { RecordsFilter } from '../../messages/filter.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
-import { messagesFilter } from './recordsRequests.ts';
+import { messagesFilter } from './messagesRequests.ts';
 
 /** A request from the filter box to the host. */
 export type FiltersRequest = Infer<typeof filtersRequest>;

@@ -2,7 +2,7 @@
 import { compileFilter } from '../../messages/filter.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { type FiltersRequest, filtersRequest } from './filtersProtocol.ts';
-import type { RecordsFilter } from './recordsProtocol.ts';
+import type { RecordsFilter } from './messagesProtocol.ts';
 import { SavedFilters, type WorkspaceState } from './savedFilters.ts';
 
 export interface FiltersDependencies {

@@ -6,8 +6,8 @@
 import type { PartitionOffsets } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { HistogramQuery } from './histogramSampler.ts';
-import { fetchOffsetsForTime, type ReaderService } from './readingEnds.ts';
-import type { TimeRange } from './recordsProtocol.ts';
+import type { TimeRange } from './messagesProtocol.ts';
+import { fetchOffsetsForTime, type ReaderService } from './partitionBounds.ts';
 import type { TimedCount, TimeSamples } from './timeSamples.ts';
 
 /**

@@ -7,8 +7,8 @@ import type { PartitionOffsets } from '../../client/model.ts';
 import { bordersOf, countsOf, stepFor } from '../../messages/buckets.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type FutureOutliers, findChartRange, recentWindowMs, sumCounts } from './histogramRange.ts';
-import type { ReaderService } from './readingEnds.ts';
-import type { Histogram, TimeRange } from './recordsProtocol.ts';
+import type { Histogram, TimeRange } from './messagesProtocol.ts';
+import type { ReaderService } from './partitionBounds.ts';
 import { TimeSamples } from './timeSamples.ts';
 
 export interface HistogramQuery {

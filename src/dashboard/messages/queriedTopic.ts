@@ -1,6 +1,6 @@
 /** Looks up the topic of a query in the cluster metadata. */
 import type { ClusterInfo, TopicInfo } from '../../client/model.ts';
-import type { MessagesQuery } from './recordsRequests.ts';
+import type { MessagesQuery } from './messagesRequests.ts';
 
 /**
  * Returns a key that changes when the topic is recreated or its partition count changes. It is empty if the

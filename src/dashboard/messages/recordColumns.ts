@@ -2,7 +2,7 @@
 import { compilePart } from '../../messages/expression.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { pathOf, pathsIn } from '../../messages/partPath.ts';
-import { type ColumnsRequest, columnPath } from './recordsRequests.ts';
+import { type ColumnsRequest, columnPath } from './messagesRequests.ts';
 import type { WorkspaceState } from './savedFilters.ts';
 
 export interface ColumnsDependencies {

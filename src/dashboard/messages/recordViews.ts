@@ -3,14 +3,14 @@ import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes
 import { originalTopicOf } from '../../messages/deadLetter.ts';
 import type { Decoded } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { InspectedSides } from './recordsDecoding.ts';
+import type { InspectedSides } from './messagesDecoder.ts';
 import type {
   RecordBytes,
   RecordDetail,
   RecordRow,
   UncommittedStatus,
   ValueKind,
-} from './recordsProtocol.ts';
+} from './messagesProtocol.ts';
 
 const maxKeyLength = 120;
 const maxValueLength = 320;

@@ -4,8 +4,8 @@
  */
 import * as z from 'zod/mini';
 import { type Infer, text } from '../requestSchema.ts';
-import type { RecordsFilter } from './recordsProtocol.ts';
-import { messagesFilter } from './recordsRequests.ts';
+import type { RecordsFilter } from './messagesProtocol.ts';
+import { messagesFilter } from './messagesRequests.ts';
 
 /** The part of VS Code's `Memento` that the dashboard uses. */
 export interface WorkspaceState {

@@ -4,7 +4,7 @@
  * them.
  */
 import type { StoredRecord } from '../../messages/message.ts';
-import type { ReaderService } from './readingEnds.ts';
+import type { ReaderService } from './partitionBounds.ts';
 
 export interface TimedCount {
   readonly timestamp: number;

@@ -14,16 +14,16 @@ import {
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
-import type { Draft, DraftProblem, PanelView, PublishResult, ScheduleStatus } from '../panelProtocol.ts';
+import type { Draft, DraftProblem, PanelView, PublishResult, ScheduleStatus } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
-import { inspectDraft, type TopicDefaults, type TopicNameRules } from './draftFacts.ts';
 import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
-import type { LargeValueStore } from './largeValueFile.ts';
+import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
+import { withIsrShortage } from './isrShortage.ts';
+import type { LargeValueStore } from './largeValueStore.ts';
 import { mergePublishResults, publish } from './publishing.ts';
 import type { DraftInfo } from './publishProtocol.ts';
 import type { PublishRequest } from './publishRequests.ts';
 import { publishRequest } from './publishRequests.ts';
-import { withIsrShortage } from './shortage.ts';
 
 export interface PublishDependencies {
   readonly rules: TopicNameRules;

@@ -11,7 +11,7 @@ import { renderRecord } from '../../kafkaFile/render.ts';
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import type { RecordToSend } from '../../messages/message.ts';
-import type { Draft, PublishResult } from '../panelProtocol.ts';
+import type { Draft, PublishResult } from '../dashboardProtocol.ts';
 
 const maxRetainedDraftLength = 16 * 1024;
 const maxKeyLength = 100;

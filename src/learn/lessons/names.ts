@@ -1,6 +1,6 @@
 /** Lesson 10: a name that says whose a topic is and what it holds. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { TopicNameRules } from '../../dashboard/publish/draftFacts.ts';
+import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import type { Act, Check, Facts, Lesson, Run, Step } from '../lesson.ts';
 
 export function names(l10n: Localizer, rules: TopicNameRules): Lesson {

@@ -2,8 +2,8 @@
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import * as vscode from 'vscode';
-import type { ExportChoices, ExportScope, OpenExport } from '../../dashboard/messages/exportChosen.ts';
 import type { ExportFormat, ExportTarget } from '../../dashboard/messages/exportRecords.ts';
+import type { ExportChoices, ExportScope, OpenExport } from '../../dashboard/messages/runExport.ts';
 
 interface Choice extends vscode.QuickPickItem {
   readonly scope: ExportScope;

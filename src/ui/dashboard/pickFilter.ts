@@ -1,6 +1,6 @@
 /** Offers the filters of a topic, and to save, rename and delete them. */
 import * as vscode from 'vscode';
-import type { RecordsFilter } from '../../dashboard/messages/recordsProtocol.ts';
+import type { RecordsFilter } from '../../dashboard/messages/messagesProtocol.ts';
 import {
   isSameFilter,
   maxFilterNameLength,

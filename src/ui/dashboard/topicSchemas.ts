@@ -12,7 +12,7 @@ import {
   type SchemaChoice,
   type TopicChoices,
 } from '../../client/schemas/topicChoices.ts';
-import type { TopicSchemas } from '../../dashboard/messages/recordsDecoding.ts';
+import type { TopicSchemas } from '../../dashboard/messages/messagesDecoder.ts';
 import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
 import { anyObject } from '../../dashboard/requestSchema.ts';
 import type { Side } from '../../schema/wire.ts';

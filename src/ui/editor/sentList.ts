@@ -4,7 +4,7 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
-import type { MessagesStart } from '../../dashboard/panelProtocol.ts';
+import type { MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import type { Published } from '../../run/producing.ts';
 import { recordText } from '../../run/recordText.ts';

@@ -4,8 +4,8 @@
  */
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import type { TopicNameProblem } from '../../dashboard/panelProtocol.ts';
-import type { TopicNameRules as PanelNameRules } from '../../dashboard/publish/draftFacts.ts';
+import type { TopicNameProblem } from '../../dashboard/dashboardProtocol.ts';
+import type { TopicNameRules as PanelNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import { ruler } from '../../naming/check.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { isDeparture } from '../../naming/policy.ts';

@@ -4,9 +4,9 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
+import { MessagesReader } from '../../../src/dashboard/messages/messagesReader.ts';
+import type { MessagesFrom } from '../../../src/dashboard/messages/messagesRequests.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import { MessagesReader } from '../../../src/dashboard/messages/recordsReading.ts';
-import type { MessagesFrom } from '../../../src/dashboard/messages/recordsRequests.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { bytes, newTopic, openClient, text } from './clients.ts';

@@ -4,8 +4,8 @@
  */
 import assert from 'node:assert/strict';
 import type { Transaction } from 'kafkajs';
+import { MessagesReader } from '../../../src/dashboard/messages/messagesReader.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
-import { MessagesReader } from '../../../src/dashboard/messages/recordsReading.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { newTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
 import { connectProducer } from '../../conformance/kafkajs/clients.ts';

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { clusterRequest } from '../../../src/dashboard/cluster/clusterRequests.ts';
 import { comparisonRequest } from '../../../src/dashboard/comparison/comparisonProtocol.ts';
+import type { DashboardRequest } from '../../../src/dashboard/dashboardProtocol.ts';
 import { exampleRequest } from '../../../src/dashboard/example/exampleProtocol.ts';
 import { frameRequest } from '../../../src/dashboard/frameRequests.ts';
 import { groupsRequest } from '../../../src/dashboard/groups/groupsRequests.ts';
 import { filtersRequest } from '../../../src/dashboard/messages/filtersProtocol.ts';
-import { messagesRequest } from '../../../src/dashboard/messages/recordsRequests.ts';
-import type { DashboardRequest } from '../../../src/dashboard/panelProtocol.ts';
+import { messagesRequest } from '../../../src/dashboard/messages/messagesRequests.ts';
 import { draftLimits, publishRequest } from '../../../src/dashboard/publish/publishRequests.ts';
 import { draft } from '../webview/fixtures/story.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { FilterError, RecordsFilter } from '../../../src/dashboard/messages/recordsProtocol.ts';
+import type { FilterError, RecordsFilter } from '../../../src/dashboard/messages/messagesProtocol.ts';
 import { compileFilter } from '../../../src/messages/filter.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { record } from '../dashboard/messages/story.ts';

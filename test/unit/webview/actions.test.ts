@@ -4,7 +4,7 @@ import type {
   DashboardUpdate,
   Draft,
   MessagesState,
-} from '../../../src/dashboard/panelProtocol.ts';
+} from '../../../src/dashboard/dashboardProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
 import { openMessage } from '../../../webview/messages/openMessage.ts';

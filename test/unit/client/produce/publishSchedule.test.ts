@@ -1,7 +1,7 @@
 /** Publishing that repeats itself: when it sends, and what ends it. */
 import assert from 'node:assert/strict';
 import { PublishSchedule } from '../../../../src/client/produce/publishSchedule.ts';
-import type { PublishResult } from '../../../../src/dashboard/panelProtocol.ts';
+import type { PublishResult } from '../../../../src/dashboard/dashboardProtocol.ts';
 
 const sent: PublishResult = {
   id: 'x',

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
 import type { ClusterReading } from '../../../../src/clusters/live/clusterReading.ts';
 import { ClusterSession } from '../../../../src/dashboard/cluster/clusterSession.ts';
-import type { DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
+import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import type { NodeRequest, NodeStatus } from '../../../../src/server/control.ts';
 import { reading } from '../../sidebar/support.ts';

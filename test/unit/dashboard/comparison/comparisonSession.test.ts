@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
 import type { ComparisonSelection } from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
 import { ComparisonSession } from '../../../../src/dashboard/comparison/comparisonSession.ts';
-import type { DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
-import { DashboardViewState } from '../../../../src/dashboard/shownInPanel.ts';
+import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
+import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import { reading } from '../../sidebar/support.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { runExport } from '../../../../src/dashboard/messages/exportChosen.ts';
 import {
   type ExportFormat,
   formatRecordJson,
   writeRecords,
 } from '../../../../src/dashboard/messages/exportRecords.ts';
-import type { MessagesActionResult } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import type { MessagesActionResult } from '../../../../src/dashboard/messages/messagesProtocol.ts';
+import { runExport } from '../../../../src/dashboard/messages/runExport.ts';
 import { cell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
 import { record } from './story.ts';
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import type { DashboardRequest, DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { FiltersSession } from '../../../../src/dashboard/messages/filtersSession.ts';
-import type { RecordsFilter } from '../../../../src/dashboard/messages/recordsProtocol.ts';
-import type { DashboardRequest, DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
+import type { RecordsFilter } from '../../../../src/dashboard/messages/messagesProtocol.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 
 const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });

@@ -1,7 +1,7 @@
 /** A cluster without a registry, in a workspace without choices. */
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
-import type { TopicSchemas } from '../../../../src/dashboard/messages/recordsDecoding.ts';
+import type { TopicSchemas } from '../../../../src/dashboard/messages/messagesDecoder.ts';
 
 export const noSchemas: TopicSchemas = {
   createDecoder: async () => ({

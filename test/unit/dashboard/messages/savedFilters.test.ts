@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { RecordsFilter } from '../../../../src/dashboard/messages/recordsProtocol.ts';
+import type { RecordsFilter } from '../../../../src/dashboard/messages/messagesProtocol.ts';
 import { SavedFilters, type WorkspaceState } from '../../../../src/dashboard/messages/savedFilters.ts';
 
 const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });

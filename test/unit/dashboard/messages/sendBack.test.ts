@@ -3,14 +3,14 @@
 import assert from 'node:assert/strict';
 import { localError } from '../../../../src/client/errors.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import { MessagesSession } from '../../../../src/dashboard/messages/recordsSession.ts';
+import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
+import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
+import { MessagesSession } from '../../../../src/dashboard/messages/messagesSession.ts';
 import type {
   SendBackDialogs,
   SendBackPlan,
   SendBackResult,
 } from '../../../../src/dashboard/messages/sendBack.ts';
-import type { DashboardUpdate } from '../../../../src/dashboard/panelProtocol.ts';
-import { DashboardViewState } from '../../../../src/dashboard/shownInPanel.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import type { DashboardUpdate, SchemaField, SchemaStatus } from '../../../../src/dashboard/panelProtocol.ts';
+import type {
+  DashboardUpdate,
+  SchemaField,
+  SchemaStatus,
+} from '../../../../src/dashboard/dashboardProtocol.ts';
 import { DraftSchemas } from '../../../../src/dashboard/publish/draftSchemas.ts';
 import { listedRegistry } from '../../client/schemas/listedRegistry.ts';
 import { countingFunctions } from '../../kafkaFile/functions.ts';

@@ -3,7 +3,7 @@ import type { ProduceOptions } from '../../../../src/client/clusterService.ts';
 import { KafkaError, localError } from '../../../../src/client/errors.ts';
 import type { SentRecord } from '../../../../src/client/model.ts';
 import { SendError } from '../../../../src/client/produce/sendError.ts';
-import type { Draft } from '../../../../src/dashboard/panelProtocol.ts';
+import type { Draft } from '../../../../src/dashboard/dashboardProtocol.ts';
 import {
   mergePublishResults,
   publish,

@@ -1,6 +1,6 @@
 /** The timeline: what follows from what, and every event in words. */
 import assert from 'node:assert/strict';
-import type { ClusterEvent } from '../../../../src/dashboard/panelProtocol.ts';
+import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { eventBlocks } from '../../../../webview/cluster/eventBlocks.ts';
 import { eventTarget } from '../../../../webview/cluster/eventTarget.ts';
 import { eventWords } from '../../../../webview/cluster/eventWords.ts';

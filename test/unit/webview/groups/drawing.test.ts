@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { ConsumerRow } from '../../../../src/dashboard/panelProtocol.ts';
+import type { ConsumerRow } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { linksOf, rowHeight, splitConsumers } from '../../../../webview/groups/links.ts';
 import { sparkPath } from '../../../../webview/groups/sparkline.ts';
 

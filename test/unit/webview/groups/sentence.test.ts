@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import type { GroupDiagnosis, GroupEvent, GroupSnapshot } from '../../../../src/dashboard/panelProtocol.ts';
+import type {
+  GroupDiagnosis,
+  GroupEvent,
+  GroupSnapshot,
+} from '../../../../src/dashboard/dashboardProtocol.ts';
 import { removedWords, sentenceOf } from '../../../../webview/groups/sentence.ts';
 import { Numbers } from '../../../../webview/words.ts';
 import { storySnapshot, strings } from '../fixtures/story.ts';

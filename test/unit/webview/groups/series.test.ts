@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { LagPoint } from '../../../../src/dashboard/panelProtocol.ts';
+import type { LagPoint } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { columnsOf, drawnPartitions, inSeconds, pointAt } from '../../../../webview/groups/series.ts';
 
 function point(at: number, lags: readonly (number | null)[]): LagPoint {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { PracticeRow } from '../../../../src/dashboard/panelProtocol.ts';
+import type { PracticeRow } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { dashboardStrings } from '../../../../src/dashboard/strings.ts';
 import { failuresOf } from '../../../../webview/practice/failures.ts';
 

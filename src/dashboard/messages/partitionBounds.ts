@@ -1,7 +1,7 @@
 /** Fetches the offsets at which reading starts and ends in each partition. */
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { PartitionOffsets } from '../../client/model.ts';
-import type { MessagesQuery } from './recordsRequests.ts';
+import type { MessagesQuery } from './messagesRequests.ts';
 
 export type ReaderService = Pick<ClusterService, 'offsets' | 'read'> & {
   readonly admin: Pick<ClusterService['admin'], 'offsetsForTimes'>;

@@ -6,10 +6,10 @@ import { producerTextOf, withDecoded } from '../../messages/producerForm.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { DashboardFrame } from '../viewSession.ts';
-import { type ExportChoices, type OpenExport, runExport } from './exportChosen.ts';
-import type { InspectedSides, MessagesDecoder } from './recordsDecoding.ts';
-import type { MessagesActionResult } from './recordsProtocol.ts';
-import type { RecordPart } from './recordsRequests.ts';
+import type { InspectedSides, MessagesDecoder } from './messagesDecoder.ts';
+import type { MessagesActionResult } from './messagesProtocol.ts';
+import type { RecordPart } from './messagesRequests.ts';
+import { type ExportChoices, type OpenExport, runExport } from './runExport.ts';
 
 export interface RecordActionsDependencies {
   copyText(text: string): Promise<void>;

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { localError } from '../../../../src/client/errors.ts';
+import { MessagesReader } from '../../../../src/dashboard/messages/messagesReader.ts';
+import type { MessagesFrom } from '../../../../src/dashboard/messages/messagesRequests.ts';
 import { RecordStore } from '../../../../src/dashboard/messages/recordStore.ts';
-import { MessagesReader } from '../../../../src/dashboard/messages/recordsReading.ts';
-import type { MessagesFrom } from '../../../../src/dashboard/messages/recordsRequests.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';

@@ -2,7 +2,7 @@
  * The current content of the dashboard, for features that guide the user, such as lessons. The views keep it
  * up to date.
  */
-import type { PanelView } from './panelProtocol.ts';
+import type { PanelView } from './dashboardProtocol.ts';
 
 export class DashboardViewState {
   /** undefined while the dashboard is closed or hidden. */

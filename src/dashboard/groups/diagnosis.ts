@@ -3,7 +3,7 @@
  * the result into a sentence.
  */
 import { isBeyondEnd, type Progress } from '../../client/groups/lag.ts';
-import type { GroupDiagnosis } from '../panelProtocol.ts';
+import type { GroupDiagnosis } from '../dashboardProtocol.ts';
 import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
 export interface DiagnosisPartition extends PartitionRates, Progress {

@@ -4,7 +4,7 @@
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';
-import type { FilterError, RecordsFilter, UnevaluatedRecords } from './recordsProtocol.ts';
+import type { FilterError, RecordsFilter, UnevaluatedRecords } from './messagesProtocol.ts';
 
 const maxReasons = 3;
 

@@ -11,18 +11,18 @@ import { withPatience } from '../clusters/live/patience.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
 import { summarizeCluster } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';
-import { ExampleSession, type ExampleSessionDependencies } from './example/exampleSession.ts';
-import { type FrameRequest, frameRequest } from './frameRequests.ts';
-import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
-import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
-import { type MessagesDependencies, MessagesSession } from './messages/recordsSession.ts';
 import type {
   ClusterChoices,
   DashboardError,
   DashboardUpdate,
   PanelStrings,
   PanelView,
-} from './panelProtocol.ts';
+} from './dashboardProtocol.ts';
+import { ExampleSession, type ExampleSessionDependencies } from './example/exampleSession.ts';
+import { type FrameRequest, frameRequest } from './frameRequests.ts';
+import { type GroupsDependencies, GroupsSession } from './groups/groupsSession.ts';
+import { type FiltersDependencies, FiltersSession } from './messages/filtersSession.ts';
+import { type MessagesDependencies, MessagesSession } from './messages/messagesSession.ts';
 import { type PublishDependencies, PublishSession } from './publish/publishSession.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from './viewSession.ts';
 

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
-import type { ExportChoices } from '../../../../src/dashboard/messages/exportChosen.ts';
-import type { MessagesState } from '../../../../src/dashboard/messages/recordsProtocol.ts';
-import type { MessagesFrom } from '../../../../src/dashboard/messages/recordsRequests.ts';
-import { MessagesSession } from '../../../../src/dashboard/messages/recordsSession.ts';
 import type {
   DashboardRequest,
   DashboardUpdate,
   PanelView,
-} from '../../../../src/dashboard/panelProtocol.ts';
-import { DashboardViewState } from '../../../../src/dashboard/shownInPanel.ts';
+} from '../../../../src/dashboard/dashboardProtocol.ts';
+import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
+import type { MessagesState } from '../../../../src/dashboard/messages/messagesProtocol.ts';
+import type { MessagesFrom } from '../../../../src/dashboard/messages/messagesRequests.ts';
+import { MessagesSession } from '../../../../src/dashboard/messages/messagesSession.ts';
+import type { ExportChoices } from '../../../../src/dashboard/messages/runExport.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import type { Transaction } from '../../../../src/messages/message.ts';
 import { avroOrder, bytes, FakeRegistry, orderJson } from '../../client/schemas/orders.ts';

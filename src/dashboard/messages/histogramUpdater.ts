@@ -4,7 +4,7 @@ import type { StoredRecord } from '../../messages/message.ts';
 import type { DashboardFrame, SessionConnection } from '../viewSession.ts';
 import { recentWindowMs } from './histogramRange.ts';
 import { type HistogramQuery, HistogramSampler } from './histogramSampler.ts';
-import type { Histogram, TimeRange } from './recordsProtocol.ts';
+import type { Histogram, TimeRange } from './messagesProtocol.ts';
 
 /** The refresh interval for an active topic. */
 const refreshIntervalMs = 2_000;

@@ -6,7 +6,7 @@
 import { shortClientId } from '../../client/groups/members.ts';
 import type { AboutGroup } from '../../clusters/embedded/clusterEvents.ts';
 import type { GroupEvent as CoordinatorEvent } from '../../server/control.ts';
-import type { GroupEvent } from '../panelProtocol.ts';
+import type { GroupEvent } from '../dashboardProtocol.ts';
 
 export interface GroupTimeline {
   /** Sorted oldest first. */

@@ -2,7 +2,7 @@
 import type { ClusterInfo } from '../../client/model.ts';
 import { partitionForKey } from '../../client/produce/partitioner.ts';
 import { isTemplate, literalKey } from '../../kafkaFile/producerText.ts';
-import type { DraftInfo, TopicNameProblem } from '../panelProtocol.ts';
+import type { DraftInfo, TopicNameProblem } from '../dashboardProtocol.ts';
 
 /** Checks a topic name against the linter rules, the settings and the existing names. */
 export interface TopicNameRules {

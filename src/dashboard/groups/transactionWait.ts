@@ -3,7 +3,7 @@
  * is more useful than its lag.
  */
 import { type HeldPartition, waitOf } from '../../clusters/live/transactionReading.ts';
-import type { GroupDiagnosis, GroupSnapshot } from '../panelProtocol.ts';
+import type { GroupDiagnosis, GroupSnapshot } from '../dashboardProtocol.ts';
 
 /** The diagnoses that take precedence over an open transaction. */
 const higherPriorityKinds: ReadonlySet<GroupDiagnosis['kind']> = new Set([

@@ -7,7 +7,7 @@ import type { FilterError } from '../../messages/filter.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';
 import type { Side } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
-import type { MessagesQuery, RecordPart, RecordPosition } from './recordsRequests.ts';
+import type { MessagesQuery, RecordPart, RecordPosition } from './messagesRequests.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';

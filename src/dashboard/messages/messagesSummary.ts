@@ -1,11 +1,11 @@
 /** Summarizes the progress of reading and the state of the list for the webview. */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordList } from '../../messages/recordList.ts';
-import type { ActiveFilter } from './filterInForce.ts';
+import type { ActiveFilter } from './activeFilter.ts';
+import type { MessagesState, TimeRange } from './messagesProtocol.ts';
+import type { MessagesReader } from './messagesReader.ts';
+import type { MessagesQuery } from './messagesRequests.ts';
 import type { RecordStore } from './recordStore.ts';
-import type { MessagesState, TimeRange } from './recordsProtocol.ts';
-import type { MessagesReader } from './recordsReading.ts';
-import type { MessagesQuery } from './recordsRequests.ts';
 import { getUncommittedStatus } from './recordViews.ts';
 
 interface SummaryInput {

@@ -10,23 +10,23 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { OpenTransactions, Reading, ReadRange } from '../../client/clusterService.ts';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { readNewest } from './newestReading.ts';
+import type { MessagesPhase, MessagesProblem } from './messagesProtocol.ts';
+import type { MessagesQuery } from './messagesRequests.ts';
 import {
   fetchOffsetsForTime,
   fetchPartitionBounds,
   type PartitionBounds,
   type ReaderService,
-} from './readingEnds.ts';
+} from './partitionBounds.ts';
+import { readNewest } from './readNewest.ts';
 import {
   type ReadPosition,
   type ReadStep,
   type ReadStepResult,
   type RecordsHandler,
   splitByIsolation,
-} from './readingParts.ts';
+} from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
-import type { MessagesPhase, MessagesProblem } from './recordsProtocol.ts';
-import type { MessagesQuery } from './recordsRequests.ts';
 
 export interface MessagesReaderOptions {
   readonly service: ReaderService;

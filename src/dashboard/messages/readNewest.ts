@@ -11,7 +11,7 @@ import {
   type RecordsHandler,
   type RunReadStep,
   splitByIsolation,
-} from './readingParts.ts';
+} from './readSteps.ts';
 import type { RecordStore } from './recordStore.ts';
 
 interface ReadNewestOptions {

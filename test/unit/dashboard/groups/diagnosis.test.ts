@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
+import type { GroupDiagnosis } from '../../../../src/dashboard/dashboardProtocol.ts';
 import {
   type DiagnosisInput,
   type DiagnosisPartition,
   diagnoseGroup,
-} from '../../../../src/dashboard/groups/reading.ts';
-import type { GroupDiagnosis } from '../../../../src/dashboard/panelProtocol.ts';
+} from '../../../../src/dashboard/groups/diagnosis.ts';
 
 function partition(number: number, change: Partial<DiagnosisPartition> = {}): DiagnosisPartition {
   return {

@@ -4,15 +4,15 @@ import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
 import type { OwnCluster } from '../../../src/clusters/embedded/ownCluster.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
-import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import type {
   DashboardRequest,
   DashboardUpdate,
   Draft,
   GroupSnapshot,
-} from '../../../src/dashboard/panelProtocol.ts';
-import { DashboardSession } from '../../../src/dashboard/session.ts';
-import { DashboardViewState } from '../../../src/dashboard/shownInPanel.ts';
+} from '../../../src/dashboard/dashboardProtocol.ts';
+import { DashboardSession } from '../../../src/dashboard/dashboardSession.ts';
+import { DashboardViewState } from '../../../src/dashboard/dashboardViewState.ts';
+import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 import { strings } from '../webview/fixtures/story.ts';
 import { FakeCluster } from './fakeCluster.ts';

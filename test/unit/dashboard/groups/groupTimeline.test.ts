@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
-import { buildGroupTimeline, type GroupTimeline } from '../../../../src/dashboard/groups/groupStory.ts';
+import { buildGroupTimeline, type GroupTimeline } from '../../../../src/dashboard/groups/groupTimeline.ts';
 import type { ClusterEvent, GroupEvent } from '../../../../src/server/control.ts';
 
 const groupId = 'billing';

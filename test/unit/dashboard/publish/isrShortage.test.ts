@@ -1,7 +1,7 @@
 /** What a refusal for too few replicas is said to come from. */
 import assert from 'node:assert/strict';
-import type { PublishResult } from '../../../../src/dashboard/panelProtocol.ts';
-import { withIsrShortage } from '../../../../src/dashboard/publish/shortage.ts';
+import type { PublishResult } from '../../../../src/dashboard/dashboardProtocol.ts';
+import { withIsrShortage } from '../../../../src/dashboard/publish/isrShortage.ts';
 import { sends } from '../../webview/fixtures/story.ts';
 
 type Service = Parameters<typeof withIsrShortage>[0];

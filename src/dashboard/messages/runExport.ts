@@ -2,7 +2,7 @@
 import { errorMessage } from '../../base/errors.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type ExportFormat, type ExportTarget, writeRecords } from './exportRecords.ts';
-import type { MessagesActionResult } from './recordsProtocol.ts';
+import type { MessagesActionResult } from './messagesProtocol.ts';
 
 export type ExportScope = 'shown' | 'all' | 'selected';
 

@@ -1,6 +1,6 @@
 /** When a group's lag is explained by an open transaction. */
 import assert from 'node:assert/strict';
-import { withTransactionWait } from '../../../../src/dashboard/groups/waitingGroup.ts';
+import { withTransactionWait } from '../../../../src/dashboard/groups/transactionWait.ts';
 import { storySnapshot } from '../../webview/fixtures/story.ts';
 
 describe('a group and an open transaction', () => {

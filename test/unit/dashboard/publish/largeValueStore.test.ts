@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createLargeValueStore } from '../../../../src/dashboard/publish/largeValueFile.ts';
+import { createLargeValueStore } from '../../../../src/dashboard/publish/largeValueStore.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
 describe('a large value of the Publish form', () => {

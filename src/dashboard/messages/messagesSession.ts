@@ -5,22 +5,22 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byOffset, byTime, type RecordBounds, type RecordOrder } from '../../messages/recordList.ts';
-import type { PanelView } from '../panelProtocol.ts';
-import type { DashboardViewState } from '../shownInPanel.ts';
+import type { PanelView } from '../dashboardProtocol.ts';
+import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
+import { ActiveFilter } from './activeFilter.ts';
 import { type DeadLetterDependencies, DeadLetters } from './deadLetters.ts';
-import { ActiveFilter } from './filterInForce.ts';
-import { HistogramUpdater } from './histogramWatch.ts';
+import { HistogramUpdater } from './histogramUpdater.ts';
+import { type InspectedSides, MessagesDecoder, type TopicSchemas } from './messagesDecoder.ts';
+import type { MessagesState } from './messagesProtocol.ts';
+import { MessagesReader } from './messagesReader.ts';
+import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './messagesRequests.ts';
+import { messagesRequest } from './messagesRequests.ts';
+import { summarizeMessages } from './messagesSummary.ts';
 import { getQueriedPartitions, getTopicIdentity } from './queriedTopic.ts';
+import { RecordActions, type RecordActionsDependencies } from './recordActions.ts';
 import { type ColumnsDependencies, RecordColumns } from './recordColumns.ts';
 import { RecordStore } from './recordStore.ts';
-import { type InspectedSides, MessagesDecoder, type TopicSchemas } from './recordsDecoding.ts';
-import type { MessagesState } from './recordsProtocol.ts';
-import { MessagesReader } from './recordsReading.ts';
-import type { MessagesOrder, MessagesQuery, MessagesRequest, RecordPosition } from './recordsRequests.ts';
-import { messagesRequest } from './recordsRequests.ts';
-import { summarizeMessages } from './recordsSummary.ts';
-import { RecordActions, type RecordActionsDependencies } from './recordUses.ts';
 import { toRecordDetail, toRecordRow } from './recordViews.ts';
 
 export interface MessagesDependencies
