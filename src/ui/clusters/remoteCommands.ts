@@ -21,7 +21,7 @@ export function remoteCommands(clusters: Clusters, remotes: RemoteClusters, log:
   return {
     'eddy.cluster.add': async () => {
       const way = await pickWay();
-      if (way === 'questions') await add(clusters, remotes, examine);
+      if (way === 'manual') await add(clusters, remotes, examine);
       if (way === 'file') await importOne(clusters, remotes, examine, undefined, log);
     },
     'eddy.cluster.import': (uri) =>
@@ -45,12 +45,12 @@ interface Examination {
 
 type Examine = (saved: SavedCluster, draft?: ClusterDraft) => Promise<Examination>;
 
-async function pickWay(): Promise<'questions' | 'file' | undefined> {
+async function pickWay(): Promise<'manual' | 'file' | undefined> {
   const items = [
     {
       label: `$(list-ordered) ${vscode.l10n.t('Enter Settings Manually')}`,
       detail: vscode.l10n.t('Enter the address, security, and authentication step by step'),
-      way: 'questions',
+      way: 'manual',
     },
     {
       label: `$(file-code) ${vscode.l10n.t('Import from File…')}`,
