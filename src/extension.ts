@@ -27,7 +27,7 @@ import { startOnOpen } from './ui/clusters/startOnOpen.ts';
 import { registerTopicsInCode } from './ui/code/register.ts';
 import { registerCommands } from './ui/commands/register.ts';
 import { exampleCommands } from './ui/dashboard/exampleCommands.ts';
-import { registerPanel } from './ui/dashboard/panel.ts';
+import { registerDashboard } from './ui/dashboard/panel.ts';
 import { practiceCommands } from './ui/dashboard/practiceCommands.ts';
 import type { KafkaFileDependencies } from './ui/editor/dependencies.ts';
 import { WorkspaceEnvironments } from './ui/editor/environments.ts';
@@ -51,7 +51,7 @@ import { KeyStore } from './ui/security/keyStore.ts';
 import { readSecurity, registerSecurity } from './ui/security/register.ts';
 import { registerTesting } from './ui/testing/register.ts';
 
-let running: { readonly clusters: Clusters; readonly remembered: StoppedActivities } | undefined;
+let running: { readonly clusters: Clusters; readonly stoppedActivities: StoppedActivities } | undefined;
 
 export function activate(context: vscode.ExtensionContext): void {
   const log = vscode.window.createOutputChannel('Eddy', { log: true });
@@ -82,7 +82,7 @@ export function activate(context: vscode.ExtensionContext): void {
     topicsChanged,
   });
   const dashboardState = new DashboardViewState();
-  running = { clusters, remembered: new StoppedActivities(activities, workspaceState) };
+  running = { clusters, stoppedActivities: new StoppedActivities(activities, workspaceState) };
   const { subscriptions } = context;
   subscriptions.push(
     log,
@@ -103,7 +103,7 @@ export function activate(context: vscode.ExtensionContext): void {
   );
   const shared = { clusters, live, practice, activities, shown: dashboardState };
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
-  const changed = () => void topicsChanged();
+  const onClusterChanged = () => void topicsChanged();
   // Each feature returns its command handlers. The compiler reports any command in the table that has no
   // handler.
   const handlers = {
@@ -127,20 +127,20 @@ export function activate(context: vscode.ExtensionContext): void {
     ...exampleCommands(example, clusters),
     ...practiceCommands(practice),
     ...registerLearning(context, { ...shared, rules: naming, topicsChanged }),
-    ...registerPanel(context, {
+    ...registerDashboard(context, {
       ...shared,
       templates,
       example,
-      names: naming,
-      explainNaming: openNamingSettings,
-      changed,
+      nameRules: naming,
+      openNamingSettings,
+      onClusterChanged,
     }),
     ...activateKafkaFiles(context, { ...sources, clusters, templates, activities, autoCreatesTopics }),
     ...registerNaming(context, sources),
     ...registerTopicsInCode(context, live, clusters, sources, explorer),
   };
   subscriptions.push(...registerCommands({ clusters, remotes, explorer, log }, handlers));
-  void notifyStoppedActivities(running.remembered.stopped, clusters, practice);
+  void notifyStoppedActivities(running.stoppedActivities.stopped, clusters, practice);
 }
 
 function activateKafkaFiles(context: vscode.ExtensionContext, dependencies: KafkaFileDependencies) {
@@ -165,7 +165,7 @@ function openNamingSettings(): void {
 function createLocalCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vscode.LogOutputChannel) {
   return new LocalCluster({
     workerFile: bundlePath(context, 'worker'),
-    places: placesIn((context.storageUri ?? context.globalStorageUri).fsPath),
+    storagePaths: placesIn((context.storageUri ?? context.globalStorageUri).fsPath),
     workspaceState: context.workspaceState,
     log,
     readSecurity: () => readSecurity(keys),
@@ -179,7 +179,7 @@ function bundlePath({ extensionUri }: vscode.ExtensionContext, name: string): st
 
 /** VS Code waits for this promise. When it resolves, the worker has exited and its ports are free. */
 export async function deactivate(): Promise<void> {
-  running?.remembered.dispose();
+  running?.stoppedActivities.dispose();
   await running?.clusters.close();
   running = undefined;
 }

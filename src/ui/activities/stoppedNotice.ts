@@ -44,7 +44,7 @@ async function restartPracticeConsumers(
   clusters: ClusterAccess,
   practice: PracticePool,
 ): Promise<void> {
-  const connection = await clusters.ensure();
+  const connection = await clusters.ensureConnection();
   if (connection === undefined) return;
   const starter = { profile: connection.service.profile, start: connection.startPracticeConsumer };
   practice.setRate(null, messagesPerSecond);

@@ -4,27 +4,27 @@ import * as vscode from 'vscode';
 import type { Localizer } from '../../base/localizer.ts';
 import { type ClusterDraft, hasSecret } from '../../connection/clusterDraft.ts';
 import { usesTls } from '../../connection/savedCluster.ts';
-import { askChoice, askText, type StepPlace } from '../common/steps.ts';
-import { type ClusterAnswer, type ClusterStep, changed, secretStep } from './clusterStep.ts';
+import { promptChoice, promptText, type StepPosition } from '../common/steps.ts';
+import { applyToDraft, type ClusterStep, type ClusterStepResult, secretStep } from './clusterStep.ts';
 
 export function tlsSteps(l10n: Localizer): readonly ClusterStep[] {
   const certificate = l10n.t('Client certificate, if the brokers require one');
-  return [authorityStep(l10n), nameStep(hasTls, l10n), ...identitySteps(certificate, l10n)];
+  return [authorityStep(l10n), serverNameStep(hasTls, l10n), ...identitySteps(certificate, l10n)];
 }
 
 export function authorityStep(l10n: Localizer): ClusterStep {
-  const ask = l10n.t('Certificate authority (CA) to trust');
-  return pemStep('ca', { ask, none: l10n.t('CAs trusted by Node.js') }, hasTls, l10n);
+  const placeholder = l10n.t('Certificate authority (CA) to trust');
+  return pemStep('ca', { ask: placeholder, none: l10n.t('CAs trusted by Node.js') }, hasTls, l10n);
 }
 
 /** The client's certificate, which is asked for in these words, and its key. */
-export function identitySteps(ask: string, l10n: Localizer): readonly ClusterStep[] {
-  const hasCertificate = (draft: ClusterDraft): boolean => hasTls(draft) && holds(draft, 'cert');
-  const hasKey = (draft: ClusterDraft): boolean => hasCertificate(draft) && holds(draft, 'key');
+export function identitySteps(placeholder: string, l10n: Localizer): readonly ClusterStep[] {
+  const hasCertificate = (draft: ClusterDraft): boolean => hasTls(draft) && hasPem(draft, 'cert');
+  const hasKey = (draft: ClusterDraft): boolean => hasCertificate(draft) && hasPem(draft, 'key');
   const passphrase = l10n.t('Private key passphrase. Leave it empty if there is none.');
   const none = l10n.t('None');
   return [
-    pemStep('cert', { ask, none }, hasTls, l10n),
+    pemStep('cert', { ask: placeholder, none }, hasTls, l10n),
     pemStep('key', { ask: l10n.t('Private key of the client certificate'), none }, hasCertificate, l10n),
     secretStep('passphrase', { prompt: passphrase, none: l10n.t('No passphrase') }, hasKey, l10n),
   ];
@@ -38,7 +38,7 @@ function hasTls({ saved }: ClusterDraft): boolean {
  * Brokers behind a tunnel or a proxy have a certificate for another name than the address they are reached
  * by.
  */
-function nameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localizer): ClusterStep {
+function serverNameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localizer): ClusterStep {
   const choices = [
     { label: l10n.t('Broker address'), value: 'address' },
     {
@@ -52,74 +52,79 @@ function nameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localizer): 
       value: 'any',
     },
   ] as const;
-  const ask = async (draft: ClusterDraft, place: StepPlace): Promise<ClusterAnswer> => {
+  const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
     const { serverName, anyName } = draft.saved;
-    const now = anyName === true ? 'any' : serverName === undefined ? 'address' : 'other';
+    const current = anyName === true ? 'any' : serverName === undefined ? 'address' : 'other';
     const placeholder = l10n.t('Expected name in the broker certificate');
-    const choice = await askChoice<'address' | 'other' | 'any'>(placeholder, choices, now, place);
+    const choice = await promptChoice<'address' | 'other' | 'any'>(placeholder, choices, current, position);
     if (choice.kind !== 'next' || choice.value !== 'other') {
-      const anyNameThen = choice.kind === 'next' && choice.value === 'any' ? true : undefined;
-      return changed(draft, choice, () => ({ serverName: undefined, anyName: anyNameThen }));
+      const skipsNameCheck = choice.kind === 'next' && choice.value === 'any' ? true : undefined;
+      return applyToDraft(draft, choice, () => ({ serverName: undefined, anyName: skipsNameCheck }));
     }
-    const needed = l10n.t('Enter a name.');
-    const problem = (text: string) => (text === '' ? needed : undefined);
+    const requiredMessage = l10n.t('Enter a name.');
+    const validate = (text: string) => (text === '' ? requiredMessage : undefined);
     const prompt = l10n.t('Name in the certificate, for example kafka.example.com');
-    const name = await askText({ prompt, value: serverName ?? '', problem }, place);
-    if (name.kind === 'back') return await ask(draft, place);
-    return changed(draft, name, (text) => ({ serverName: text, anyName: undefined }));
+    const name = await promptText({ prompt, value: serverName ?? '', problem: validate }, position);
+    if (name.kind === 'back') return await run(draft, position);
+    return applyToDraft(draft, name, (text) => ({ serverName: text, anyName: undefined }));
   };
-  return { isNeeded, ask };
+  return { isNeeded, run };
 }
 
-type Pem = 'ca' | 'cert' | 'key';
+type PemField = 'ca' | 'cert' | 'key';
 
-function holds(draft: ClusterDraft, pem: Pem): boolean {
-  return draft.saved[`${pem}File`] !== undefined || holdsText(draft, pem);
+function hasPem(draft: ClusterDraft, pem: PemField): boolean {
+  return draft.saved[`${pem}File`] !== undefined || hasInlinePem(draft, pem);
 }
 
 /** An import may have brought the text itself. A key is a secret, a certificate is not. */
-function holdsText(draft: ClusterDraft, pem: Pem): boolean {
+function hasInlinePem(draft: ClusterDraft, pem: PemField): boolean {
   return pem === 'key' ? hasSecret(draft, 'key') : draft.saved[pem] !== undefined;
 }
 
 function pemStep(
-  pem: Pem,
+  pem: PemField,
   { ask: placeholder, none }: { readonly ask: string; readonly none: string },
   isNeeded: (draft: ClusterDraft) => boolean,
   l10n: Localizer,
 ): ClusterStep {
-  const ask = async (draft: ClusterDraft, place: StepPlace): Promise<ClusterAnswer> => {
+  const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
     const file = draft.saved[`${pem}File`];
-    const kept = file ?? (holdsText(draft, pem) ? l10n.t('Use the imported one') : undefined);
+    const existingLabel = file ?? (hasInlinePem(draft, pem) ? l10n.t('Use the imported one') : undefined);
     const choices = [
       { label: none, value: 'none' },
       { label: l10n.t('Select PEM file…'), value: 'choose' },
-      ...(kept === undefined ? [] : [{ label: kept, value: 'keep' }]),
+      ...(existingLabel === undefined ? [] : [{ label: existingLabel, value: 'keep' }]),
     ];
-    const answer = await askChoice(placeholder, choices, kept === undefined ? 'none' : 'keep', place);
-    if (answer.kind !== 'next') return answer;
-    if (answer.value === 'keep') return { kind: 'next', value: {} };
-    const chosen = answer.value === 'choose' ? await chooseFile(l10n) : undefined;
-    if (answer.value === 'choose' && chosen === undefined) return await ask(draft, place);
-    return { kind: 'next', value: replaced(draft, pem, chosen) };
+    const result = await promptChoice(
+      placeholder,
+      choices,
+      existingLabel === undefined ? 'none' : 'keep',
+      position,
+    );
+    if (result.kind !== 'next') return result;
+    if (result.value === 'keep') return { kind: 'next', value: {} };
+    const selectedFile = result.value === 'choose' ? await pickPemFile(l10n) : undefined;
+    if (result.value === 'choose' && selectedFile === undefined) return await run(draft, position);
+    return { kind: 'next', value: withPemFile(draft, pem, selectedFile) };
   };
-  return { isNeeded, ask };
+  return { isNeeded, run };
 }
 
 /** A file, or nothing, in place of what there was. */
-function replaced(
+function withPemFile(
   { saved, secrets }: ClusterDraft,
-  pem: Pem,
+  pem: PemField,
   file: string | undefined,
 ): Partial<ClusterDraft> {
-  const { [`${pem}File` as const]: _, ...others } = saved;
-  const withFile = { ...others, ...(file === undefined ? {} : { [`${pem}File`]: file }) };
+  const { [`${pem}File` as const]: _, ...rest } = saved;
+  const withFile = { ...rest, ...(file === undefined ? {} : { [`${pem}File`]: file }) };
   if (pem === 'key') return { saved: withFile, secrets: { ...secrets, key: null } };
   const { [pem]: __, ...withoutText } = withFile;
   return { saved: withoutText };
 }
 
-async function chooseFile(l10n: Localizer): Promise<string | undefined> {
+async function pickPemFile(l10n: Localizer): Promise<string | undefined> {
   const [file] =
     (await vscode.window.showOpenDialog({
       title: l10n.t('Select PEM File'),

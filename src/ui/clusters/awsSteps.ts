@@ -5,8 +5,8 @@ import { readAwsProfiles } from '../../client/auth/awsProfiles.ts';
 import { parseMskRegion } from '../../client/auth/mskLogin.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { type SavedCluster, usesSasl } from '../../connection/savedCluster.ts';
-import { askChoice, askText, type Choice } from '../common/steps.ts';
-import { type ClusterStep, changed, secretStep } from './clusterStep.ts';
+import { promptChoice, promptText, type StepChoice } from '../common/steps.ts';
+import { applyToDraft, type ClusterStep, secretStep } from './clusterStep.ts';
 
 export function awsSteps(l10n: Localizer): readonly ClusterStep[] {
   const hasKeys = (draft: ClusterDraft): boolean => isNeeded(draft) && draft.saved.hasAwsKeys === true;
@@ -35,10 +35,10 @@ interface CredentialSource {
 function sourceStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded,
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       // An unreadable profile file is reported later, when the profile is used.
       const profiles = [...(await readAwsProfiles().catch(() => new Map())).keys()];
-      const choices: readonly Choice<CredentialSource>[] = [
+      const choices: readonly StepChoice<CredentialSource>[] = [
         {
           label: l10n.t('Environment'),
           detail: l10n.t('AWS_ACCESS_KEY_ID or AWS_PROFILE, otherwise the default profile'),
@@ -60,8 +60,8 @@ function sourceStep(l10n: Localizer): ClusterStep {
         ({ value }) => value.awsProfile === awsProfile && value.hasAwsKeys === hasAwsKeys,
       );
       const placeholder = l10n.t('AWS credentials');
-      const result = await askChoice(placeholder, choices, current?.value, position);
-      return changed(draft, result, (source) => ({ ...source }));
+      const result = await promptChoice(placeholder, choices, current?.value, position);
+      return applyToDraft(draft, result, (source) => ({ ...source }));
     },
   };
 }
@@ -70,7 +70,7 @@ function regionStep(l10n: Localizer): ClusterStep {
   return {
     isNeeded: (draft) =>
       isNeeded(draft) && draft.saved.bootstrapServers.every((server) => parseMskRegion(server) === undefined),
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const validate = (text: string) =>
         /^[a-z]+(-[a-z]+)+-\d+$/.test(text) ? undefined : l10n.t('Enter a region, for example eu-west-1.');
       const options = {
@@ -78,7 +78,7 @@ function regionStep(l10n: Localizer): ClusterStep {
         value: draft.saved.awsRegion ?? '',
         problem: validate,
       };
-      return changed(draft, await askText(options, position), (awsRegion) => ({ awsRegion }));
+      return applyToDraft(draft, await promptText(options, position), (awsRegion) => ({ awsRegion }));
     },
   };
 }

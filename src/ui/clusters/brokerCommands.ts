@@ -10,19 +10,19 @@ import { promptForFault } from './faultWizard.ts';
 
 export function brokerCommands(clusters: Clusters) {
   return {
-    'eddy.broker.kill': (nodeId) => change(clusters, { type: 'killNode', nodeId }),
-    'eddy.broker.stop': (nodeId) => change(clusters, { type: 'stopNode', nodeId }),
-    'eddy.broker.start': (nodeId) => change(clusters, { type: 'startNode', nodeId }),
-    'eddy.broker.isolate': (nodeId) => change(clusters, { type: 'isolateNode', nodeId }),
-    'eddy.broker.heal': (nodeId) => change(clusters, { type: 'healNode', nodeId }),
-    'eddy.broker.slow': (nodeId) => slow(clusters, nodeId),
+    'eddy.broker.kill': (nodeId) => changeNode(clusters, { type: 'killNode', nodeId }),
+    'eddy.broker.stop': (nodeId) => changeNode(clusters, { type: 'stopNode', nodeId }),
+    'eddy.broker.start': (nodeId) => changeNode(clusters, { type: 'startNode', nodeId }),
+    'eddy.broker.isolate': (nodeId) => changeNode(clusters, { type: 'isolateNode', nodeId }),
+    'eddy.broker.heal': (nodeId) => changeNode(clusters, { type: 'healNode', nodeId }),
+    'eddy.broker.slow': (nodeId) => addLatency(clusters, nodeId),
     'eddy.broker.injectFault': (nodeId) => injectFault(clusters, nodeId),
-    'eddy.cluster.healAll': () => change(clusters, { type: 'healAll' }),
+    'eddy.cluster.healAll': () => changeNode(clusters, { type: 'healAll' }),
   } satisfies Handlers;
 }
 
-async function slow(clusters: Clusters, nodeId: number): Promise<void> {
-  const given = await vscode.window.showInputBox({
+async function addLatency(clusters: Clusters, nodeId: number): Promise<void> {
+  const input = await vscode.window.showInputBox({
     title: vscode.l10n.t('Add Network Latency to Broker {0}', nodeId),
     prompt: vscode.l10n.t(
       'Milliseconds each message to or from another broker takes. At 200, acks=all is slow; from 250, another controller is elected; from 400, its partitions get other leaders.',
@@ -30,19 +30,19 @@ async function slow(clusters: Clusters, nodeId: number): Promise<void> {
     value: String(usualDelayMs),
     validateInput: (text) => delayFault(text, vscode.l10n),
   });
-  if (given !== undefined) {
-    await change(clusters, { type: 'slowNode', nodeId, delayMs: Number(given) });
+  if (input !== undefined) {
+    await changeNode(clusters, { type: 'slowNode', nodeId, delayMs: Number(input) });
   }
 }
 
 async function injectFault(clusters: Clusters, nodeId: number): Promise<void> {
   const fault = await promptForFault(nodeId);
   if (fault !== undefined) {
-    await change(clusters, { type: 'injectFault', nodeId, fault });
+    await changeNode(clusters, { type: 'injectFault', nodeId, fault });
   }
 }
 
-async function change(clusters: Clusters, request: NodeRequest): Promise<void> {
+async function changeNode(clusters: Clusters, request: NodeRequest): Promise<void> {
   if (clusters.local.status.kind !== 'running') {
     return;
   }

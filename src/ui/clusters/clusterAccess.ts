@@ -32,7 +32,7 @@ export interface ClusterAccess {
     readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
   };
   /** The embedded cluster, while it runs and is the one that is worked with. */
-  readonly own: OwnCluster | undefined;
+  readonly embedded: OwnCluster | undefined;
   /**
    * A connection to any of the choices, for one task beside what is selected; undefined when the embedded
    * cluster does not run.
@@ -42,5 +42,5 @@ export interface ClusterAccess {
   select(id: string): Promise<void>;
   readonly onDidChange: Event<ClusterConnection | undefined>;
   /** The connection; when there is none, asks the user to start the cluster. undefined = they declined. */
-  ensure(): Promise<ClusterConnection | undefined>;
+  ensureConnection(): Promise<ClusterConnection | undefined>;
 }

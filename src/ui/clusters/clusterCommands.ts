@@ -21,7 +21,7 @@ export function registerClusterCommands(
   clusters: Clusters,
   log: vscode.LogOutputChannel,
 ) {
-  subscriptions.push(watchRegistryPort(clusters), statusBar(clusters));
+  subscriptions.push(watchRegistryPort(clusters), createStatusBarItem(clusters));
   return {
     ...brokerCommands(clusters),
     'eddy.transaction.abort': abortTransaction,
@@ -38,7 +38,7 @@ export function registerClusterCommands(
   } satisfies Handlers;
 }
 
-function statusBar(clusters: Clusters): vscode.Disposable {
+function createStatusBarItem(clusters: Clusters): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('eddy.cluster', vscode.StatusBarAlignment.Left);
   item.name = vscode.l10n.t('Eddy: Kafka cluster');
   item.command = 'eddy.cluster.menu';
@@ -64,13 +64,16 @@ function statusBar(clusters: Clusters): vscode.Disposable {
 }
 
 async function stop(clusters: Clusters): Promise<void> {
-  if (await mayLose(clusters, vscode.l10n.t('Stop'))) {
+  if (await confirmDataLoss(clusters, vscode.l10n.t('Stop'))) {
     await withViewProgress(() => clusters.local.stop());
   }
 }
 
 async function restart(clusters: Clusters): Promise<void> {
-  if (clusters.local.status.kind !== 'attached' && (await mayLose(clusters, vscode.l10n.t('Restart')))) {
+  if (
+    clusters.local.status.kind !== 'attached' &&
+    (await confirmDataLoss(clusters, vscode.l10n.t('Restart')))
+  ) {
     await withViewProgress(async () => {
       await clusters.local.stop();
       await clusters.local.start();
@@ -79,19 +82,19 @@ async function restart(clusters: Clusters): Promise<void> {
 }
 
 /** A cluster in memory loses what is in it. One that is kept, or empty, is not worth a question. */
-async function mayLose(clusters: Clusters, action: string): Promise<boolean> {
+async function confirmDataLoss(clusters: Clusters, action: string): Promise<boolean> {
   if (clusters.local.status.kind !== 'running' || clusters.local.isPersistent) {
     return true;
   }
   const cluster = await clusters.current?.service.metadata().catch(() => undefined);
-  const topics = cluster?.topics.filter((topic) => !topic.internal).length ?? 0;
-  if (topics === 0) {
+  const topicCount = cluster?.topics.filter((topic) => !topic.internal).length ?? 0;
+  if (topicCount === 0) {
     return true;
   }
   const question = vscode.l10n.t('{0} the Kafka cluster?', action);
   const detail = vscode.l10n.t(
     'The cluster is stored in memory only. Its topics ({0}) and all their messages will be lost.',
-    topics,
+    topicCount,
   );
   return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
 }
@@ -106,28 +109,31 @@ async function showMenu(clusters: Clusters): Promise<void> {
     await runCommand('eddy.cluster.start');
     return;
   }
-  const entry = (icon: string, label: string, command: CommandId) => ({
+  const menuItem = (icon: string, label: string, command: CommandId) => ({
     label: `$(${icon}) ${label}`,
     command,
   });
-  const connected = [
-    entry('copy', vscode.l10n.t('Copy Bootstrap Servers'), 'eddy.cluster.copyBootstrapServers'),
-    entry('code', vscode.l10n.t('Show Client Configuration…'), 'eddy.cluster.showClientSetup'),
-    entry('send', vscode.l10n.t('Open Dashboard'), 'eddy.panel.open'),
-    entry('add', vscode.l10n.t('Create Topic…'), 'eddy.topic.create'),
+  const connectedItems = [
+    menuItem('copy', vscode.l10n.t('Copy Bootstrap Servers'), 'eddy.cluster.copyBootstrapServers'),
+    menuItem('code', vscode.l10n.t('Show Client Configuration…'), 'eddy.cluster.showClientSetup'),
+    menuItem('send', vscode.l10n.t('Open Dashboard'), 'eddy.panel.open'),
+    menuItem('add', vscode.l10n.t('Create Topic…'), 'eddy.topic.create'),
   ];
-  const own = [
-    entry('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.restart'),
-    entry('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.stop'),
+  const embeddedItems = [
+    menuItem('debug-restart', vscode.l10n.t('Restart Cluster'), 'eddy.cluster.restart'),
+    menuItem('debug-stop', vscode.l10n.t('Stop Cluster'), 'eddy.cluster.stop'),
   ];
-  const foreign = [entry('debug-disconnect', vscode.l10n.t('Detach'), 'eddy.cluster.detach')];
-  const end = kind === 'attached' ? foreign : own;
-  const always = [
-    entry('output', vscode.l10n.t('Show Log'), 'eddy.cluster.showLog'),
-    entry('arrow-swap', vscode.l10n.t('Switch Cluster…'), 'eddy.cluster.use'),
-    entry('gear', vscode.l10n.t('Open Settings'), 'eddy.cluster.openSettings'),
+  const attachedItems = [menuItem('debug-disconnect', vscode.l10n.t('Detach'), 'eddy.cluster.detach')];
+  const stopItems = kind === 'attached' ? attachedItems : embeddedItems;
+  const commonItems = [
+    menuItem('output', vscode.l10n.t('Show Log'), 'eddy.cluster.showLog'),
+    menuItem('arrow-swap', vscode.l10n.t('Switch Cluster…'), 'eddy.cluster.use'),
+    menuItem('gear', vscode.l10n.t('Open Settings'), 'eddy.cluster.openSettings'),
   ];
-  const items = kind === 'failed' ? [...end.slice(0, 1), ...always] : [...connected, ...end, ...always];
+  const items =
+    kind === 'failed'
+      ? [...stopItems.slice(0, 1), ...commonItems]
+      : [...connectedItems, ...stopItems, ...commonItems];
   const picked = await vscode.window.showQuickPick(items, { title: vscode.l10n.t('Eddy: Kafka cluster') });
   if (picked !== undefined) {
     await runCommand(picked.command);
@@ -142,17 +148,17 @@ async function copyBootstrapServers({ service }: TargetOf<'cluster'>): Promise<v
 
 /** Offers a restart that keeps the data when the port changes. It prompts because clients are connected. */
 function watchRegistryPort(clusters: Clusters): vscode.Disposable {
-  let isAsking = false;
+  let isPrompting = false;
   return vscode.workspace.onDidChangeConfiguration(async (change) => {
     if (!change.affectsConfiguration(`${clusterSection}.schemaRegistry.port`)) return;
-    if (isAsking || clusters.local.status.kind !== 'running') return;
-    isAsking = true;
+    if (isPrompting || clusters.local.status.kind !== 'running') return;
+    isPrompting = true;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
       'The schema registry port takes effect when the Kafka cluster restarts. Its topics and messages are kept.',
     );
-    const answer = await vscode.window.showInformationMessage(message, restart);
-    isAsking = false;
-    if (answer === restart) await clusters.local.restartWithData();
+    const choice = await vscode.window.showInformationMessage(message, restart);
+    isPrompting = false;
+    if (choice === restart) await clusters.local.restartWithData();
   });
 }

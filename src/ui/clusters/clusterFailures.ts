@@ -6,15 +6,15 @@ import * as vscode from 'vscode';
 import { runCommand } from '../commands/runCommand.ts';
 
 /** For so long the status bar says that the cluster is back (ms). */
-const restoredMs = 10_000;
+const restoredMessageMs = 10_000;
 
-interface Ended {
+interface ClusterExit {
   readonly reason: string;
   /** Whether what it held is still there. */
-  readonly isKept: boolean;
+  readonly isPersistent: boolean;
 }
 
-export async function sayNotStarted(reason: string, log: vscode.LogOutputChannel): Promise<void> {
+export async function notifyStartFailed(reason: string, log: vscode.LogOutputChannel): Promise<void> {
   const openSettings = vscode.l10n.t('Open Settings');
   const showLog = vscode.l10n.t('Show Log');
   const message = vscode.l10n.t('Could not start the Kafka cluster: {0}', reason);
@@ -25,13 +25,13 @@ export async function sayNotStarted(reason: string, log: vscode.LogOutputChannel
 
 /** @param start starts it again */
 export async function offerRestart(
-  { reason, isKept }: Ended,
+  { reason, isPersistent }: ClusterExit,
   log: vscode.LogOutputChannel,
   start: () => Promise<void>,
 ): Promise<void> {
   log.error(`cluster ended: ${reason}`);
   const restart = vscode.l10n.t('Restart');
-  const message = isKept
+  const message = isPersistent
     ? vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its stored data is kept.', reason)
     : vscode.l10n.t('The Kafka cluster stopped unexpectedly: {0}. Its topics and messages are lost.', reason);
   const showLog = vscode.l10n.t('Show Log');
@@ -40,7 +40,7 @@ export async function offerRestart(
   else if (choice === showLog) log.show(true);
 }
 
-export function sayRestored(log: vscode.LogOutputChannel): void {
+export function notifyRestored(log: vscode.LogOutputChannel): void {
   log.info('the cluster goes on with the topics, messages and offsets that it had when it was stopped');
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMs);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMessageMs);
 }

@@ -3,23 +3,29 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { normalizeSecret, secretQuestion, withSecret } from '../../connection/secretQuestion.ts';
-import { type Answer, askChoice, askText, type Step, type StepPlace } from '../common/steps.ts';
+import {
+  promptChoice,
+  promptText,
+  type StepPosition,
+  type StepResult,
+  type WizardStep,
+} from '../common/steps.ts';
 
-export type ClusterStep = Step<ClusterDraft>;
-export type ClusterAnswer = Answer<Partial<ClusterDraft>>;
-type Changes = { readonly [Field in keyof SavedCluster]?: SavedCluster[Field] | undefined };
+export type ClusterStep = WizardStep<ClusterDraft>;
+export type ClusterStepResult = StepResult<Partial<ClusterDraft>>;
+type ClusterChanges = { readonly [Field in keyof SavedCluster]?: SavedCluster[Field] | undefined };
 
 /** The draft with an answer in it; `undefined` leaves a field out. */
-export function changed<Value>(
+export function applyToDraft<Value>(
   { saved }: ClusterDraft,
-  answer: Answer<Value>,
-  change: (value: Value) => Changes,
-): ClusterAnswer {
-  if (answer.kind !== 'next') return answer;
-  return { kind: 'next', value: { saved: { ...saved, ...change(answer.value) } as SavedCluster } };
+  result: StepResult<Value>,
+  change: (value: Value) => ClusterChanges,
+): ClusterStepResult {
+  if (result.kind !== 'next') return result;
+  return { kind: 'next', value: { saved: { ...saved, ...change(result.value) } as SavedCluster } };
 }
 
-interface TextQuestion {
+interface TextStepOptions {
   readonly prompt: string;
   isNeeded(draft: ClusterDraft): boolean;
   problem?(text: string): string | undefined;
@@ -28,19 +34,22 @@ interface TextQuestion {
 /** An empty answer leaves the field out. */
 export function optionalStep(
   field: 'tokenEndpoint' | 'clientId' | 'scope',
-  { prompt, isNeeded, problem }: TextQuestion,
+  { prompt, isNeeded, problem }: TextStepOptions,
 ): ClusterStep {
   return {
     isNeeded,
-    ask: async (draft, place) => {
+    run: async (draft, position) => {
       const value = draft.saved[field] ?? '';
-      const answer = await askText({ prompt, value, ...(problem === undefined ? {} : { problem }) }, place);
-      return changed(draft, answer, (text) => ({ [field]: text === '' ? undefined : text }));
+      const result = await promptText(
+        { prompt, value, ...(problem === undefined ? {} : { problem }) },
+        position,
+      );
+      return applyToDraft(draft, result, (text) => ({ [field]: text === '' ? undefined : text }));
     },
   };
 }
 
-interface SecretWords {
+interface SecretLabels {
   readonly prompt: string;
   /** What there is instead of the secret; without it the secret is needed. */
   readonly none?: string;
@@ -49,43 +58,46 @@ interface SecretWords {
 /** Asks for a secret; one that is stored can be kept without seeing it. */
 export function secretStep(
   field: SecretField,
-  asked: SecretWords,
+  labels: SecretLabels,
   isNeeded: (draft: ClusterDraft) => boolean,
   l10n: Localizer,
 ): ClusterStep {
-  const isRequired = asked.none === undefined;
-  const ask = async (draft: ClusterDraft, place: StepPlace): Promise<ClusterAnswer> => {
+  const isRequired = labels.none === undefined;
+  const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
     const question = secretQuestion(draft.secrets, field, draft.stored.has(field), isRequired);
     if (question.kind === 'choice') {
-      const choice = await askStored(asked, place, l10n);
+      const choice = await promptForStoredSecret(labels, position, l10n);
       if (choice.kind !== 'next') return choice;
-      const { [field]: _, ...others } = draft.secrets;
-      if (choice.value === 'keep') return { kind: 'next', value: { secrets: others } };
+      const { [field]: _, ...otherSecrets } = draft.secrets;
+      if (choice.value === 'keep') return { kind: 'next', value: { secrets: otherSecrets } };
       if (choice.value === 'forget')
-        return { kind: 'next', value: { secrets: { ...others, [field]: null } } };
+        return { kind: 'next', value: { secrets: { ...otherSecrets, [field]: null } } };
     }
     const { value, mayBeEmpty } = question.kind === 'text' ? question : { value: '', mayBeEmpty: false };
-    const needed = l10n.t('Required to log in.');
-    const problem = (text: string) =>
-      normalizeSecret(field, text) === '' && !mayBeEmpty ? needed : undefined;
-    const answer = await askText({ prompt: asked.prompt, password: true, value, problem }, place);
-    if (answer.kind === 'back' && question.kind === 'choice') return await ask(draft, place);
-    if (answer.kind !== 'next') return answer;
-    const secrets = withSecret(draft.secrets, field, normalizeSecret(field, answer.value));
+    const requiredMessage = l10n.t('Required to log in.');
+    const validate = (text: string) =>
+      normalizeSecret(field, text) === '' && !mayBeEmpty ? requiredMessage : undefined;
+    const result = await promptText(
+      { prompt: labels.prompt, password: true, value, problem: validate },
+      position,
+    );
+    if (result.kind === 'back' && question.kind === 'choice') return await run(draft, position);
+    if (result.kind !== 'next') return result;
+    const secrets = withSecret(draft.secrets, field, normalizeSecret(field, result.value));
     return { kind: 'next', value: { secrets } };
   };
-  return { isNeeded, ask };
+  return { isNeeded, run };
 }
 
-function askStored(
-  { prompt, none }: SecretWords,
-  place: StepPlace,
+function promptForStoredSecret(
+  { prompt, none }: SecretLabels,
+  position: StepPosition,
   l10n: Localizer,
-): Promise<Answer<'keep' | 'change' | 'forget'>> {
+): Promise<StepResult<'keep' | 'change' | 'forget'>> {
   const choices = [
     { label: l10n.t('Keep the saved value'), value: 'keep' },
     { label: l10n.t('Enter a new value…'), value: 'change' },
     ...(none === undefined ? [] : [{ label: none, value: 'forget' } as const]),
   ] as const;
-  return askChoice<'keep' | 'change' | 'forget'>(prompt, choices, 'keep', place);
+  return promptChoice<'keep' | 'change' | 'forget'>(prompt, choices, 'keep', position);
 }

@@ -5,9 +5,9 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { parseServers, type SecurityProtocol } from '../../connection/savedCluster.ts';
-import { askChoice, askSteps, askText } from '../common/steps.ts';
+import { promptChoice, promptText, runWizard } from '../common/steps.ts';
 import { tlsSteps } from './askTls.ts';
-import { type ClusterStep, changed } from './clusterStep.ts';
+import { applyToDraft, type ClusterStep } from './clusterStep.ts';
 import { loginSteps } from './loginSteps.ts';
 import { registrySteps } from './registrySteps.ts';
 
@@ -18,7 +18,7 @@ export function promptForCluster(
   l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
   const title = isNew ? l10n.t('Connect to Kafka Cluster') : l10n.t('Edit Cluster {0}', draft.saved.name);
-  return askSteps(title, clusterSteps(l10n), draft);
+  return runWizard(title, clusterSteps(l10n), draft);
 }
 
 /** For an imported cluster, whose address and credentials are already known. */
@@ -27,7 +27,7 @@ export function promptForNameAndAccess(
   _isNew: boolean,
   l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  return askSteps(l10n.t('Import Cluster'), [nameStep(l10n), readOnlyStep(l10n)], draft);
+  return runWizard(l10n.t('Import Cluster'), [nameStep(l10n), readOnlyStep(l10n)], draft);
 }
 
 export function promptForRegistry(
@@ -35,7 +35,7 @@ export function promptForRegistry(
   _isNew: boolean,
   l10n: Localizer,
 ): Promise<ClusterDraft | undefined> {
-  return askSteps(draft.saved.name, registrySteps(l10n), draft);
+  return runWizard(draft.saved.name, registrySteps(l10n), draft);
 }
 
 function clusterSteps(l10n: Localizer): readonly ClusterStep[] {
@@ -52,8 +52,8 @@ function clusterSteps(l10n: Localizer): readonly ClusterStep[] {
 
 function serversStep(l10n: Localizer): ClusterStep {
   return {
-    ask: async (draft, position) => {
-      const result = await askText(
+    run: async (draft, position) => {
+      const result = await promptText(
         {
           prompt: l10n.t('Bootstrap servers: one or more host:port addresses, separated by commas'),
           placeholder: 'kafka-1.example.com:9092,kafka-2.example.com:9092',
@@ -65,20 +65,24 @@ function serversStep(l10n: Localizer): ClusterStep {
         },
         position,
       );
-      return changed(draft, result, (text) => ({ bootstrapServers: parseServers(text) ?? [] }));
+      return applyToDraft(draft, result, (text) => ({ bootstrapServers: parseServers(text) ?? [] }));
     },
   };
 }
 
 function nameStep(l10n: Localizer): ClusterStep {
   return {
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const value = draft.saved.name === '' ? (draft.saved.bootstrapServers[0] ?? '') : draft.saved.name;
       const prompt = l10n.t('Display name of the cluster');
       const validate = (text: string) => (text === '' ? l10n.t('Enter a name.') : undefined);
-      return changed(draft, await askText({ prompt, value, problem: validate }, position), (name) => ({
-        name,
-      }));
+      return applyToDraft(
+        draft,
+        await promptText({ prompt, value, problem: validate }, position),
+        (name) => ({
+          name,
+        }),
+      );
     },
   };
 }
@@ -95,17 +99,17 @@ function protocolStep(l10n: Localizer): ClusterStep {
     },
   ];
   return {
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const placeholder = l10n.t('Security protocol (security.protocol)');
-      const result = await askChoice(placeholder, choices, draft.saved.protocol, position);
-      return changed(draft, result, (protocol) => ({ protocol }));
+      const result = await promptChoice(placeholder, choices, draft.saved.protocol, position);
+      return applyToDraft(draft, result, (protocol) => ({ protocol }));
     },
   };
 }
 
 function readOnlyStep(l10n: Localizer): ClusterStep {
   return {
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const choices = [
         { label: l10n.t('$(edit) Read and write'), value: false },
         {
@@ -115,8 +119,8 @@ function readOnlyStep(l10n: Localizer): ClusterStep {
         },
       ];
       const placeholder = l10n.t('Access mode');
-      const result = await askChoice(placeholder, choices, draft.saved.readOnly, position);
-      return changed(draft, result, (readOnly) => ({ readOnly }));
+      const result = await promptChoice(placeholder, choices, draft.saved.readOnly, position);
+      return applyToDraft(draft, result, (readOnly) => ({ readOnly }));
     },
   };
 }

@@ -8,7 +8,7 @@ import { Selection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
-import { connectionTo } from './connectionTo.ts';
+import { createConnection } from './connectionTo.ts';
 import type { LocalCluster } from './localCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 
@@ -72,8 +72,8 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     return this.#selection.current?.saved;
   }
 
-  get own(): OwnCluster | undefined {
-    return this.remote === undefined ? this.local.own : undefined;
+  get embedded(): OwnCluster | undefined {
+    return this.remote === undefined ? this.local.embedded : undefined;
   }
 
   /** Kafka's `auto.create.topics.enable` of the selected cluster. Known only for the embedded one. */
@@ -108,11 +108,11 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     if (id === this.selected) await this.#connectTo(id);
   }
 
-  async ensure(): Promise<ClusterConnection | undefined> {
+  async ensureConnection(): Promise<ClusterConnection | undefined> {
     if (this.current === undefined) {
       const start = vscode.l10n.t('Start Cluster');
-      const missing = vscode.l10n.t('No Kafka cluster is running.');
-      if ((await vscode.window.showInformationMessage(missing, start)) === start) await this.local.start();
+      const message = vscode.l10n.t('No Kafka cluster is running.');
+      if ((await vscode.window.showInformationMessage(message, start)) === start) await this.local.start();
     }
     return this.current;
   }
@@ -146,7 +146,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   }
 
   async #open(saved: SavedCluster): Promise<RemoteConnection> {
-    const connection = connectionTo(await this.#remotes.profileOf(saved));
+    const connection = createConnection(await this.#remotes.loadProfile(saved));
     return { saved, connection, close: () => connection.service.close() };
   }
 
@@ -154,7 +154,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     const reason = errorMessage(error);
     this.#log.error(`${saved.name}: ${reason}`);
     const message = vscode.l10n.t('Cannot connect to {0}: {1}', saved.name, reason);
-    const elsewhere = elsewhereText(saved, this.#remotes.here, vscode.l10n);
+    const elsewhere = elsewhereText(saved, this.#remotes.currentLocation, vscode.l10n);
     void vscode.window.showErrorMessage([message, elsewhere ?? []].flat().join(' '));
   }
 }

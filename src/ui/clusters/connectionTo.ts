@@ -9,13 +9,13 @@ import { RegistryClient } from '../../client/schemas/registryClient.ts';
 import { readOnlyReason } from '../commands/mayWrite.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 
-export function connectionTo(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
+export function createConnection(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
   const service = new ClusterClient({ profile, ...(hasMajority && { hasMajority }) });
-  const refusal = profile.readOnly === true ? readOnlyReason(profile.name) : undefined;
-  const registry = profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, refusal);
-  if (refusal === undefined) return { service, registry, startPracticeConsumer };
+  const readOnlyMessage = profile.readOnly === true ? readOnlyReason(profile.name) : undefined;
+  const registry = profile.schemaRegistry && new RegistryClient(profile.schemaRegistry, readOnlyMessage);
+  if (readOnlyMessage === undefined) return { service, registry, startPracticeConsumer };
   return {
-    service: readOnlyService(service, refusal),
+    service: readOnlyService(service, readOnlyMessage),
     registry,
     startPracticeConsumer: () => {
       throw localError(

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import { anyDelay, apiChoices, effectChoices } from '../../clusters/embedded/faultChoices.ts';
 import type { Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
-import { askChoice, askSteps, askText, mapped, type Step } from '../common/steps.ts';
+import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/steps.ts';
 
 interface FaultDraft {
   readonly api?: FaultyApi;
@@ -20,7 +20,7 @@ const timesChoices = [1, 3, 10, 0];
 
 /** Returns undefined if the user cancels. */
 export async function promptForFault(nodeId: number): Promise<Fault | undefined> {
-  const draft = await askSteps<FaultDraft>(
+  const draft = await runWizard<FaultDraft>(
     vscode.l10n.t('Inject Fault into Broker {0}', nodeId),
     [apiStep, effectStep, delayStep, timesStep],
     {},
@@ -30,20 +30,22 @@ export async function promptForFault(nodeId: number): Promise<Fault | undefined>
   return { api, effect, ...(times === 0 ? {} : { times }) };
 }
 
-const apiStep: Step<FaultDraft> = {
-  ask: async (draft, position) => {
+const apiStep: WizardStep<FaultDraft> = {
+  run: async (draft, position) => {
     const items = apiChoices(vscode.l10n).map(({ api, means }) => ({
       label: api,
       description: means,
       value: api,
     }));
     const placeholder = vscode.l10n.t('Select the client requests that fail on this broker');
-    return mapped(await askChoice(placeholder, items, draft.api ?? 'Produce', position), (api) => ({ api }));
+    return mapStepResult(await promptChoice(placeholder, items, draft.api ?? 'Produce', position), (api) => ({
+      api,
+    }));
   },
 };
 
-const effectStep: Step<FaultDraft> = {
-  ask: async ({ api = 'Produce', effect: previous }, position) => {
+const effectStep: WizardStep<FaultDraft> = {
+  run: async ({ api = 'Produce', effect: previous }, position) => {
     const items = effectChoices(api, vscode.l10n).map(({ effect, label, means }) => ({
       label,
       description: means,
@@ -51,31 +53,36 @@ const effectStep: Step<FaultDraft> = {
     }));
     const placeholder = vscode.l10n.t('Select what happens to {0} requests', api);
     const current = items.find(({ value }) => isDeepStrictEqual(value, previous)) ?? items[0];
-    const result = await askChoice<FaultEffect>(placeholder, items, current?.value ?? anyDelay, position);
-    return mapped(result, (effect) => ({ effect }));
+    const result = await promptChoice<FaultEffect>(placeholder, items, current?.value ?? anyDelay, position);
+    return mapStepResult(result, (effect) => ({ effect }));
   },
 };
 
-const delayStep: Step<FaultDraft> = {
+const delayStep: WizardStep<FaultDraft> = {
   isNeeded: ({ effect }) => effect?.kind === 'delay',
-  ask: async ({ effect }, position) => {
+  run: async ({ effect }, position) => {
     const previous = effect?.kind === 'delay' ? effect.delayMs : anyDelay.delayMs;
     const options = {
       prompt: vscode.l10n.t('Delay in milliseconds'),
       value: String(previous === anyDelay.delayMs ? usualDelayMs : previous),
       problem: (text: string) => delayFault(text, vscode.l10n),
     };
-    return mapped(await askText(options, position), (text) => ({
+    return mapStepResult(await promptText(options, position), (text) => ({
       effect: { kind: 'delay', delayMs: Number(text) } as const,
     }));
   },
 };
 
-const timesStep: Step<FaultDraft> = {
-  ask: async ({ times: previous = 1 }, position) => {
+const timesStep: WizardStep<FaultDraft> = {
+  run: async ({ times: previous = 1 }, position) => {
     const items = timesChoices.map((value) => ({ label: timesLabel(value), value }));
-    const result = await askChoice(vscode.l10n.t('Number of requests to affect'), items, previous, position);
-    return mapped(result, (times) => ({ times }));
+    const result = await promptChoice(
+      vscode.l10n.t('Number of requests to affect'),
+      items,
+      previous,
+      position,
+    );
+    return mapStepResult(result, (times) => ({ times }));
   },
 };
 

@@ -20,16 +20,16 @@ import { openWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { NodeRequest, ServerOptions } from '../../server/control.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
-import { offerRestart, sayNotStarted, sayRestored } from './clusterFailures.ts';
-import { connectionTo } from './connectionTo.ts';
+import { notifyRestored, notifyStartFailed, offerRestart } from './clusterFailures.ts';
+import { createConnection } from './connectionTo.ts';
 import { resolvePortConflict } from './portConflict.ts';
 import { readServerOptions } from './settings.ts';
-import { StoredLosses } from './storedLosses.ts';
+import { StorageWarnings } from './storedLosses.ts';
 
 export interface LocalClusterDependencies {
   /** The bundle that runs the brokers. */
   readonly workerFile: string;
-  readonly places: Places;
+  readonly storagePaths: Places;
   readonly workspaceState: vscode.Memento;
   readonly log: vscode.LogOutputChannel;
   /** Builds the security from the current settings. @throws {Error} if the keys cannot be created or read */
@@ -37,11 +37,11 @@ export interface LocalClusterDependencies {
 }
 
 export class LocalCluster implements vscode.Disposable {
-  readonly places: Places;
+  readonly storagePaths: Places;
   readonly #log: vscode.LogOutputChannel;
   readonly #readSecurity: () => Promise<EmbeddedSecurity>;
   readonly #embedded: EmbeddedCluster;
-  readonly #losses: StoredLosses;
+  readonly #storageWarnings: StorageWarnings;
   readonly #inMemory: MemoryCluster;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
@@ -57,16 +57,16 @@ export class LocalCluster implements vscode.Disposable {
   readonly onDidChangeConnection = this.#connectionChanged.event;
   readonly onDidChangeStatus = this.#statusChanged.event;
 
-  constructor({ workerFile, places, workspaceState, log, readSecurity }: LocalClusterDependencies) {
-    this.places = places;
+  constructor({ workerFile, storagePaths, workspaceState, log, readSecurity }: LocalClusterDependencies) {
+    this.storagePaths = storagePaths;
     this.#log = log;
     this.#readSecurity = readSecurity;
-    this.#inMemory = new MemoryCluster(places.memoryFile, workspaceState);
-    this.#losses = new StoredLosses(log, () => this.#restoreStrays());
+    this.#inMemory = new MemoryCluster(storagePaths.memoryFile, workspaceState);
+    this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrayLogs());
     this.#embedded = new EmbeddedCluster(
       () => openWorker(workerFile),
       () => this.#update(),
-      (line, loss) => this.#losses.logged(line, loss),
+      (line, loss) => this.#storageWarnings.log(line, loss),
     );
     this.#update();
     void this.#resume();
@@ -87,7 +87,7 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
-  get own(): OwnCluster | undefined {
+  get embedded(): OwnCluster | undefined {
     const { state, events, clients } = this.#embedded;
     if (state.kind !== 'running') return undefined;
     return {
@@ -113,7 +113,7 @@ export class LocalCluster implements vscode.Disposable {
   /** The data directory of the embedded cluster, while it runs. */
   get directory(): string | undefined {
     if (this.#embedded.state.kind !== 'running') return undefined;
-    return this.isPersistent ? this.places.kept : dirname(this.places.memoryFile);
+    return this.isPersistent ? this.storagePaths.kept : dirname(this.storagePaths.memoryFile);
   }
 
   /** The security of the last start. An attached cluster is reached with the same credentials. */
@@ -131,7 +131,7 @@ export class LocalCluster implements vscode.Disposable {
     }
     this.#detach();
     const naming = this.#naming === undefined ? {} : { naming: this.#naming };
-    const configured = readServerOptions(this.places.kept);
+    const configured = readServerOptions(this.storagePaths.kept);
     const { schemaRegistryPort } = configured;
     const options = { ...(previous ?? configured), ...naming, schemaRegistryPort };
     this.#starting ??= this.#startOrAttach(options).finally(() => {
@@ -196,20 +196,20 @@ export class LocalCluster implements vscode.Disposable {
     if (saved.kind === 'fresh') return await this.start(saved.options);
     if (saved.kind === 'none') return;
     const reason = vscode.l10n.t('VS Code ended before the cluster was saved');
-    await offerRestart({ reason, isKept: false }, this.#log, () => this.start());
+    await offerRestart({ reason, isPersistent: false }, this.#log, () => this.start());
   }
 
   /** A workspace has one data directory. If another window runs a cluster on it, this window attaches. */
   async #startOrAttach(requested: ServerOptions): Promise<void> {
-    const { memoryFile } = this.places;
-    const report = ({ message }: Error): void => void sayNotStarted(message, this.#log);
+    const { memoryFile } = this.storagePaths;
+    const report = ({ message }: Error): void => void notifyStartFailed(message, this.#log);
     const security = await this.#readSecurity().catch(report);
     if (security === undefined) return;
     this.#security = security;
     const secured = { ...requested, security: security.listener };
     const options = requested.storage === undefined ? { ...secured, memoryFile } : secured;
-    const inView = { location: { viewId: 'eddy.explorer' } };
-    const bootstrapServers = await vscode.window.withProgress(inView, async () => {
+    const progressOptions = { location: { viewId: 'eddy.explorer' } };
+    const bootstrapServers = await vscode.window.withProgress(progressOptions, async () => {
       await removeForgotten(memoryFile);
       return await requestCluster(options.storage?.directory ?? dirname(memoryFile));
     });
@@ -221,25 +221,25 @@ export class LocalCluster implements vscode.Disposable {
 
   /** @param fallbacks tried in order if a port is in use, before the user is prompted */
   async #startWith(options: ServerOptions, fallbacks: readonly ServerOptions[] = []): Promise<void> {
-    const started = performance.now();
+    const startMs = performance.now();
     this.#options = options;
-    const outcome = await this.#embedded.start(options);
-    switch (outcome.kind) {
+    const result = await this.#embedded.start(options);
+    switch (result.kind) {
       case 'running': {
-        const elapsedMs = Math.round(performance.now() - started);
+        const elapsedMs = Math.round(performance.now() - startMs);
         this.#log.info(`cluster started in ${elapsedMs} ms at ${this.#embedded.bootstrapServers.join(',')}`);
-        void this.#losses.tell();
-        return await this.#rememberRun(options, outcome.isRestored === true);
+        void this.#storageWarnings.notify();
+        return await this.#rememberRun(options, result.isRestored === true);
       }
       case 'failed':
-        this.#log.error(`cluster did not start: ${outcome.reason}`);
-        if (this.#embedded.state.kind === 'failed') void sayNotStarted(outcome.reason, this.#log);
+        this.#log.error(`cluster did not start: ${result.reason}`);
+        if (this.#embedded.state.kind === 'failed') void notifyStartFailed(result.reason, this.#log);
         return;
       case 'portInUse': {
-        this.#log.warn(`port ${outcome.port} is in use`);
+        this.#log.warn(`port ${result.port} is in use`);
         const [next, ...rest] = fallbacks;
         return next === undefined
-          ? await this.#resolvePortConflict(outcome.port, options)
+          ? await this.#resolvePortConflict(result.port, options)
           : await this.#startWith(next, rest);
       }
     }
@@ -250,10 +250,10 @@ export class LocalCluster implements vscode.Disposable {
     const { state } = this.#embedded;
     if (options.storage !== undefined || state.kind !== 'running') return await this.#inMemory.ended();
     await this.#inMemory.runs({ ...options, ports: state.nodes.map(({ port }) => port) });
-    if (isRestored) sayRestored(this.#log);
+    if (isRestored) notifyRestored(this.#log);
   }
 
-  async #restoreStrays(): Promise<void> {
+  async #restoreStrayLogs(): Promise<void> {
     const options = this.#options;
     if (options?.storage === undefined) return;
     await this.stop();
@@ -298,14 +298,14 @@ export class LocalCluster implements vscode.Disposable {
     if (key !== (this.#connection?.key ?? '')) {
       void this.connection?.service.close();
       const hasMajority = status.kind === 'running' ? () => this.#hasMajority : undefined;
-      this.#connection = profile && { key, value: connectionTo(profile, hasMajority) };
+      this.#connection = profile && { key, value: createConnection(profile, hasMajority) };
       this.#connectionChanged.fire();
     }
     if (status.kind !== this.#lastKind) {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
       if (status.kind === 'failed' && this.#lastKind === 'running') {
         void this.#inMemory.ended();
-        void offerRestart({ reason: status.reason, isKept: this.isPersistent }, this.#log, () =>
+        void offerRestart({ reason: status.reason, isPersistent: this.isPersistent }, this.#log, () =>
           this.start(),
         );
       }
@@ -322,11 +322,11 @@ export class LocalCluster implements vscode.Disposable {
 
 function localProfile(status: ClusterStatus, security: ClusterSecurity): ClusterProfile | undefined {
   if (status.kind !== 'running' && status.kind !== 'attached') return undefined;
-  const isOwn = status.kind === 'running';
+  const isEmbedded = status.kind === 'running';
   const url = status.schemaRegistry?.url;
   return {
-    id: isOwn ? 'embedded' : 'attached',
-    name: isOwn ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster'),
+    id: isEmbedded ? 'embedded' : 'attached',
+    name: isEmbedded ? vscode.l10n.t('Embedded cluster') : vscode.l10n.t('Attached cluster'),
     bootstrapServers: status.bootstrapServers,
     security,
     ...(url !== undefined && { schemaRegistry: { url } }),

@@ -4,9 +4,9 @@ import type { Localizer } from '../../base/localizer.ts';
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type ClusterDraft, dependsOnEncoding } from '../../connection/clusterDraft.ts';
 import { type SaslMechanism, saslMechanisms, usesSasl } from '../../connection/savedCluster.ts';
-import { askChoice, askText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/steps.ts';
 import { awsSteps } from './awsSteps.ts';
-import { type ClusterStep, changed, optionalStep, secretStep } from './clusterStep.ts';
+import { applyToDraft, type ClusterStep, optionalStep, secretStep } from './clusterStep.ts';
 
 export function loginSteps(l10n: Localizer): readonly ClusterStep[] {
   return [mechanismStep(l10n), ...credentialSteps(l10n), ...awsSteps(l10n)];
@@ -32,10 +32,10 @@ function mechanismStep(l10n: Localizer): ClusterStep {
   const choices = saslMechanisms.map((value) => ({ label: value, detail: details[value], value }));
   return {
     isNeeded: ({ saved }) => usesSasl(saved),
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const placeholder = l10n.t('Authentication mechanism (sasl.mechanism)');
-      const result = await askChoice(placeholder, choices, draft.saved.mechanism ?? 'PLAIN', position);
-      return changed(draft, result, (mechanism) => ({ mechanism }));
+      const result = await promptChoice(placeholder, choices, draft.saved.mechanism ?? 'PLAIN', position);
+      return applyToDraft(draft, result, (mechanism) => ({ mechanism }));
     },
   };
 }
@@ -47,11 +47,11 @@ function passwordSteps(l10n: Localizer): readonly ClusterStep[] {
   return [
     {
       isNeeded,
-      ask: async (draft, position) => {
+      run: async (draft, position) => {
         const requiredMessage = l10n.t('Enter a user name.');
         const validate = (text: string) => (text === '' ? requiredMessage : undefined);
         const options = { prompt: l10n.t('User name'), value: draft.saved.username ?? '', problem: validate };
-        return changed(draft, await askText(options, position), (username) => ({ username }));
+        return applyToDraft(draft, await promptText(options, position), (username) => ({ username }));
       },
     },
     secretStep('password', { prompt }, isNeeded, l10n),
@@ -94,11 +94,11 @@ function encodingStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localize
   ] as const;
   return {
     isNeeded,
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const placeholder = l10n.t('Special characters in the client ID and secret');
       const current = draft.saved.headerUrlencode ?? true;
-      const result = await askChoice<boolean>(placeholder, choices, current, position);
-      return changed(draft, result, (headerUrlencode) => ({ headerUrlencode }));
+      const result = await promptChoice<boolean>(placeholder, choices, current, position);
+      return applyToDraft(draft, result, (headerUrlencode) => ({ headerUrlencode }));
     },
   };
 }

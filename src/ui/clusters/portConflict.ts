@@ -10,47 +10,56 @@ import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHol
 import { type FoundCluster, isThisMachine, probeCluster } from '../../clusters/embedded/probe.ts';
 import { clusterSection } from './settings.ts';
 
-export type Resolution =
+export type PortConflictResolution =
   | ({ readonly kind: 'attach' } & AttachedCluster)
   | { readonly kind: 'otherPorts' }
   | { readonly kind: 'nothing' };
 
 /** @param security how this window gets into a cluster of Eddy */
-export async function resolvePortConflict(port: number, security: ClusterSecurity): Promise<Resolution> {
-  const [holder, found] = await Promise.all([
+export async function resolvePortConflict(
+  port: number,
+  security: ClusterSecurity,
+): Promise<PortConflictResolution> {
+  const [holder, cluster] = await Promise.all([
     findPortHolder(port),
     probeCluster(`127.0.0.1:${port}`, security),
   ]);
-  const owner = ownerText(holder, found);
+  const owner = ownerText(holder, cluster);
   const attach =
-    found === undefined
+    cluster === undefined
       ? undefined
-      : ({ kind: 'attach', bootstrapServers: serversOf(found.info), owner } satisfies Resolution);
-  if (attach !== undefined && isThisMachine(found?.machine))
-    return { ...attach, schemaRegistry: found?.schemaRegistry };
-  const join = vscode.l10n.t('Attach to Cluster');
-  const elsewhere = vscode.l10n.t('Use Other Ports');
-  const settings = vscode.l10n.t('Open Settings');
-  const taken = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
-  const kafka = attach === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
-  const choices = attach === undefined ? [elsewhere, settings] : [join, elsewhere, settings];
-  const choice = await vscode.window.showWarningMessage(taken + kafka, ...choices);
-  if (choice === settings) {
+      : ({
+          kind: 'attach',
+          bootstrapServers: brokerAddresses(cluster.info),
+          owner,
+        } satisfies PortConflictResolution);
+  if (attach !== undefined && isThisMachine(cluster?.machine))
+    return { ...attach, schemaRegistry: cluster?.schemaRegistry };
+  const attachLabel = vscode.l10n.t('Attach to Cluster');
+  const otherPortsLabel = vscode.l10n.t('Use Other Ports');
+  const settingsLabel = vscode.l10n.t('Open Settings');
+  const inUseMessage = vscode.l10n.t('Port {0} is in use by {1}.', String(port), owner);
+  const kafkaNote =
+    attach === undefined ? '' : ` ${vscode.l10n.t('A Kafka cluster is running on this port.')}`;
+  const choices =
+    attach === undefined ? [otherPortsLabel, settingsLabel] : [attachLabel, otherPortsLabel, settingsLabel];
+  const choice = await vscode.window.showWarningMessage(inUseMessage + kafkaNote, ...choices);
+  if (choice === settingsLabel) {
     await vscode.commands.executeCommand('workbench.action.openSettings', `${clusterSection}.port`);
   }
-  if (choice === join && attach !== undefined) {
+  if (choice === attachLabel && attach !== undefined) {
     return attach;
   }
-  return { kind: choice === elsewhere ? 'otherPorts' : 'nothing' };
+  return { kind: choice === otherPortsLabel ? 'otherPorts' : 'nothing' };
 }
 
-function ownerText(holder: PortHolder | undefined, found: FoundCluster | undefined): string {
+function ownerText(holder: PortHolder | undefined, cluster: FoundCluster | undefined): string {
   // Whoever forwards the port here is not whose cluster it is.
-  if (found?.machine !== undefined && !isThisMachine(found.machine)) {
-    return vscode.l10n.t('Eddy on another machine, {0}', found.machine);
+  if (cluster?.machine !== undefined && !isThisMachine(cluster.machine)) {
+    return vscode.l10n.t('Eddy on another machine, {0}', cluster.machine);
   }
   if (holder === undefined) {
-    return found !== undefined && isEddyCluster(found.info)
+    return cluster !== undefined && isEddyCluster(cluster.info)
       ? vscode.l10n.t('another window or process running Eddy')
       : vscode.l10n.t('another process');
   }
@@ -60,6 +69,6 @@ function ownerText(holder: PortHolder | undefined, found: FoundCluster | undefin
     : vscode.l10n.t('{0} (process {1})', holder.command, pid);
 }
 
-function serversOf(cluster: ClusterInfo): readonly string[] {
+function brokerAddresses(cluster: ClusterInfo): readonly string[] {
   return cluster.brokers.map((broker) => `${broker.host}:${broker.port}`);
 }

@@ -12,9 +12,15 @@ import {
   withRegistryUrl,
 } from '../../connection/registryDraft.ts';
 import { parseRegistryUrl, type SavedRegistry } from '../../connection/savedRegistry.ts';
-import { type Answer, askChoice, askText, mapped, type StepPlace } from '../common/steps.ts';
+import {
+  mapStepResult,
+  promptChoice,
+  promptText,
+  type StepPosition,
+  type StepResult,
+} from '../common/steps.ts';
 import { authorityStep, identitySteps } from './askTls.ts';
-import { type ClusterStep, changed } from './clusterStep.ts';
+import { applyToDraft, type ClusterStep } from './clusterStep.ts';
 import { credentialSteps } from './loginSteps.ts';
 
 export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
@@ -33,15 +39,17 @@ export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
   ].map((step) => ({
     ...step,
     ask: (draft, position) =>
-      step.ask(draft, { ...position, title: l10n.t('{0}: Schema Registry', position.title) }),
+      step.run(draft, { ...position, title: l10n.t('{0}: Schema Registry', position.title) }),
   }));
 }
 
 function adaptToRegistry(step: ClusterStep): ClusterStep {
   return {
     isNeeded: (draft) => step.isNeeded?.(registryDraft(draft)) ?? true,
-    ask: async (draft, position) =>
-      mapped(await step.ask(registryDraft(draft), position), (updated) => withRegistryDraft(draft, updated)),
+    run: async (draft, position) =>
+      mapStepResult(await step.run(registryDraft(draft), position), (updated) =>
+        withRegistryDraft(draft, updated),
+      ),
   };
 }
 
@@ -55,9 +63,9 @@ function urlStep(l10n: Localizer): ClusterStep {
         : l10n.t('Enter a URL such as http://localhost:8081. The login follows in the next step.'),
   };
   return {
-    ask: async (draft, position) => {
-      const result = await askText({ ...options, value: draft.saved.schemaRegistry?.url ?? '' }, position);
-      return mapped(result, (text) => withRegistryUrl(draft, text));
+    run: async (draft, position) => {
+      const result = await promptText({ ...options, value: draft.saved.schemaRegistry?.url ?? '' }, position);
+      return mapStepResult(result, (text) => withRegistryUrl(draft, text));
     },
   };
 }
@@ -84,7 +92,7 @@ function authStep(l10n: Localizer): ClusterStep {
           value: 'bearer',
         },
       ] as const;
-      return askChoice<SavedRegistry['auth']>(
+      return promptChoice<SavedRegistry['auth']>(
         l10n.t('Authentication of the schema registry'),
         choices,
         auth,
@@ -99,7 +107,7 @@ function cloudStep(field: 'logicalCluster' | 'identityPool', prompt: string): Cl
     field,
     ({ auth, url, [field]: value }) =>
       auth === 'bearer' && (url.includes('.confluent.cloud') || value !== undefined),
-    (registry, position) => askText({ prompt, value: registry[field] ?? '' }, position),
+    (registry, position) => promptText({ prompt, value: registry[field] ?? '' }, position),
   );
 }
 
@@ -112,20 +120,20 @@ function idLengthStep(l10n: Localizer): ClusterStep {
   return fieldStep(
     'idBytes',
     ({ url }) => isApicurio(url),
-    ({ idBytes }, position) => askChoice<8 | undefined>(placeholder, choices, idBytes, position),
+    ({ idBytes }, position) => promptChoice<8 | undefined>(placeholder, choices, idBytes, position),
   );
 }
 
 function fieldStep<Field extends keyof SavedRegistry>(
   field: Field,
   isNeeded: (registry: SavedRegistry) => boolean,
-  prompt: (registry: SavedRegistry, position: StepPlace) => Promise<Answer<SavedRegistry[Field]>>,
+  prompt: (registry: SavedRegistry, position: StepPosition) => Promise<StepResult<SavedRegistry[Field]>>,
 ): ClusterStep {
   return {
     isNeeded: ({ saved }) => saved.schemaRegistry !== undefined && isNeeded(saved.schemaRegistry),
-    ask: async (draft, position) => {
+    run: async (draft, position) => {
       const registry = draft.saved.schemaRegistry ?? { url: '' };
-      return changed(draft, await prompt(registry, position), (value) => ({
+      return applyToDraft(draft, await prompt(registry, position), (value) => ({
         schemaRegistry: { ...registry, [field]: value },
       }));
     },

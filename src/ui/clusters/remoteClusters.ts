@@ -20,30 +20,30 @@ import {
 } from '../../connection/savedCluster.ts';
 import { placeOf } from '../../connection/savedPlace.ts';
 
-const listKey = 'eddy.clusters';
+const clustersKey = 'eddy.clusters';
 const secretKey = (id: string): string => `eddy.cluster.${id}`;
 
 export class RemoteClusters {
-  readonly #memory: vscode.Memento;
+  readonly #globalState: vscode.Memento;
   readonly #secrets: vscode.SecretStorage;
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
   /** The place that this window works in, as `placeOf` names it. */
-  readonly here: string;
+  readonly currentLocation: string;
 
   /** @param remoteName as VS Code has it of this window */
   constructor(
     { globalState, secrets }: Pick<vscode.ExtensionContext, 'globalState' | 'secrets'>,
     remoteName: string | undefined,
   ) {
-    this.here = placeOf(remoteName, hostname());
-    this.#memory = globalState;
+    this.currentLocation = placeOf(remoteName, hostname());
+    this.#globalState = globalState;
     this.#secrets = secrets;
   }
 
   /** In the order in which they were added. */
   get list(): readonly SavedCluster[] {
-    return this.#memory.get<readonly SavedCluster[]>(listKey, []);
+    return this.#globalState.get<readonly SavedCluster[]>(clustersKey, []);
   }
 
   get(id: string): SavedCluster | undefined {
@@ -51,43 +51,45 @@ export class RemoteClusters {
   }
 
   /** Adds it, or replaces the one of the same id. Secrets that are left out stay as they are. */
-  async save(answered: SavedCluster, changes: SecretChanges): Promise<void> {
-    const saved = { ...answered, savedIn: this.here };
-    const secrets = mergedSecrets(await this.#secretsOf(saved.id), changes);
+  async save(cluster: SavedCluster, changes: SecretChanges): Promise<void> {
+    const saved = { ...cluster, savedIn: this.currentLocation };
+    const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
     await this.#secrets.store(secretKey(saved.id), JSON.stringify(secrets));
     const { list } = this;
     const isKnown = list.some(({ id }) => id === saved.id);
-    const next = isKnown ? list.map((one) => (one.id === saved.id ? saved : one)) : [...list, saved];
-    await this.#memory.update(listKey, next);
-    this.#tell();
+    const next = isKnown
+      ? list.map((existing) => (existing.id === saved.id ? saved : existing))
+      : [...list, saved];
+    await this.#globalState.update(clustersKey, next);
+    this.#fireChange();
   }
 
   async remove(id: string): Promise<void> {
     await this.#secrets.delete(secretKey(id));
-    await this.#memory.update(
-      listKey,
+    await this.#globalState.update(
+      clustersKey,
       this.list.filter((saved) => saved.id !== id),
     );
-    this.#tell();
+    this.#fireChange();
   }
 
   /** Which secrets are stored; not what they are. */
   async storedSecrets(id: string): Promise<ReadonlySet<SecretField>> {
-    return new Set(Object.keys(await this.#secretsOf(id)) as SecretField[]);
+    return new Set(Object.keys(await this.#readSecrets(id)) as SecretField[]);
   }
 
-  async #secretsOf(id: string): Promise<ClusterSecrets> {
+  async #readSecrets(id: string): Promise<ClusterSecrets> {
     const stored = await this.#secrets.get(secretKey(id));
     return stored === undefined ? {} : (JSON.parse(stored) as ClusterSecrets);
   }
 
   /** @throws {Error} when a certificate's file cannot be read */
-  async profileOf(saved: SavedCluster, changes: SecretChanges = {}): Promise<ClusterProfile> {
-    const secrets = mergedSecrets(await this.#secretsOf(saved.id), changes);
+  async loadProfile(saved: SavedCluster, changes: SecretChanges = {}): Promise<ClusterProfile> {
+    const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
     return await profileOf(saved, secrets, readPem);
   }
 
-  #tell(): void {
+  #fireChange(): void {
     this.#changed.fire();
   }
 }

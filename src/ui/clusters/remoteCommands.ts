@@ -17,72 +17,72 @@ import { importFromFile } from './import/importCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 
 export function remoteCommands(clusters: Clusters, remotes: RemoteClusters, log: vscode.LogOutputChannel) {
-  const examine = (saved: SavedCluster, draft?: ClusterDraft) => examineCluster(remotes, saved, draft, log);
+  const runTest = (saved: SavedCluster, draft?: ClusterDraft) => testConnection(remotes, saved, draft, log);
   return {
     'eddy.cluster.add': async () => {
-      const way = await pickWay();
-      if (way === 'manual') await add(clusters, remotes, examine);
-      if (way === 'file') await importOne(clusters, remotes, examine, undefined, log);
+      const method = await pickAddMethod();
+      if (method === 'manual') await add(clusters, remotes, runTest);
+      if (method === 'file') await importCluster(clusters, remotes, runTest, undefined, log);
     },
     'eddy.cluster.import': (uri) =>
-      importOne(clusters, remotes, examine, uri instanceof vscode.Uri ? uri : undefined, log),
-    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, examine, promptForCluster),
+      importCluster(clusters, remotes, runTest, uri instanceof vscode.Uri ? uri : undefined, log),
+    'eddy.cluster.edit': (saved) => edit(clusters, remotes, saved, runTest, promptForCluster),
     async 'eddy.cluster.editRegistry'({ id = clusters.remote?.id }) {
       const saved = await findSavedCluster(remotes.list, id);
-      if (saved !== undefined) await edit(clusters, remotes, saved, examine, promptForRegistry);
+      if (saved !== undefined) await edit(clusters, remotes, saved, runTest, promptForRegistry);
     },
-    'eddy.cluster.test': (saved) => test(saved, examine),
+    'eddy.cluster.test': (saved) => testAndNotify(saved, runTest),
     'eddy.cluster.remove': (saved) => remove(clusters, remotes, saved),
-    'eddy.cluster.use': ({ id }) => use(clusters, remotes, id),
+    'eddy.cluster.use': ({ id }) => switchCluster(clusters, remotes, id),
   } satisfies Handlers;
 }
 
 /** What the doctor says. */
-interface Examination {
+interface ConnectionTestResult {
   readonly failed: 'brokers' | 'registry' | undefined;
   readonly text: string;
 }
 
-type Examine = (saved: SavedCluster, draft?: ClusterDraft) => Promise<Examination>;
+type RunConnectionTest = (saved: SavedCluster, draft?: ClusterDraft) => Promise<ConnectionTestResult>;
 
-async function pickWay(): Promise<'manual' | 'file' | undefined> {
+async function pickAddMethod(): Promise<'manual' | 'file' | undefined> {
   const items = [
     {
       label: `$(list-ordered) ${vscode.l10n.t('Enter Settings Manually')}`,
       detail: vscode.l10n.t('Enter the address, security, and authentication step by step'),
-      way: 'manual',
+      method: 'manual',
     },
     {
       label: `$(file-code) ${vscode.l10n.t('Import from File…')}`,
       detail: vscode.l10n.t('client.properties (Java) or application.yml (Spring)'),
-      way: 'file',
+      method: 'file',
     },
   ] as const;
   const title = vscode.l10n.t('Connect to Kafka Cluster');
-  return (await vscode.window.showQuickPick(items, { title }))?.way;
+  return (await vscode.window.showQuickPick(items, { title }))?.method;
 }
 
-async function add(clusters: Clusters, remotes: RemoteClusters, examine: Examine): Promise<void> {
-  const start = { saved: blankCluster(), secrets: {}, stored: new Set<SecretField>() };
-  await saveNew(clusters, remotes, await askUntilItWorks(start, true, examine));
+async function add(clusters: Clusters, remotes: RemoteClusters, runTest: RunConnectionTest): Promise<void> {
+  const initialDraft = { saved: blankCluster(), secrets: {}, stored: new Set<SecretField>() };
+  await saveNew(clusters, remotes, await promptAndTest(initialDraft, true, runTest));
 }
 
 /**
  * A file knows neither a name nor whether one may write; what else it leaves open is asked as of any new
  * cluster.
  */
-async function importOne(
+async function importCluster(
   clusters: Clusters,
   remotes: RemoteClusters,
-  examine: Examine,
+  runTest: RunConnectionTest,
   uri: vscode.Uri | undefined,
   log: vscode.LogOutputChannel,
 ): Promise<void> {
   const imported = await importFromFile(blankCluster(), uri, log);
   if (imported === undefined) return;
-  const ask =
+  const wizard =
     isComplete(imported) && isComplete(registryDraft(imported)) ? promptForNameAndAccess : undefined;
-  await saveNew(clusters, remotes, await askUntilItWorks(imported, true, examine, ask));
+  await saveNew(clusters, remotes, await promptAndTest(imported, true, runTest, wizard));
 }
 
 function blankCluster(): SavedCluster {
@@ -110,11 +110,11 @@ async function edit(
   clusters: Clusters,
   remotes: RemoteClusters,
   saved: SavedCluster,
-  examine: Examine,
-  ask: typeof promptForCluster,
+  runTest: RunConnectionTest,
+  wizard: typeof promptForCluster,
 ): Promise<void> {
-  const start = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
-  const draft = await askUntilItWorks(start, false, examine, ask);
+  const initialDraft = { saved, secrets: {}, stored: await remotes.storedSecrets(saved.id) };
+  const draft = await promptAndTest(initialDraft, false, runTest, wizard);
   if (draft === undefined) return;
   await remotes.save(draft.saved, draft.secrets);
   await clusters.reconnect(draft.saved.id);
@@ -122,19 +122,19 @@ async function edit(
 
 /**
  * Tests what was answered. Where it does not work, nothing is lost: it can be mended, or kept as it is.
- * @param askFirst asks less than everything, the first time
+ * @param firstWizard asks less than everything, the first time
  */
-async function askUntilItWorks(
-  start: ClusterDraft,
+async function promptAndTest(
+  initialDraft: ClusterDraft,
   isNew: boolean,
-  examine: Examine,
-  askFirst: typeof promptForCluster = promptForCluster,
+  runTest: RunConnectionTest,
+  firstWizard: typeof promptForCluster = promptForCluster,
 ): Promise<ClusterDraft | undefined> {
-  let ask = askFirst;
-  for (let known = start; ; ) {
-    const draft = await ask(known, isNew, vscode.l10n);
+  let wizard = firstWizard;
+  for (let current = initialDraft; ; ) {
+    const draft = await wizard(current, isNew, vscode.l10n);
     if (draft === undefined) return undefined;
-    const { failed, text } = await examine(draft.saved, draft);
+    const { failed, text } = await runTest(draft.saved, draft);
     if (failed === undefined) return draft;
     const change = vscode.l10n.t('Edit Settings');
     const keep = vscode.l10n.t('Save Anyway');
@@ -150,20 +150,20 @@ async function askUntilItWorks(
     );
     if (choice === keep) return draft;
     if (choice !== change) return undefined;
-    known = draft;
-    ask = failed === 'registry' ? promptForRegistry : promptForCluster;
+    current = draft;
+    wizard = failed === 'registry' ? promptForRegistry : promptForCluster;
   }
 }
 
-async function test(saved: SavedCluster, examine: Examine): Promise<void> {
-  const { failed, text } = await examine(saved);
-  if (failed === undefined) void vscode.window.showInformationMessage(named(saved, text));
+async function testAndNotify(saved: SavedCluster, runTest: RunConnectionTest): Promise<void> {
+  const { failed, text } = await runTest(saved);
+  if (failed === undefined) void vscode.window.showInformationMessage(prefixWithName(saved, text));
   else await offerEdit(saved, text);
 }
 
 async function offerEdit(saved: SavedCluster, text: string): Promise<void> {
   const edit = vscode.l10n.t('Edit Cluster…');
-  const message = named(saved, text);
+  const message = prefixWithName(saved, text);
   if ((await vscode.window.showWarningMessage(message, edit)) === edit) {
     await runCommand('eddy.cluster.edit', saved.id);
   }
@@ -180,13 +180,17 @@ async function remove(clusters: Clusters, remotes: RemoteClusters, saved: SavedC
   await remotes.remove(saved.id);
 }
 
-async function use(clusters: Clusters, remotes: RemoteClusters, id: string | undefined): Promise<void> {
-  const chosen = id ?? (await pick(clusters, remotes));
-  if (chosen !== undefined) await clusters.select(chosen);
+async function switchCluster(
+  clusters: Clusters,
+  remotes: RemoteClusters,
+  id: string | undefined,
+): Promise<void> {
+  const selectedId = id ?? (await pickCluster(clusters, remotes));
+  if (selectedId !== undefined) await clusters.select(selectedId);
 }
 
 /** undefined = the user changed their mind. `add` goes on to the questions about a new one. */
-async function pick(clusters: Clusters, remotes: RemoteClusters): Promise<string | undefined> {
+async function pickCluster(clusters: Clusters, remotes: RemoteClusters): Promise<string | undefined> {
   const items = [
     { label: `$(database) ${vscode.l10n.t('Embedded cluster')}`, id: 'embedded' },
     ...remotes.list.map(({ id, name, bootstrapServers, readOnly }) => ({
@@ -205,27 +209,27 @@ async function pick(clusters: Clusters, remotes: RemoteClusters): Promise<string
   return picked?.id;
 }
 
-async function examineCluster(
+async function testConnection(
   remotes: RemoteClusters,
   saved: SavedCluster,
   draft: ClusterDraft | undefined,
   log: vscode.LogOutputChannel,
-): Promise<Examination> {
+): Promise<ConnectionTestResult> {
   const title = vscode.l10n.t('Connecting to {0}…', saved.name);
   const options = { location: vscode.ProgressLocation.Notification, title };
   const findings = await vscode.window.withProgress(options, () =>
-    testCluster(() => remotes.profileOf(saved, draft?.secrets)),
+    testCluster(() => remotes.loadProfile(saved, draft?.secrets)),
   );
-  const isWell = findings.some(({ kind }) => kind === 'well');
-  const elsewhere = isWell ? undefined : elsewhereText(saved, remotes.here, vscode.l10n);
-  const lines = [...findings.map((finding) => findingText(finding, vscode.l10n)), elsewhere ?? []].flat();
+  const isHealthy = findings.some(({ kind }) => kind === 'well');
+  const locationHint = isHealthy ? undefined : elsewhereText(saved, remotes.currentLocation, vscode.l10n);
+  const lines = [...findings.map((finding) => findingText(finding, vscode.l10n)), locationHint ?? []].flat();
   for (const line of lines) log.info(`${saved.name}: ${line}`);
-  const ofRegistry = findings.find((finding) => finding.kind === 'registryFailed');
-  if (isWell && ofRegistry !== undefined) return { failed: 'registry', text: ofRegistry.reason };
-  return { failed: isWell ? undefined : 'brokers', text: lines.join('\n') };
+  const registryFailure = findings.find((finding) => finding.kind === 'registryFailed');
+  if (isHealthy && registryFailure !== undefined) return { failed: 'registry', text: registryFailure.reason };
+  return { failed: isHealthy ? undefined : 'brokers', text: lines.join('\n') };
 }
 
 /** Many a cluster is called by its address, which a finding begins with. */
-function named({ name }: SavedCluster, text: string): string {
+function prefixWithName({ name }: SavedCluster, text: string): string {
   return text.startsWith(name) ? text : `${name}: ${text}`;
 }

@@ -16,25 +16,25 @@ export interface VisibleView {
  * contradicted.
  */
 export function startOnOpen(view: VisibleView, start: () => Promise<void>): vscode.Disposable {
-  const look = (): void => {
-    if (!view.isVisible && !showsKafkaFile() && !showsPanel()) return;
-    listening.dispose();
+  const check = (): void => {
+    if (!view.isVisible && !isKafkaFileVisible() && !isDashboardVisible()) return;
+    listeners.dispose();
     if (startsOnOpen()) void start();
   };
-  const listening = vscode.Disposable.from(
-    view.onDidChangeVisibility(look),
-    vscode.window.onDidChangeVisibleTextEditors(look),
-    vscode.window.tabGroups.onDidChangeTabs(look),
+  const listeners = vscode.Disposable.from(
+    view.onDidChangeVisibility(check),
+    vscode.window.onDidChangeVisibleTextEditors(check),
+    vscode.window.tabGroups.onDidChangeTabs(check),
   );
-  look();
-  return listening;
+  check();
+  return listeners;
 }
 
-function showsKafkaFile(): boolean {
+function isKafkaFileVisible(): boolean {
   return vscode.window.visibleTextEditors.some(({ document }) => document.languageId === languageId);
 }
 
-function showsPanel(): boolean {
+function isDashboardVisible(): boolean {
   return vscode.window.tabGroups.all.some(({ activeTab }) => {
     const input = activeTab?.input;
     // VS Code puts a word of its own before the type.

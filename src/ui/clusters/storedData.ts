@@ -9,23 +9,23 @@ import { dataPlaces } from '../../clusters/embedded/dataPlaces.ts';
 import type { Clusters } from './clusters.ts';
 
 export async function deleteStoredData(clusters: Clusters): Promise<void> {
-  const { places, status } = clusters.local;
+  const { storagePaths, status } = clusters.local;
   if (status.kind === 'running' || status.kind === 'starting') {
-    const running = vscode.l10n.t('Stop the cluster before you delete its stored data.');
-    void vscode.window.showWarningMessage(running);
+    const runningMessage = vscode.l10n.t('Stop the cluster before you delete its stored data.');
+    void vscode.window.showWarningMessage(runningMessage);
     return;
   }
-  const kept = vscode.Uri.file(places.kept);
-  if (!(await exists(kept)) && !(await exists(vscode.Uri.file(places.memoryFile)))) {
-    const nothing = vscode.l10n.t('There is no stored data for this workspace.');
-    void vscode.window.showInformationMessage(nothing);
+  const dataUri = vscode.Uri.file(storagePaths.kept);
+  if (!(await exists(dataUri)) && !(await exists(vscode.Uri.file(storagePaths.memoryFile)))) {
+    const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
+    void vscode.window.showInformationMessage(noDataMessage);
     return;
   }
   // Without a folder open, windows share one place.
-  if (await exists(vscode.Uri.joinPath(kept, '.lock'))) {
-    const held = vscode.l10n.t('A cluster is using the stored data, possibly in another window.');
+  if (await exists(vscode.Uri.joinPath(dataUri, '.lock'))) {
+    const lockedMessage = vscode.l10n.t('A cluster is using the stored data, possibly in another window.');
     const anyway = vscode.l10n.t('Delete Anyway…');
-    if ((await vscode.window.showWarningMessage(held, anyway)) !== anyway) return;
+    if ((await vscode.window.showWarningMessage(lockedMessage, anyway)) !== anyway) return;
   }
   const question = vscode.l10n.t('Delete all stored cluster data?');
   const detail = vscode.l10n.t(
@@ -33,8 +33,8 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   );
   const action = vscode.l10n.t('Delete');
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  for (const directory of [places.kept, dirname(places.memoryFile)])
-    for (const place of dataPlaces(directory)) await rm(place, { recursive: true, force: true });
+  for (const directory of [storagePaths.kept, dirname(storagePaths.memoryFile)])
+    for (const path of dataPlaces(directory)) await rm(path, { recursive: true, force: true });
   // What was stored may be why the last start failed, and nobody waits for it any more.
   if (status.kind === 'failed' || status.kind === 'stopped') await clusters.local.stop();
 }

@@ -5,11 +5,11 @@
 import * as vscode from 'vscode';
 import type { StorageLoss } from '../../server/control.ts';
 
-export class StoredLosses {
+export class StorageWarnings {
   readonly #log: vscode.LogOutputChannel;
   readonly #restore: () => Promise<void>;
   #lines: string[] = [];
-  #hasStrays = false;
+  #hasStrayLogs = false;
 
   /** @param restore starts the cluster again with what was put aside */
   constructor(log: vscode.LogOutputChannel, restore: () => Promise<void>) {
@@ -18,27 +18,27 @@ export class StoredLosses {
   }
 
   /** One line of the cluster, whatever it is about. */
-  logged(line: string, loss: StorageLoss | undefined): void {
+  log(line: string, loss: StorageLoss | undefined): void {
     if (loss === undefined) {
       this.#log.info(line);
       return;
     }
     this.#log.warn(line);
     this.#lines.push(line);
-    this.#hasStrays ||= loss === 'aside';
+    this.#hasStrayLogs ||= loss === 'aside';
   }
 
   /** The cluster serves: says what there is to say, once. */
-  async tell(): Promise<void> {
+  async notify(): Promise<void> {
     const lines = this.#lines;
-    const hasStrays = this.#hasStrays;
+    const hasStrayLogs = this.#hasStrayLogs;
     this.#lines = [];
-    this.#hasStrays = false;
+    this.#hasStrayLogs = false;
     if (lines.length === 0) return;
     const restore = vscode.l10n.t('Restore');
     const showLog = vscode.l10n.t('Show Log');
     const message = vscode.l10n.t('The cluster could not use all of its stored data: {0}', lines.join('; '));
-    const actions = hasStrays ? [restore, showLog] : [showLog];
+    const actions = hasStrayLogs ? [restore, showLog] : [showLog];
     const choice = await vscode.window.showWarningMessage(message, ...actions);
     if (choice === restore) await this.#restore();
     else if (choice === showLog) this.#log.show(true);

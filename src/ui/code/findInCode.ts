@@ -3,8 +3,8 @@ import * as vscode from 'vscode';
 import { type NamedPlace, type NameSources, placesInSource } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 
-interface PlaceItem extends vscode.QuickPickItem {
-  readonly place: NamedPlace;
+interface LocationItem extends vscode.QuickPickItem {
+  readonly location: NamedPlace;
 }
 
 /** Opens the only place that names the topic, or lets the user choose and look while choosing. */
@@ -13,49 +13,49 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
   for (const folder of folders) {
     if (!(await scanWithProgress(sources.names, folder))) return;
   }
-  const places = folders
+  const locations = folders
     .flatMap((folder) => sources.names.filesOf(folder))
     .flatMap(({ uri }) => placesInSource(uri, sources))
     .filter(({ name }) => name === topic);
-  const [first] = places;
+  const [first] = locations;
   if (first === undefined) {
     void vscode.window.showInformationMessage(
       vscode.l10n.t('Topic {0} was not found in any file of this workspace.', topic),
     );
-  } else if (places.length === 1) await open(first, false);
-  else await choose(topic, places);
+  } else if (locations.length === 1) await openLocation(first, false);
+  else await pickLocation(topic, locations);
 }
 
-async function choose(topic: string, places: readonly NamedPlace[]): Promise<void> {
-  const picker = vscode.window.createQuickPick<PlaceItem>();
+async function pickLocation(topic: string, locations: readonly NamedPlace[]): Promise<void> {
+  const picker = vscode.window.createQuickPick<LocationItem>();
   picker.title = vscode.l10n.t('{0} in Code', topic);
-  picker.placeholder = vscode.l10n.t('{0} references. Use the arrow keys to preview them.', places.length);
+  picker.placeholder = vscode.l10n.t('{0} references. Use the arrow keys to preview them.', locations.length);
   picker.matchOnDescription = true;
-  picker.items = places.map((place) => {
-    const path = vscode.workspace.asRelativePath(place.uri);
-    const cut = path.lastIndexOf('/');
+  picker.items = locations.map((location) => {
+    const path = vscode.workspace.asRelativePath(location.uri);
+    const lastSlash = path.lastIndexOf('/');
     return {
-      label: `${path.slice(cut + 1)}:${place.range.start.line + 1}`,
-      description: path.slice(0, Math.max(cut, 0)),
-      place,
+      label: `${path.slice(lastSlash + 1)}:${location.range.start.line + 1}`,
+      description: path.slice(0, Math.max(lastSlash, 0)),
+      place: location,
     };
   });
   picker.onDidChangeActive(([item]) => {
-    if (item !== undefined) void open(item.place, true);
+    if (item !== undefined) void openLocation(item.location, true);
   });
   picker.onDidAccept(() => {
     const [item] = picker.selectedItems;
     picker.hide();
-    if (item !== undefined) void open(item.place, false);
+    if (item !== undefined) void openLocation(item.location, false);
   });
   picker.onDidHide(() => picker.dispose());
   picker.show();
 }
 
-async function open({ uri, range }: NamedPlace, isGlance: boolean): Promise<void> {
+async function openLocation({ uri, range }: NamedPlace, preserveFocus: boolean): Promise<void> {
   await vscode.window.showTextDocument(uri, {
     selection: range,
     preview: true,
-    preserveFocus: isGlance,
+    preserveFocus,
   });
 }

@@ -9,7 +9,7 @@ import { findInCode } from './findInCode.ts';
 import { TopicHover } from './topicHover.ts';
 import { TopicLenses } from './topicLenses.ts';
 import { TopicWatch } from './topicWatch.ts';
-import { type Neighbour, WorkspaceTopics } from './workspaceTopics.ts';
+import { type ViewVisibility, WorkspaceTopics } from './workspaceTopics.ts';
 
 /** All end with the extension. */
 export function registerTopicsInCode(
@@ -17,7 +17,7 @@ export function registerTopicsInCode(
   live: LiveCluster,
   clusters: ClusterAccess,
   sources: NameSources,
-  explorer: Neighbour,
+  explorer: ViewVisibility,
 ) {
   const watch = new TopicWatch(live, clusters);
   const lenses = new TopicLenses(sources.names, watch);

@@ -9,14 +9,14 @@ import { joinLabels } from '../../sidebar/labels.ts';
 import { topicGroupText } from '../../sidebar/topicItems.ts';
 import { type TopicSummary, topicSizeText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
-import { zoneOptions } from '../common/timeZone.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 import { type NamedPlace, type NameSources, placesIn } from '../naming/places.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 export class TopicHover implements vscode.HoverProvider {
   readonly #sources: NameSources;
   readonly #watch: TopicWatch;
-  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
+  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
 
   constructor(sources: NameSources, watch: TopicWatch) {
     this.#sources = sources;
@@ -26,36 +26,36 @@ export class TopicHover implements vscode.HoverProvider {
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
     // These files have a hover of their own, for the cluster of each block.
     if (isKafkaFile(document)) return undefined;
-    const place = placesIn(document, this.#sources).find(({ range }) => range.contains(position));
-    if (place === undefined) return undefined;
+    const reference = placesIn(document, this.#sources).find(({ range }) => range.contains(position));
+    if (reference === undefined) return undefined;
     const { cluster } = this.#watch;
-    const facts = this.#watch.facts(place.name);
+    const summary = this.#watch.getSummary(reference.name);
     const texts = [
-      ...(cluster === undefined || facts === undefined
+      ...(cluster === undefined || summary === undefined
         ? []
-        : [this.#text(place.name, cluster, facts), topicLinks(place.name)]),
-      ...(place.through === undefined ? [] : [this.#found(place.name, place.through)]),
+        : [this.#summaryText(reference.name, cluster, summary), topicLinks(reference.name)]),
+      ...(reference.through === undefined ? [] : [this.#originText(reference.name, reference.through)]),
     ];
-    return texts.length === 0 ? undefined : new vscode.Hover(texts, place.range);
+    return texts.length === 0 ? undefined : new vscode.Hover(texts, reference.range);
   }
 
-  #found(topic: string, { name, path }: NonNullable<NamedPlace['through']>): vscode.MarkdownString {
+  #originText(topic: string, { name, path }: NonNullable<NamedPlace['through']>): vscode.MarkdownString {
     const file = path.slice(path.lastIndexOf('/') + 1);
     const text = this.#l10n.t('Topic {0}, found through {1} in {2}', topic, name, file);
     return new vscode.MarkdownString().appendText(text);
   }
 
-  #text(topic: string, cluster: string, facts: TopicSummary): vscode.MarkdownString {
+  #summaryText(topic: string, cluster: string, summary: TopicSummary): vscode.MarkdownString {
     const text = new vscode.MarkdownString(undefined, true);
-    const caveat = this.#watch.caveat(this.#l10n);
-    text.appendText(joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), caveat]));
+    const warning = this.#watch.statusWarning(this.#l10n);
+    text.appendText(joinLabels([this.#l10n.t('{0} on {1}', topic, cluster), warning]));
     text.appendMarkdown('\n\n');
-    text.appendText(topicSizeText(facts, this.#l10n));
+    text.appendText(topicSizeText(summary, this.#l10n));
     text.appendMarkdown('\n\n');
-    if (facts.groups.length === 0) text.appendText(this.#l10n.t('No consumer group reads this topic.'));
-    for (const reader of facts.groups) {
+    if (summary.groups.length === 0) text.appendText(this.#l10n.t('No consumer group reads this topic.'));
+    for (const usage of summary.groups) {
       text.appendMarkdown('\n- ');
-      text.appendText(this.#l10n.t('{0}: {1}', reader.group.groupId, topicGroupText(reader, this.#l10n)));
+      text.appendText(this.#l10n.t('{0}: {1}', usage.group.groupId, topicGroupText(usage, this.#l10n)));
     }
     return text;
   }

@@ -10,43 +10,43 @@ import type { PlacedName } from '../../lint/control.ts';
 import { joinLabels } from '../../sidebar/labels.ts';
 import { consumerGroupsText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
-import { zoneOptions } from '../common/timeZone.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';
 /** A file with more names is a list, which nobody reads by its links. */
-const mostLinks = 500;
+const maxLenses = 500;
 
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #names: WorkspaceNames;
   readonly #watch: TopicWatch;
-  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
+  readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
   /** What is on the screen, to draw again only what has changed. */
-  #drawn = '';
+  #renderedKey = '';
 
   readonly onDidChangeCodeLenses = this.#changed.event;
 
   constructor(names: WorkspaceNames, watch: TopicWatch) {
     this.#names = names;
     this.#watch = watch;
-    const look = () => this.#look();
+    const update = () => this.#update();
     this.#disposables.addAll(
-      vscode.window.onDidChangeVisibleTextEditors(look),
+      vscode.window.onDidChangeVisibleTextEditors(update),
       vscode.workspace.onDidChangeConfiguration((event) => {
-        if (event.affectsConfiguration(section)) look();
+        if (event.affectsConfiguration(section)) update();
       }),
-      names.onDidChange(look),
-      watch.onDidChange(look),
+      names.onDidChange(update),
+      watch.onDidChange(update),
       this.#changed,
     );
-    look();
+    update();
   }
 
   provideCodeLenses(document: vscode.TextDocument): vscode.CodeLens[] {
-    return this.#linksIn(document).map(
+    return this.#lensesIn(document).map(
       ({ line, start, command }) => new vscode.CodeLens(new vscode.Range(line, start, line, start), command),
     );
   }
@@ -55,50 +55,52 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  #look(): void {
+  #update(): void {
     const documents = vscode.window.visibleTextEditors.map(({ document }) => document);
-    const places = documents.flatMap((document) => this.#placesIn(document));
-    this.#watch.want(new Set(places.map(({ name }) => name)));
-    const drawn = JSON.stringify(documents.map((one) => [one.uri.toString(), this.#linksIn(one)]));
-    if (drawn === this.#drawn) return;
-    this.#drawn = drawn;
+    const references = documents.flatMap((document) => this.#referencesIn(document));
+    this.#watch.setTopics(new Set(references.map(({ name }) => name)));
+    const renderedKey = JSON.stringify(
+      documents.map((document) => [document.uri.toString(), this.#lensesIn(document)]),
+    );
+    if (renderedKey === this.#renderedKey) return;
+    this.#renderedKey = renderedKey;
     this.#changed.fire();
   }
 
-  #placesIn(document: vscode.TextDocument): readonly PlacedName[] {
-    const isWanted = vscode.workspace.getConfiguration(section, document.uri).get('topicLenses', true);
-    if (!isWanted || isKafkaFile(document)) return [];
+  #referencesIn(document: vscode.TextDocument): readonly PlacedName[] {
+    const isEnabled = vscode.workspace.getConfiguration(section, document.uri).get('topicLenses', true);
+    if (!isEnabled || isKafkaFile(document)) return [];
     return this.#names
       .namesIn(document.uri)
       .filter(({ mention }) => !mention)
-      .slice(0, mostLinks);
+      .slice(0, maxLenses);
   }
 
-  #linksIn(document: vscode.TextDocument) {
+  #lensesIn(document: vscode.TextDocument) {
     const { cluster } = this.#watch;
     if (cluster === undefined) return [];
-    const places = this.#placesIn(document);
-    const onLine = new Map<number, number>();
-    for (const { line } of places) onLine.set(line, (onLine.get(line) ?? 0) + 1);
-    return places.map(({ name, line, start }) => {
-      return { line, start, command: this.#command(name, cluster, onLine.get(line) === 1) };
+    const references = this.#referencesIn(document);
+    const countByLine = new Map<number, number>();
+    for (const { line } of references) countByLine.set(line, (countByLine.get(line) ?? 0) + 1);
+    return references.map(({ name, line, start }) => {
+      return { line, start, command: this.#command(name, cluster, countByLine.get(line) === 1) };
     });
   }
 
-  #command(topic: string, cluster: string, isAlone: boolean): vscode.Command {
-    const facts = this.#watch.facts(topic);
-    const said =
-      facts === undefined
+  #command(topic: string, cluster: string, isOnlyOneOnLine: boolean): vscode.Command {
+    const summary = this.#watch.getSummary(topic);
+    const text =
+      summary === undefined
         ? this.#l10n.t('Topic not found on {0}: create it', cluster)
-        : consumerGroupsText(facts, this.#l10n);
-    const title = joinLabels([this.#watch.caveat(this.#l10n), said]);
+        : consumerGroupsText(summary, this.#l10n);
+    const title = joinLabels([this.#watch.statusWarning(this.#l10n), text]);
     return {
-      title: isAlone ? title : this.#l10n.t('{0}: {1}', topic, title),
+      title: isOnlyOneOnLine ? title : this.#l10n.t('{0}: {1}', topic, title),
       tooltip:
-        facts === undefined
+        summary === undefined
           ? this.#l10n.t('Create topic {0}', topic)
           : this.#l10n.t('Show topic {0} in the Kafka view', topic),
-      command: facts === undefined ? 'eddy.topic.create' : 'eddy.topic.reveal',
+      command: summary === undefined ? 'eddy.topic.create' : 'eddy.topic.reveal',
       arguments: [topic],
     };
   }

@@ -17,9 +17,9 @@ export class TopicWatch implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #subscription: Disposable;
   /** While any topic is wanted. */
-  #watching: Disposable | undefined;
-  #wanted: ReadonlySet<string> = new Set();
-  #facts: ReadonlyMap<string, TopicSummary> | undefined;
+  #polling: Disposable | undefined;
+  #topics: ReadonlySet<string> = new Set();
+  #summaries: ReadonlyMap<string, TopicSummary> | undefined;
 
   /** Fires after every answer, and when the cluster is another or none. */
   readonly onDidChange = this.#changed.event;
@@ -27,16 +27,16 @@ export class TopicWatch implements vscode.Disposable {
   constructor(live: LiveCluster, clusters: ClusterAccess) {
     this.#live = live;
     this.#clusters = clusters;
-    this.#subscription = live.onDidChange(() => this.#look());
+    this.#subscription = live.onDidChange(() => this.#update());
   }
 
   /** The name of the cluster that has answered; undefined while none has. */
   get cluster(): string | undefined {
-    return this.#facts === undefined ? undefined : this.#clusters.current?.service.profile.name;
+    return this.#summaries === undefined ? undefined : this.#clusters.current?.service.profile.name;
   }
 
   /** Why facts are worth less than they seem; undefined while all is well. */
-  caveat(l10n: FormattingLocalizer): string | undefined {
+  statusWarning(l10n: FormattingLocalizer): string | undefined {
     const { reading, failure } = this.#live;
     if (reading === undefined) return undefined;
     if (failure !== undefined) return asOfText(reading.at, l10n);
@@ -44,36 +44,36 @@ export class TopicWatch implements vscode.Disposable {
   }
 
   /** undefined when the cluster has no such topic, or has not answered. */
-  facts(topic: string): TopicSummary | undefined {
-    return this.#facts?.get(topic);
+  getSummary(topic: string): TopicSummary | undefined {
+    return this.#summaries?.get(topic);
   }
 
   /** The topics that somebody looks at from now on. */
-  want(topics: ReadonlySet<string>): void {
-    const isNew = [...topics].some((topic) => !this.#wanted.has(topic));
-    this.#wanted = topics;
+  setTopics(topics: ReadonlySet<string>): void {
+    const hasNewTopic = [...topics].some((topic) => !this.#topics.has(topic));
+    this.#topics = topics;
     if (topics.size === 0) {
-      this.#watching?.dispose();
-      this.#watching = undefined;
+      this.#polling?.dispose();
+      this.#polling = undefined;
       // Nobody asks any more, so what is known grows old.
-      this.#facts = undefined;
-    } else if (this.#watching === undefined) {
-      this.#watching = this.#live.watch((all) => all.filter(({ name }) => this.#wanted.has(name)));
-    } else if (isNew) {
+      this.#summaries = undefined;
+    } else if (this.#polling === undefined) {
+      this.#polling = this.#live.watch((all) => all.filter(({ name }) => this.#topics.has(name)));
+    } else if (hasNewTopic) {
       void this.#live.now();
     }
   }
 
   dispose(): void {
-    this.#watching?.dispose();
+    this.#polling?.dispose();
     this.#subscription.dispose();
     this.#changed.dispose();
   }
 
-  #look(): void {
-    if (this.#watching === undefined) return;
+  #update(): void {
+    if (this.#polling === undefined) return;
     const { reading } = this.#live;
-    this.#facts = reading && summarizeTopics(reading);
+    this.#summaries = reading && summarizeTopics(reading);
     this.#changed.fire();
   }
 }

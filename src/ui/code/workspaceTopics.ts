@@ -18,7 +18,7 @@ import { scanWithProgress } from '../naming/scanWithProgress.ts';
 const viewId = 'eddy.workspaceTopics';
 
 /** Of the view beside it. */
-export interface Neighbour {
+export interface ViewVisibility {
   readonly isVisible: boolean;
   readonly onDidChangeVisibility: vscode.Event<unknown>;
 }
@@ -30,7 +30,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   readonly #disposables = new DisposableStore();
 
   readonly commands = {
-    'eddy.workspaceTopics.open': open,
+    'eddy.workspaceTopics.open': openLocation,
     'eddy.workspaceTopics.exportAsyncApi': () =>
       this.#export('yaml', (topics) => asyncApiDocument(vscode.workspace.name ?? '', topics)),
     // Markdown, so that the preview renders the diagram. The first line becomes the title of the tab.
@@ -41,21 +41,21 @@ export class WorkspaceTopics implements vscode.Disposable {
       ),
   } satisfies Handlers;
 
-  constructor(sources: NameSources, explorer: Neighbour) {
+  constructor(sources: NameSources, explorer: ViewVisibility) {
     this.#sources = sources;
-    const begin = () => {
+    const startScan = () => {
       if (explorer.isVisible) sources.names.begin();
     };
-    const draw = () => this.#draw();
+    const render = () => this.#render();
     this.#disposables.addAll(
       this.#pane,
-      this.#pane.view.onDidChangeVisibility(draw),
-      explorer.onDidChangeVisibility(begin),
-      sources.names.onDidChange(draw),
-      sources.topics.onDidChange(draw),
+      this.#pane.view.onDidChangeVisibility(render),
+      explorer.onDidChangeVisibility(startScan),
+      sources.names.onDidChange(render),
+      sources.topics.onDidChange(render),
     );
-    begin();
-    draw();
+    startScan();
+    render();
   }
 
   dispose(): void {
@@ -63,7 +63,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   }
 
   /** Opens a new document with what is known of the topics once all files have been looked at. */
-  async #export(language: string, write: (topics: readonly ServiceTopic[]) => string): Promise<void> {
+  async #export(language: string, format: (topics: readonly ServiceTopic[]) => string): Promise<void> {
     const { names } = this.#sources;
     for (const folder of vscode.workspace.workspaceFolders ?? []) {
       if (!(await scanWithProgress(names, folder))) return;
@@ -74,11 +74,11 @@ export class WorkspaceTopics implements vscode.Disposable {
       void vscode.window.showInformationMessage(text);
       return;
     }
-    const document = await vscode.workspace.openTextDocument({ language, content: write(topics) });
+    const document = await vscode.workspace.openTextDocument({ language, content: format(topics) });
     await vscode.window.showTextDocument(document, { preview: false });
   }
 
-  #draw(): void {
+  #render(): void {
     const { names, topics } = this.#sources;
     void vscode.commands.executeCommand('setContext', `${viewId}.exist`, names.haveTopics);
     // Names change with every pause in typing.
@@ -92,8 +92,8 @@ export class WorkspaceTopics implements vscode.Disposable {
 }
 
 /** A file's URI, and a line from 0 on behind `#`. Commands may be called by anybody with anything. */
-async function open(place: unknown): Promise<void> {
-  const [, file, line] = /^(.+)#(\d+)$/.exec(String(place)) ?? [];
+async function openLocation(location: unknown): Promise<void> {
+  const [, file, line] = /^(.+)#(\d+)$/.exec(String(location)) ?? [];
   if (file === undefined) return;
   const start = new vscode.Position(Number(line), 0);
   await vscode.window.showTextDocument(vscode.Uri.parse(file), {

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import type { ClusterProfile } from '../../client/model.ts';
 import { runCommand } from './runCommand.ts';
 
-export function mayWrite({ profile }: { readonly profile: ClusterProfile }): boolean {
+export function checkWritable({ profile }: { readonly profile: ClusterProfile }): boolean {
   if (profile.readOnly !== true) return true;
   void offerEdit(profile);
   return false;

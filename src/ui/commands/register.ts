@@ -10,7 +10,7 @@ import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../commands/entry.ts';
 import { type CommandId, commandTable } from '../../commands/table.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
-import { mayWrite } from './mayWrite.ts';
+import { checkWritable } from './mayWrite.ts';
 import {
   argumentResolvers,
   type Connection,
@@ -54,7 +54,7 @@ export function registerCommands(host: CommandHost, handlers: Required<Handlers>
 async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, args: readonly unknown[]) {
   const { target: type, writes, refreshes = writes } = entry;
   const connection = isConnected(type) ? await host.clusters.ensure() : host.clusters.current;
-  if (writes && connection !== undefined && !mayWrite(connection.service)) return undefined;
+  if (writes && connection !== undefined && !checkWritable(connection.service)) return undefined;
   let target: unknown;
   if (type !== undefined) {
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);

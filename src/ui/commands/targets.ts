@@ -9,7 +9,7 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { ConnectedTarget, TargetType } from '../../commands/entry.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { Target } from '../../sidebar/tree.ts';
-import { asReference } from '../common/blocks.ts';
+import { toBlockReference } from '../common/blocks.ts';
 import { blockAtCursor } from '../common/openBlock.ts';
 
 export type TargetOf<Type extends TargetType> = NonNullable<Awaited<ReturnType<Resolvers[Type]>>>;
@@ -57,7 +57,7 @@ export const argumentResolvers = {
   clusterId: ([row]) => ({ id: readClusterId(row) }),
   savedCluster: ([row], saved) => findSavedCluster(saved, readClusterId(row)),
   /** The block of a lens, or else the block at the cursor. */
-  block: ([reference]) => asReference(reference) ?? requireBlockAtCursor()?.reference,
+  block: ([reference]) => toBlockReference(reference) ?? requireBlockAtCursor()?.reference,
   blockAtCursor: requireBlockAtCursor,
   /** A URI as text, or else the document in the active editor. */
   document: ([uri]) =>
@@ -106,10 +106,10 @@ async function subjectTarget(row: Row, connection: Connection) {
 }
 
 function requireBlockAtCursor(): ReturnType<typeof blockAtCursor> {
-  const found = blockAtCursor();
+  const block = blockAtCursor();
   const hint = vscode.l10n.t('Place the cursor in a PRODUCER or CONSUMER block of a .kafka file first.');
-  if (found === undefined) void vscode.window.showInformationMessage(hint);
-  return found;
+  if (block === undefined) void vscode.window.showInformationMessage(hint);
+  return block;
 }
 
 async function pickTopic(service: ClusterService): Promise<string | undefined> {

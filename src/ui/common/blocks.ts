@@ -23,44 +23,44 @@ export interface KeyedBlock extends PositionedBlock {
   readonly key: string;
 }
 
-const parses = new WeakMap<TextDocument, { readonly version: number; readonly file: KafkaFile }>();
+const parseCache = new WeakMap<TextDocument, { readonly version: number; readonly file: KafkaFile }>();
 
 /** The parse of a document's present text; what an edit has not touched is not read again. */
 export function parseDocument(document: TextDocument): KafkaFile {
-  const known = parses.get(document);
-  if (known?.version === document.version) {
-    return known.file;
+  const cached = parseCache.get(document);
+  if (cached?.version === document.version) {
+    return cached.file;
   }
-  const file = parseKafkaFile(document.getText(), known?.file);
-  parses.set(document, { version: document.version, file });
+  const file = parseKafkaFile(document.getText(), cached?.file);
+  parseCache.set(document, { version: document.version, file });
   return file;
 }
 
-const keys = new WeakMap<KafkaFile, readonly KeyedBlock[]>();
+const keyedBlocksCache = new WeakMap<KafkaFile, readonly KeyedBlock[]>();
 
 export function keyedBlocks(file: KafkaFile): readonly KeyedBlock[] {
-  const known = keys.get(file);
-  if (known !== undefined) {
-    return known;
+  const cached = keyedBlocksCache.get(file);
+  if (cached !== undefined) {
+    return cached;
   }
-  const seen = new Map<string, number>();
+  const countByName = new Map<string, number>();
   const keyed = file.blocks.map(({ start, end, block }) => {
     const name = `${block.kind} ${block.label.text}`;
-    const number = (seen.get(name) ?? 0) + 1;
-    seen.set(name, number);
+    const number = (countByName.get(name) ?? 0) + 1;
+    countByName.set(name, number);
     return { key: `${name} ${number}`, start, end, block };
   });
-  keys.set(file, keyed);
+  keyedBlocksCache.set(file, keyed);
   return keyed;
 }
 
 /** The reference as one string, for maps. */
-export function idOf(reference: BlockReference): string {
+export function blockId(reference: BlockReference): string {
   return `${reference.uri}\n${reference.key}`;
 }
 
 /** Commands may be called by anybody with anything: a reference, if the argument is one. */
-export function asReference(argument: unknown): BlockReference | undefined {
+export function toBlockReference(argument: unknown): BlockReference | undefined {
   const isReference =
     typeof argument === 'object' &&
     argument !== null &&

@@ -6,14 +6,14 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 
-const typingPause = 250;
+const debounceMs = 250;
 
 interface DocumentWatcher {
   /** Whether the watcher cares for a document at all. */
-  concerns(document: vscode.TextDocument): boolean;
-  look(document: vscode.TextDocument): void;
+  appliesTo(document: vscode.TextDocument): boolean;
+  check(document: vscode.TextDocument): void;
   /** It has been closed. */
-  forget(document: vscode.TextDocument): void;
+  onClose(document: vscode.TextDocument): void;
 }
 
 export class DocumentWatch implements vscode.Disposable {
@@ -24,16 +24,16 @@ export class DocumentWatch implements vscode.Disposable {
   constructor(watcher: DocumentWatcher) {
     this.#watcher = watcher;
     this.#disposables.addAll(
-      vscode.workspace.onDidOpenTextDocument((document) => this.#look(document)),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#lookSoon(document)),
-      vscode.workspace.onDidCloseTextDocument((document) => this.#forget(document)),
+      vscode.workspace.onDidOpenTextDocument((document) => this.#check(document)),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#scheduleCheck(document)),
+      vscode.workspace.onDidCloseTextDocument((document) => this.#handleClose(document)),
     );
-    this.lookAtAll();
+    this.checkAll();
   }
 
-  lookAtAll(): void {
+  checkAll(): void {
     for (const document of vscode.workspace.textDocuments) {
-      this.#look(document);
+      this.#check(document);
     }
   }
 
@@ -44,13 +44,13 @@ export class DocumentWatch implements vscode.Disposable {
     }
   }
 
-  #look(document: vscode.TextDocument): void {
-    if (this.#watcher.concerns(document)) {
-      this.#watcher.look(document);
+  #check(document: vscode.TextDocument): void {
+    if (this.#watcher.appliesTo(document)) {
+      this.#watcher.check(document);
     }
   }
 
-  #lookSoon(document: vscode.TextDocument): void {
+  #scheduleCheck(document: vscode.TextDocument): void {
     const uri = document.uri.toString();
     clearTimeout(this.#timers.get(uri));
     this.#timers.set(
@@ -58,18 +58,18 @@ export class DocumentWatch implements vscode.Disposable {
       setTimeout(() => {
         this.#timers.delete(uri);
         if (!document.isClosed) {
-          this.#look(document);
+          this.#check(document);
         }
-      }, typingPause),
+      }, debounceMs),
     );
   }
 
-  #forget(document: vscode.TextDocument): void {
+  #handleClose(document: vscode.TextDocument): void {
     const uri = document.uri.toString();
     clearTimeout(this.#timers.get(uri));
     this.#timers.delete(uri);
-    if (this.#watcher.concerns(document)) {
-      this.#watcher.forget(document);
+    if (this.#watcher.appliesTo(document)) {
+      this.#watcher.onClose(document);
     }
   }
 }

@@ -35,12 +35,12 @@ export async function openBlock(
 ): Promise<OpenBlock<KafkaFileBlock> | undefined> {
   const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(reference.uri));
   const file = parseDocument(document);
-  const found = keyedBlocks(file).find(({ key }) => key === reference.key);
-  if (found?.block.kind !== kind) {
+  const match = keyedBlocks(file).find(({ key }) => key === reference.key);
+  if (match?.block.kind !== kind) {
     await vscode.window.showWarningMessage(vscode.l10n.t('This block no longer exists in the file.'));
     return undefined;
   }
-  return { document, block: found.block, start: found.start, end: found.end, file };
+  return { document, block: match.block, start: match.start, end: match.end, file };
 }
 
 /** The block at the cursor of the active `.kafka` editor. */
@@ -52,24 +52,24 @@ export function blockAtCursor():
     return undefined;
   }
   const offset = editor.document.offsetAt(editor.selection.active);
-  const found = keyedBlocks(parseDocument(editor.document)).find(
+  const match = keyedBlocks(parseDocument(editor.document)).find(
     ({ start, end }) => start <= offset && offset <= end,
   );
-  return found === undefined
+  return match === undefined
     ? undefined
-    : { reference: { uri: editor.document.uri.toString(), key: found.key }, block: found.block };
+    : { reference: { uri: editor.document.uri.toString(), key: match.key }, block: match.block };
 }
 
 /** Selects what is said of a block. */
-export async function showPlace(
-  found: KafkaFileProblem,
+export async function revealProblem(
+  problem: KafkaFileProblem,
   { document, start }: OpenBlock<KafkaFileBlock>,
 ): Promise<void> {
   await vscode.window.showTextDocument(document, {
-    selection: rangeOf(document, shiftProblem(found, start)),
+    selection: spanToRange(document, shiftProblem(problem, start)),
   });
 }
 
-export function rangeOf(document: vscode.TextDocument, { start, end }: Span): vscode.Range {
+export function spanToRange(document: vscode.TextDocument, { start, end }: Span): vscode.Range {
   return new vscode.Range(document.positionAt(start), document.positionAt(end));
 }

@@ -11,48 +11,52 @@ export async function withProgress<Result>(
 ): Promise<Result> {
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return await vscode.window.withProgress(options, (progress, token) => {
-    const stop = new AbortController();
-    token.onCancellationRequested(() => stop.abort());
-    return work(stop.signal, progress);
+    const controller = new AbortController();
+    token.onCancellationRequested(() => controller.abort());
+    return work(controller.signal, progress);
   });
 }
 
 /** Milliseconds; what ends sooner is not worth a notification. */
-const moment = 1_000;
+const progressDelayMs = 1_000;
 
 /** The same for work that is quick as a rule: it shows only when it takes longer than a moment. */
-export async function withLateProgress<Result>(
+export async function withDelayedProgress<Result>(
   title: string,
   work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
 ): Promise<Result> {
-  const stop = new AbortController();
-  const early = { message: '', increment: 0 };
-  let shown: Progress = {
+  const controller = new AbortController();
+  const buffered = { message: '', increment: 0 };
+  let reporter: Progress = {
     report: ({ message, increment }) =>
-      Object.assign(early, { message, increment: early.increment + increment }),
+      Object.assign(buffered, { message, increment: buffered.increment + increment }),
   };
-  const working = work(stop.signal, { report: (step) => shown.report(step) });
-  const over = working.then(
+  const task = work(controller.signal, { report: (step) => reporter.report(step) });
+  const settled = task.then(
     () => true,
     () => true,
   );
-  if (await Promise.race([over, sleep(moment, false, { ref: false })])) return await working;
+  if (await Promise.race([settled, sleep(progressDelayMs, false, { ref: false })])) return await task;
   return await withProgress(title, async (signal, progress) => {
-    shown = progress;
-    if (early.increment > 0) progress.report(early);
-    signal.addEventListener('abort', () => stop.abort());
-    return await working;
+    reporter = progress;
+    if (buffered.increment > 0) progress.report(buffered);
+    signal.addEventListener('abort', () => controller.abort());
+    return await task;
   });
 }
 
 /** Says "3 of 12" when it hears of 3. */
-export function counting(progress: Progress, all: number, l10n: FormattingLocalizer): (done: number) => void {
-  let reported = 0;
+export function createCountReporter(
+  progress: Progress,
+  total: number,
+  l10n: FormattingLocalizer,
+): (done: number) => void {
+  let reportedPercent = 0;
   return (done) => {
-    const percent = (done / all) * 100;
-    const message = l10n.t('{0} of {1}', l10n.count(done), l10n.count(all));
-    progress.report({ message, increment: percent - reported });
-    reported = percent;
+    const percent = (done / total) * 100;
+    const message = l10n.t('{0} of {1}', l10n.count(done), l10n.count(total));
+    progress.report({ message, increment: percent - reportedPercent });
+    reportedPercent = percent;
   };
 }
 

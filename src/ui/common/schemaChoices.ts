@@ -12,13 +12,17 @@ import {
 import type { Side } from '../../schema/wire.ts';
 
 /** As saved now: the files are small, and are read for each call. Never rejects. */
-export async function workspaceChoices(): Promise<TopicChoices> {
+export async function readWorkspaceSchemaChoices(): Promise<TopicChoices> {
   const folders = vscode.workspace.workspaceFolders ?? [];
   return await readTopicChoices(folders.map(({ uri }) => uri.fsPath));
 }
 
 /** Writes a choice into the file, and shows that. False when it could not; why has been said then. */
-export async function shareChoice(topic: string, side: Side, choice: SchemaChoice): Promise<boolean> {
+export async function saveWorkspaceSchemaChoice(
+  topic: string,
+  side: Side,
+  choice: SchemaChoice,
+): Promise<boolean> {
   const { workspace, window, Uri } = vscode;
   const folder =
     choice.file === undefined
@@ -34,10 +38,10 @@ export async function shareChoice(topic: string, side: Side, choice: SchemaChoic
     return false;
   }
   const uri = Uri.joinPath(folder.uri, choicesPath);
-  const before = existsSync(uri.fsPath) ? (await workspace.openTextDocument(uri)).getText() : '';
-  const [problem] = parseTopicChoices(before, folder.uri.fsPath).problems;
+  const oldText = existsSync(uri.fsPath) ? (await workspace.openTextDocument(uri)).getText() : '';
+  const [problem] = parseTopicChoices(oldText, folder.uri.fsPath).problems;
   if (problem === undefined) {
-    const text = withChoice(before, folder.uri.fsPath, { ...choice, topic, side });
+    const text = withChoice(oldText, folder.uri.fsPath, { ...choice, topic, side });
     await workspace.fs.writeFile(uri, Buffer.from(text));
   } else {
     void window.showErrorMessage(problem);

@@ -4,57 +4,60 @@
  */
 import * as vscode from 'vscode';
 
-export type Answer<Value> =
+export type StepResult<Value> =
   | { readonly kind: 'next'; readonly value: Value }
   | { readonly kind: 'back' | 'cancel' };
 
 /** What an answer says, in another form. */
-export function mapped<From, To>(answer: Answer<From>, to: (value: From) => To): Answer<To> {
-  return answer.kind === 'next' ? { kind: 'next', value: to(answer.value) } : answer;
+export function mapStepResult<From, To>(
+  result: StepResult<From>,
+  convert: (value: From) => To,
+): StepResult<To> {
+  return result.kind === 'next' ? { kind: 'next', value: convert(result.value) } : result;
 }
 
-export interface StepPlace {
+export interface StepPosition {
   readonly title: string;
   readonly step: number;
   readonly total: number;
 }
 
 /** One question: asks, and puts the answer into what is known so far. */
-export interface Step<Known> {
+export interface WizardStep<State> {
   /** Whether it has to be asked, given what is known; always when left out. */
-  isNeeded?(known: Known): boolean;
-  ask(known: Known, place: StepPlace): Promise<Answer<Partial<Known>>>;
+  isNeeded?(state: State): boolean;
+  run(state: State, position: StepPosition): Promise<StepResult<Partial<State>>>;
 }
 
 /** @returns undefined when the user changes their mind */
-export async function askSteps<Known extends object>(
+export async function runWizard<State extends object>(
   title: string,
-  steps: readonly Step<Known>[],
-  start: Known,
-): Promise<Known | undefined> {
-  let known = start;
+  steps: readonly WizardStep<State>[],
+  initialState: State,
+): Promise<State | undefined> {
+  let state = initialState;
   for (let index = 0; index < steps.length; ) {
-    const needed = steps.filter((step) => step.isNeeded?.(known) ?? true);
+    const needed = steps.filter((step) => step.isNeeded?.(state) ?? true);
     const step = steps[index];
     if (step === undefined || !needed.includes(step)) {
       index += 1;
       continue;
     }
-    const place = { title, step: needed.indexOf(step) + 1, total: needed.length };
-    const answer = await step.ask(known, place);
-    if (answer.kind === 'cancel') return undefined;
-    if (answer.kind === 'back') {
-      const before = needed[needed.indexOf(step) - 1];
-      index = before === undefined ? 0 : steps.indexOf(before);
-    } else if (answer.kind === 'next') {
-      known = { ...known, ...answer.value };
+    const position = { title, step: needed.indexOf(step) + 1, total: needed.length };
+    const result = await step.run(state, position);
+    if (result.kind === 'cancel') return undefined;
+    if (result.kind === 'back') {
+      const previous = needed[needed.indexOf(step) - 1];
+      index = previous === undefined ? 0 : steps.indexOf(previous);
+    } else if (result.kind === 'next') {
+      state = { ...state, ...result.value };
       index += 1;
     }
   }
-  return known;
+  return state;
 }
 
-export interface InputQuestion {
+export interface TextPromptOptions {
   readonly prompt: string;
   readonly value: string;
   readonly placeholder?: string;
@@ -74,32 +77,32 @@ export interface InputQuestion {
   refusal?(text: string): Promise<string | undefined>;
 }
 
-export function askText(question: InputQuestion, place: StepPlace): Promise<Answer<string>> {
+export function promptText(options: TextPromptOptions, position: StepPosition): Promise<StepResult<string>> {
   const input = vscode.window.createInputBox();
-  present(input, place);
-  input.prompt = question.prompt;
-  input.value = question.value;
-  input.placeholder = question.placeholder;
-  input.password = question.password ?? false;
+  configureInput(input, position);
+  input.prompt = options.prompt;
+  input.value = options.value;
+  input.placeholder = options.placeholder;
+  input.password = options.password ?? false;
   const selectGap = (): boolean => {
-    const gap = question.gap?.(input.value);
+    const gap = options.gap?.(input.value);
     if (gap !== undefined) input.valueSelection = [gap.start, gap.end];
     return gap !== undefined;
   };
   selectGap();
-  return settle(input, (resolve) => {
+  return showInput(input, (resolve) => {
     input.onDidChangeValue(() => {
       input.validationMessage = undefined;
     });
     input.onDidAccept(async () => {
       if (selectGap()) return;
       const value = input.password ? input.value : input.value.trim();
-      const problem = question.problem?.(value);
+      const problem = options.problem?.(value);
       input.validationMessage = problem;
       if (problem !== undefined) return;
-      if (question.refusal !== undefined) {
+      if (options.refusal !== undefined) {
         [input.busy, input.enabled] = [true, false];
-        const refusal = await question.refusal(value);
+        const refusal = await options.refusal(value);
         [input.busy, input.enabled] = [false, true];
         input.validationMessage = refusal;
         if (refusal !== undefined) return;
@@ -109,29 +112,29 @@ export function askText(question: InputQuestion, place: StepPlace): Promise<Answ
   });
 }
 
-export interface Choice<Value> {
+export interface StepChoice<Value> {
   readonly label: string;
   readonly description?: string;
   readonly detail?: string;
   readonly value: Value;
 }
 
-export function askChoice<Value>(
+export function promptChoice<Value>(
   placeholder: string,
-  choices: readonly Choice<Value>[],
+  choices: readonly StepChoice<Value>[],
   current: Value,
-  place: StepPlace,
-): Promise<Answer<Value>> {
+  position: StepPosition,
+): Promise<StepResult<Value>> {
   const picker = vscode.window.createQuickPick<vscode.QuickPickItem & { readonly value: Value }>();
-  present(picker, place);
+  configureInput(picker, position);
   picker.placeholder = placeholder;
   picker.matchOnDescription = true;
   picker.items = choices.map((choice) => ({ ...choice }));
   picker.activeItems = picker.items.filter((item) => item.value === current);
-  return settle(picker, (resolve) => {
+  return showInput(picker, (resolve) => {
     picker.onDidAccept(() => {
-      const [chosen] = picker.selectedItems;
-      if (chosen !== undefined) resolve({ kind: 'next', value: chosen.value });
+      const [selected] = picker.selectedItems;
+      if (selected !== undefined) resolve({ kind: 'next', value: selected.value });
     });
   });
 }
@@ -139,27 +142,27 @@ export function askChoice<Value>(
 type Input = vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>;
 
 /** Gives an input its title, its place among the steps, and a way back. */
-export function present(input: Input, place: StepPlace): void {
-  input.title = place.title;
-  input.step = place.step;
-  input.totalSteps = place.total;
+export function configureInput(input: Input, position: StepPosition): void {
+  input.title = position.title;
+  input.step = position.step;
+  input.totalSteps = position.total;
   input.ignoreFocusOut = true;
-  input.buttons = place.step > 1 ? [vscode.QuickInputButtons.Back] : [];
+  input.buttons = position.step > 1 ? [vscode.QuickInputButtons.Back] : [];
 }
 
 /** Shows an input until it is answered, gone back from or given up. */
-export function settle<Value>(
+export function showInput<Value>(
   input: Input,
-  listen: (resolve: (answer: Answer<Value>) => void) => void,
-): Promise<Answer<Value>> {
+  listen: (resolve: (result: StepResult<Value>) => void) => void,
+): Promise<StepResult<Value>> {
   return new Promise((resolve) => {
-    const end = (answer: Answer<Value>): void => {
-      resolve(answer);
+    const finish = (result: StepResult<Value>): void => {
+      resolve(result);
       input.dispose();
     };
-    listen(end);
-    input.onDidTriggerButton(() => end({ kind: 'back' }));
-    input.onDidHide(() => end({ kind: 'cancel' }));
+    listen(finish);
+    input.onDidTriggerButton(() => finish({ kind: 'back' }));
+    input.onDidHide(() => finish({ kind: 'cancel' }));
     input.show();
   });
 }

@@ -6,6 +6,6 @@ export function showsUtc(): boolean {
 }
 
 /** For what `Intl` writes. */
-export function zoneOptions(): Intl.DateTimeFormatOptions {
+export function timeZoneOptions(): Intl.DateTimeFormatOptions {
   return showsUtc() ? { timeZone: 'UTC' } : {};
 }

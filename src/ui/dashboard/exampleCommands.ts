@@ -19,11 +19,11 @@ export function exampleCommands(example: Example, clusters: Clusters) {
 /** Opens the view in which lag moves. */
 async function start(example: Example, clusters: Clusters): Promise<void> {
   await clusters.local.start();
-  if (clusters.own === undefined) {
+  if (clusters.embedded === undefined) {
     // Why a cluster did not start has been said.
     if (clusters.current === undefined) return;
-    const why = vscode.l10n.t('The example runs only in the embedded cluster of this window.');
-    void vscode.window.showInformationMessage(why);
+    const message = vscode.l10n.t('The example runs only in the embedded cluster of this window.');
+    void vscode.window.showInformationMessage(message);
     return;
   }
   const open = (target?: ExampleView | null) => runCommand('eddy.panel.open', { ...target, view: 'groups' });
@@ -33,8 +33,8 @@ async function start(example: Example, clusters: Clusters): Promise<void> {
 }
 
 async function remove(example: Example): Promise<void> {
-  const said = (await example.remove())
+  const message = (await example.remove())
     ? vscode.l10n.t('The example was removed: its topic, its group and its traffic.')
     : vscode.l10n.t('There is no example to remove.');
-  vscode.window.setStatusBarMessage(said, 5_000);
+  vscode.window.setStatusBarMessage(message, 5_000);
 }

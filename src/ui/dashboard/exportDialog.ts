@@ -5,14 +5,14 @@ import * as vscode from 'vscode';
 import type { ExportFormat, ExportTarget } from '../../dashboard/messages/exportRecords.ts';
 import type { ExportChoices, ExportScope, OpenExport } from '../../dashboard/messages/runExport.ts';
 
-interface Choice extends vscode.QuickPickItem {
+interface ExportItem extends vscode.QuickPickItem {
   readonly scope: ExportScope;
   readonly format: ExportFormat;
 }
 
 /** undefined when the user gives up. */
 export async function chooseExport(offer: ExportChoices): Promise<OpenExport | undefined> {
-  const choice = await vscode.window.showQuickPick(choicesOf(offer), {
+  const choice = await vscode.window.showQuickPick(exportItems(offer), {
     title: vscode.l10n.t('Export Messages from {0}', offer.topic),
     placeHolder: vscode.l10n.t('Select what to export and the file format'),
   });
@@ -30,11 +30,11 @@ export async function chooseExport(offer: ExportChoices): Promise<OpenExport | u
   if (uri === undefined) {
     return undefined;
   }
-  const target = uri.scheme === 'file' ? fileTarget(uri.fsPath) : otherTarget(uri);
-  return { ...target, scope, format, name: vscode.workspace.asRelativePath(uri) };
+  const writer = uri.scheme === 'file' ? streamWriter(uri.fsPath) : bufferedWriter(uri);
+  return { ...writer, scope, format, name: vscode.workspace.asRelativePath(uri) };
 }
 
-function choicesOf({ shown, all, selected }: ExportChoices): readonly Choice[] {
+function exportItems({ shown, all, selected }: ExportChoices): readonly ExportItem[] {
   const scopes: (readonly [ExportScope, string])[] = [
     ['shown', vscode.l10n.t('Messages shown ({0})', shown)],
     ...(all === shown ? [] : [['all', vscode.l10n.t('All loaded messages ({0})', all)] as const]),
@@ -47,23 +47,23 @@ function choicesOf({ shown, all, selected }: ExportChoices): readonly Choice[] {
           ] as const,
         ]),
   ];
-  return scopes.flatMap(([scope, words]) => [
-    { scope, format: 'json' as const, label: words, description: vscode.l10n.t('JSON') },
+  return scopes.flatMap(([scope, label]) => [
+    { scope, format: 'json' as const, label, description: vscode.l10n.t('JSON') },
     {
       scope,
       format: 'jsonl' as const,
-      label: words,
+      label,
       description: vscode.l10n.t('as JSON Lines, one message a line'),
     },
-    { scope, format: 'csv' as const, label: words, description: vscode.l10n.t('CSV, for spreadsheets') },
+    { scope, format: 'csv' as const, label, description: vscode.l10n.t('CSV, for spreadsheets') },
   ]);
 }
 
 const formatNames: Readonly<Record<ExportFormat, string>> = { json: 'JSON', jsonl: 'JSON Lines', csv: 'CSV' };
 
-type Target = ExportTarget & Pick<OpenExport, 'close'>;
+type ExportWriter = ExportTarget & Pick<OpenExport, 'close'>;
 
-function fileTarget(path: string): Target {
+function streamWriter(path: string): ExportWriter {
   const stream = createWriteStream(path);
   const done = finished(stream);
   done.catch(() => undefined); // Said by the write or the close that waits for it.
@@ -81,10 +81,10 @@ function fileTarget(path: string): Target {
 }
 
 /** Where files are not on this machine, VS Code writes them as a whole. */
-function otherTarget(uri: vscode.Uri): Target {
-  const pieces: Buffer[] = [];
+function bufferedWriter(uri: vscode.Uri): ExportWriter {
+  const chunks: Buffer[] = [];
   return {
-    write: async (text) => void pieces.push(Buffer.from(text)),
-    close: async () => await vscode.workspace.fs.writeFile(uri, Buffer.concat(pieces)),
+    write: async (text) => void chunks.push(Buffer.from(text)),
+    close: async () => await vscode.workspace.fs.writeFile(uri, Buffer.concat(chunks)),
   };
 }

@@ -3,42 +3,42 @@
  * else; everything seen is rendered by the script.
  */
 
-export interface PageOptions {
+export interface WebviewHtmlOptions {
   /** The webview's `cspSource`. */
-  readonly source: string;
+  readonly cspSource: string;
   readonly nonce: string;
   readonly script: string;
   readonly style: string;
   readonly language: string;
   readonly title: string;
   /** What an earlier page has kept: as data, for the script alone. */
-  readonly kept?: unknown;
+  readonly savedState?: unknown;
 }
 
-export function pageOf(options: PageOptions): string {
+export function renderWebviewHtml(options: WebviewHtmlOptions): string {
   const policy = [
     `default-src 'none'`,
-    `style-src ${options.source}`,
-    `font-src ${options.source}`,
+    `style-src ${options.cspSource}`,
+    `font-src ${options.cspSource}`,
     `script-src 'nonce-${options.nonce}'`,
   ].join('; ');
   return `<!DOCTYPE html>
-<html lang="${escapeText(options.language)}">
+<html lang="${escapeHtml(options.language)}">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width">
-<title>${escapeText(options.title)}</title>
-<link rel="stylesheet" href="${escapeText(options.style)}">
+<title>${escapeHtml(options.title)}</title>
+<link rel="stylesheet" href="${escapeHtml(options.style)}">
 </head>
 <body>
-<div id="panel" data-kept="${escapeText(JSON.stringify(options.kept ?? null))}"></div>
-<script nonce="${options.nonce}" src="${escapeText(options.script)}"></script>
+<div id="panel" data-kept="${escapeHtml(JSON.stringify(options.savedState ?? null))}"></div>
+<script nonce="${options.nonce}" src="${escapeHtml(options.script)}"></script>
 </body>
 </html>
 `;
 }
 
-function escapeText(text: string): string {
+function escapeHtml(text: string): string {
   return text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -30,31 +30,31 @@ import { runCommand } from '../commands/runCommand.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import { openSchemaOf, register, workspaceEncoder } from '../schemas/encoders.ts';
 import { chooseExport } from './exportDialog.ts';
-import { pageOf } from './html.ts';
+import { renderWebviewHtml } from './html.ts';
 import { pickColumn } from './pickColumn.ts';
 import { pickFilter } from './pickFilter.ts';
 import { pickSchema } from './pickSchema.ts';
 import { sendBackDialogs } from './sendBackDialog.ts';
 import { topicSchemas } from './topicSchemas.ts';
 
-export interface PanelDependencies {
+export interface DashboardDependencies {
   readonly live: LiveCluster;
   readonly clusters: ClusterAccess;
   readonly templates: Templates;
   readonly practice: PracticePool;
   readonly example: Example;
   readonly activities: Activities;
-  readonly shown: DashboardViewState;
+  readonly dashboardState: DashboardViewState;
   /** The linter's word on topic names. */
-  readonly names: TopicNameRules;
+  readonly nameRules: TopicNameRules;
   /** Opens the page or setting that explains the naming convention. */
-  explainNaming(): void;
+  openNamingSettings(): void;
   /** Something was created or sent: the tree may look again. */
-  changed(): void;
+  onClusterChanged(): void;
 }
 
 /** Argument of `eddy.panel.open`; tree items and code lenses pass it. */
-interface OpenPanelOptions {
+interface OpenDashboardOptions {
   readonly view?: PanelView;
   readonly topic?: string;
   readonly group?: string;
@@ -63,8 +63,8 @@ interface OpenPanelOptions {
 
 const viewType = 'eddy.panel';
 /** What the page was showing and what was typed into it; only pages know what is in it. */
-const pageKey = 'eddy.panel.page';
-const pollEvery = 1_000;
+const pageStateKey = 'eddy.panel.page';
+const pollIntervalMs = 1_000;
 const exampleCommands: Readonly<Record<ExampleAction, CommandId>> = {
   start: 'eddy.example.start',
   stop: 'eddy.example.stop',
@@ -72,27 +72,27 @@ const exampleCommands: Readonly<Record<ExampleAction, CommandId>> = {
   connect: 'eddy.cluster.copyBootstrapServers',
 };
 
-export function registerPanel(context: vscode.ExtensionContext, dependencies: PanelDependencies) {
+export function registerDashboard(context: vscode.ExtensionContext, dependencies: DashboardDependencies) {
   const { clusters } = dependencies;
-  const memory = context.workspaceState;
+  const workspaceState = context.workspaceState;
   const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
-  let open: OpenPanel | undefined;
+  let open: DashboardPanel | undefined;
   // It stays when the panel is closed, with all that goes on.
   let session: DashboardSession | undefined;
   const post = (message: DashboardUpdate) => void open?.panel.webview.postMessage(message);
-  const adopt = (panel: vscode.WebviewPanel): void => {
-    session ??= sessionFor(dependencies, memory, createLargeValueStore(valuePath), post);
-    const adopted = new OpenPanel(panel, session, clusters);
+  const attachPanel = (panel: vscode.WebviewPanel): void => {
+    session ??= createSession(dependencies, workspaceState, createLargeValueStore(valuePath), post);
+    const dashboard = new DashboardPanel(panel, session, clusters);
     panel.onDidDispose(() => {
-      open = open === adopted ? undefined : open;
+      open = open === dashboard ? undefined : open;
     });
-    open = adopted;
-    showPage(panel, context.extensionUri, memory.get(pageKey));
+    open = dashboard;
+    loadPage(panel, context.extensionUri, workspaceState.get(pageStateKey));
   };
   const show = (options: unknown): void => {
     if (open === undefined) {
       const title = vscode.l10n.t('Eddy: Kafka');
-      adopt(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
+      attachPanel(vscode.window.createWebviewPanel(viewType, title, vscode.ViewColumn.Active));
     } else {
       open.panel.reveal();
     }
@@ -100,7 +100,7 @@ export function registerPanel(context: vscode.ExtensionContext, dependencies: Pa
   };
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
-      adopt(panel); // The webview restores its own form and choices from its state.
+      attachPanel(panel); // The webview restores its own form and choices from its state.
     },
   });
   const dispose = (): void => {
@@ -116,7 +116,7 @@ export function registerPanel(context: vscode.ExtensionContext, dependencies: Pa
 }
 
 /** One webview panel, from its opening to its end. */
-class OpenPanel {
+class DashboardPanel {
   readonly panel: vscode.WebviewPanel;
   readonly #session: DashboardSession;
   #timer: NodeJS.Timeout | undefined;
@@ -126,29 +126,29 @@ class OpenPanel {
   constructor(panel: vscode.WebviewPanel, session: DashboardSession, clusters: ClusterAccess) {
     this.panel = panel;
     this.#session = session;
-    const glances = setInterval(() => {
+    const localPollTimer = setInterval(() => {
       if (panel.visible) void session.pollLocal();
-    }, pollEvery);
+    }, pollIntervalMs);
     const listeners = [
       panel.webview.onDidReceiveMessage((message: unknown) => this.#receive(message)),
       panel.onDidChangeViewState(() => {
         session.setVisible(panel.visible);
-        this.#schedule(0);
+        this.#schedulePoll(0);
       }),
-      clusters.onDidChange(() => this.#schedule(0)),
+      clusters.onDidChange(() => this.#schedulePoll(0)),
     ];
     panel.onDidDispose(() => {
       clearTimeout(this.#timer);
-      clearInterval(glances);
+      clearInterval(localPollTimer);
       vscode.Disposable.from(...listeners).dispose();
       session.setVisible(false);
     });
     session.setVisible(panel.visible);
-    this.#schedule(0);
+    this.#schedulePoll(0);
   }
 
   /** Goes to a view; a webview that is still loading gets the wish as soon as it can hear it. */
-  show(options: OpenPanelOptions): void {
+  show(options: OpenDashboardOptions): void {
     if (options.view === undefined && options.topic === undefined && options.group === undefined) {
       return;
     }
@@ -175,21 +175,21 @@ class OpenPanel {
   }
 
   /** Polls while visible, never two at once, a second after the last one ended. */
-  #schedule(delay: number): void {
+  #schedulePoll(delayMs: number): void {
     clearTimeout(this.#timer);
     if (!this.panel.visible) {
       this.#ready = false;
       return;
     }
     this.#timer = setTimeout(() => {
-      void this.#session.poll().finally(() => this.#schedule(pollEvery));
-    }, delay);
+      void this.#session.poll().finally(() => this.#schedulePoll(pollIntervalMs));
+    }, delayMs);
   }
 }
 
 /** What the panel does in VS Code. */
-function sessionFor(
-  dependencies: PanelDependencies,
+function createSession(
+  dependencies: DashboardDependencies,
   workspaceState: vscode.Memento,
   largeValueStore: LargeValueStore,
   post: (message: DashboardUpdate) => void,
@@ -201,8 +201,8 @@ function sessionFor(
     live: dependencies.live,
     connection: () => dependencies.clusters.current,
     post,
-    savePageState: async (page) => await workspaceState.update(pageKey, page),
-    rules: dependencies.names,
+    savePageState: async (page) => await workspaceState.update(pageStateKey, page),
+    rules: dependencies.nameRules,
     topicDefaults: () => {
       const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
       return { partitions: defaultPartitions, replicas: defaultReplicationFactor };
@@ -210,7 +210,7 @@ function sessionFor(
     clusters: () => dependencies.clusters.choices,
     selectCluster: (id) => dependencies.clusters.select(id),
     startCluster: async () => await runCommand('eddy.cluster.start'),
-    explainNaming: dependencies.explainNaming,
+    explainNaming: dependencies.openNamingSettings,
     loadTemplates: () => dependencies.templates.load(),
     problemText: (problem) => problemText(problem, vscode.l10n),
     formSchemas: {
@@ -229,11 +229,11 @@ function sessionFor(
     confirmJoinGroup,
     practice: dependencies.practice,
     example: dependencies.example,
-    shown: dependencies.shown,
+    shown: dependencies.dashboardState,
     activities: dependencies.activities,
     largeValueStore,
     exampleAction: async (action) => await runCommand(exampleCommands[action]),
-    embedded: () => dependencies.clusters.own,
+    embedded: () => dependencies.clusters.embedded,
     chooseFault: async (broker) => await runCommand('eddy.broker.injectFault', { broker }),
     abortTransaction: async (transactionalId) =>
       await runCommand('eddy.transaction.abort', { transactionalId }),
@@ -246,30 +246,30 @@ function sessionFor(
     pickColumn,
     topicSchemas: topicSchemas(workspaceState, () => dependencies.clusters.current?.registry),
     copyText: async (text) => await vscode.env.clipboard.writeText(text),
-    refreshExplorer: dependencies.changed,
+    refreshExplorer: dependencies.onClusterChanged,
     now: () => Date.now(),
   });
 }
 
-function showPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, kept: unknown): void {
+function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedState: unknown): void {
   const { webview } = panel;
   const assets = vscode.Uri.joinPath(extensionUri, 'dist');
   const asset = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(assets, name)).toString();
   panel.iconPath = vscode.Uri.joinPath(extensionUri, 'media', 'icon.png');
   webview.options = { enableScripts: true, localResourceRoots: [assets] };
-  webview.html = pageOf({
-    source: webview.cspSource,
+  webview.html = renderWebviewHtml({
+    cspSource: webview.cspSource,
     nonce: nanoid(),
     script: asset('webview.js'),
     style: asset('webview.css'),
     language: vscode.env.language,
     title: vscode.l10n.t('Eddy: Kafka'),
-    kept,
+    savedState,
   });
 }
 
 /** What a caller passed, as far as it makes sense: commands can be called by anybody. */
-function readOptions(value: unknown): OpenPanelOptions {
+function readOptions(value: unknown): OpenDashboardOptions {
   if (typeof value !== 'object' || value === null) {
     return {};
   }
@@ -294,12 +294,12 @@ async function openDocument(language: string, content: string): Promise<void> {
 }
 
 /** Prompts before practice consumers join an application's group, which has `waiting` unread messages. */
-async function confirmJoinGroup(group: string, waiting: number): Promise<boolean> {
+async function confirmJoinGroup(group: string, unreadCount: number): Promise<boolean> {
   const { t } = vscode.l10n;
   const question = t('Let practice consumers join {0}?', group);
   const detail = t(
     'They are members like those of your application: they read its messages (up to {0} wait now) and commit them, and your application will not get those. For practice alone, choose a group of another name.',
-    waiting,
+    unreadCount,
   );
   const action = t('Join');
   return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;

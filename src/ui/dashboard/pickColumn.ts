@@ -12,14 +12,15 @@ interface ColumnItem extends vscode.QuickPickItem {
 /** undefined when the user turns back. */
 export async function pickColumn(paths: readonly string[]): Promise<string | undefined> {
   const picker = vscode.window.createQuickPick<ColumnItem>();
-  const known = paths.map((path) => ({ label: path, path }));
+  const fieldItems = paths.map((path) => ({ label: path, path }));
   picker.title = vscode.l10n.t('Add Column');
   picker.placeholder = vscode.l10n.t('Choose a field, or enter an expression such as {0}', 'value.orderId');
-  picker.items = known;
+  picker.items = fieldItems;
   return await new Promise((resolve) => {
     picker.onDidChangeValue((value) => {
-      const typed = value.trim();
-      picker.items = typed === '' || paths.includes(typed) ? known : [...known, typedItem(typed)];
+      const input = value.trim();
+      picker.items =
+        input === '' || paths.includes(input) ? fieldItems : [...fieldItems, expressionItem(input)];
     });
     picker.onDidAccept(() => {
       const path = picker.selectedItems[0]?.path;
@@ -36,9 +37,9 @@ export async function pickColumn(paths: readonly string[]): Promise<string | und
   });
 }
 
-function typedItem(typed: string): ColumnItem {
-  const compiled = compilePart(typed);
+function expressionItem(input: string): ColumnItem {
+  const compiled = compilePart(input);
   return 'error' in compiled
-    ? { label: typed, description: compiled.error.detail, path: undefined, alwaysShow: true }
-    : { label: typed, description: vscode.l10n.t('as entered'), path: typed, alwaysShow: true };
+    ? { label: input, description: compiled.error.detail, path: undefined, alwaysShow: true }
+    : { label: input, description: vscode.l10n.t('as entered'), path: input, alwaysShow: true };
 }

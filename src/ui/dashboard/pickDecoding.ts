@@ -12,44 +12,44 @@ import { choicesPath, type SchemaChoice } from '../../client/schemas/topicChoice
 import type { Side } from '../../schema/wire.ts';
 import { browseForFile, findSchemaFiles, pickMessage } from '../schemaFiles/questions.ts';
 
-interface Question {
+interface DecodingOptions {
   readonly topic: string;
   readonly side: Side;
   readonly registry: RegistryService | undefined;
   readonly protoPaths: readonly string[];
   /** What this person has chosen before. */
-  readonly own: SchemaChoice | undefined;
+  readonly userChoice: SchemaChoice | undefined;
   /** That, or the team's. */
   readonly current: SchemaChoice | undefined;
   /** Of the Protobuf schema in use. */
-  readonly messages: readonly string[];
+  readonly messageTypes: readonly string[];
 }
 
-type Picked = SchemaChoice | 'automatic' | 'share';
+type DecodingSelection = SchemaChoice | 'automatic' | 'share';
 
-interface Item extends vscode.QuickPickItem {
+interface DecodingItem extends vscode.QuickPickItem {
   /** May ask on; absent where the item only says something. */
-  readonly pick?: () => Picked | Promise<Picked | undefined>;
+  readonly pick?: () => DecodingSelection | Promise<DecodingSelection | undefined>;
 }
 
 /** undefined when the user turns back. */
-export async function pickDecoding(question: Question): Promise<Picked | undefined> {
-  const { topic, side } = question;
-  const picker = vscode.window.createQuickPick<Item>();
+export async function pickDecoding(options: DecodingOptions): Promise<DecodingSelection | undefined> {
+  const { topic, side } = options;
+  const picker = vscode.window.createQuickPick<DecodingItem>();
   picker.title =
     side === 'key'
       ? vscode.l10n.t('Decode Keys of {0}', topic)
       : vscode.l10n.t('Decode Values of {0}', topic);
   picker.placeholder = vscode.l10n.t('Select a schema file or a subject');
   picker.matchOnDescription = true;
-  picker.items = [...generalItems(question), ...(await fileItems(question))];
+  picker.items = [...generalItems(options), ...(await fileItems(options))];
   picker.busy = true;
   // Files can be selected while a registry does not respond.
-  void subjectItems(question).then((items) => {
+  void subjectItems(options).then((items) => {
     if (items.length > 0) picker.items = [...picker.items, ...items];
     picker.busy = false;
   });
-  const item = await new Promise<Item | undefined>((resolve) => {
+  const item = await new Promise<DecodingItem | undefined>((resolve) => {
     picker.onDidAccept(() => picker.selectedItems[0]?.pick && resolve(picker.selectedItems[0]));
     picker.onDidHide(() => resolve(undefined));
     picker.show();
@@ -58,23 +58,23 @@ export async function pickDecoding(question: Question): Promise<Picked | undefin
   return await item?.pick?.();
 }
 
-function generalItems({ own, current, messages }: Question): readonly Item[] {
-  const items: Item[] = [
+function generalItems({ userChoice, current, messageTypes }: DecodingOptions): readonly DecodingItem[] {
+  const items: DecodingItem[] = [
     {
-      label: `${mark(own === undefined)} ${vscode.l10n.t('Automatic')}`,
+      label: `${checkIcon(userChoice === undefined)} ${vscode.l10n.t('Automatic')}`,
       description: vscode.l10n.t('by {0}, or the schema ID in each message', choicesPath),
       pick: () => 'automatic',
     },
     {
-      label: `${mark(own?.frame === 'none' && !own.file && !own.subject)} ${vscode.l10n.t('Do not decode')}`,
+      label: `${checkIcon(userChoice?.frame === 'none' && !userChoice.file && !userChoice.subject)} ${vscode.l10n.t('Do not decode')}`,
       pick: () => undecoded,
     },
   ];
-  if (messages.length > 1) {
+  if (messageTypes.length > 1) {
     const label = `$(symbol-structure) ${vscode.l10n.t('Another message type of this schema…')}`;
-    items.push({ label, pick: () => withMessage(current ?? {}, messages) });
+    items.push({ label, pick: () => withMessageType(current ?? {}, messageTypes) });
   }
-  if (own !== undefined && vscode.workspace.workspaceFolders !== undefined) {
+  if (userChoice !== undefined && vscode.workspace.workspaceFolders !== undefined) {
     items.push({
       label: `$(save) ${vscode.l10n.t('Save the current selection in {0}', choicesPath)}`,
       pick: () => 'share',
@@ -83,18 +83,18 @@ function generalItems({ own, current, messages }: Question): readonly Item[] {
   return items;
 }
 
-async function fileItems(question: Question): Promise<readonly Item[]> {
-  const found = await findSchemaFiles();
-  const browse = async (): Promise<Picked | undefined> => {
+async function fileItems(options: DecodingOptions): Promise<readonly DecodingItem[]> {
+  const files = await findSchemaFiles();
+  const browse = async (): Promise<DecodingSelection | undefined> => {
     const uri = await browseForFile();
-    return uri && (await checked(fileChoice(uri), question));
+    return uri && (await validateChoice(fileChoice(uri), options));
   };
   return [
     { label: vscode.l10n.t('schema files'), kind: vscode.QuickPickItemKind.Separator },
-    ...found.map((uri) => ({
-      label: `${mark(question.own?.file === uri.fsPath)} ${basename(uri.fsPath)}`,
+    ...files.map((uri) => ({
+      label: `${checkIcon(options.userChoice?.file === uri.fsPath)} ${basename(uri.fsPath)}`,
       description: vscode.workspace.asRelativePath(uri).split('/').slice(0, -1).join('/'),
-      pick: () => checked(fileChoice(uri), question),
+      pick: () => validateChoice(fileChoice(uri), options),
     })),
     { label: `$(folder-opened) ${vscode.l10n.t('Browse…')}`, pick: browse },
   ];
@@ -106,14 +106,14 @@ function fileChoice(uri: vscode.Uri): SchemaChoice {
   return { file: uri.fsPath, ...(root && { root }) };
 }
 
-async function subjectItems(question: Question): Promise<readonly Item[]> {
-  const { registry, own } = question;
+async function subjectItems(options: DecodingOptions): Promise<readonly DecodingItem[]> {
+  const { registry, userChoice } = options;
   if (registry === undefined) return [];
   const items = await registry.subjects().then(
     (subjects) =>
       subjects.toSorted().map((subject) => ({
-        label: `${mark(own?.subject === subject)} ${subject}`,
-        pick: () => checked({ subject }, question),
+        label: `${checkIcon(userChoice?.subject === subject)} ${subject}`,
+        pick: () => validateChoice({ subject }, options),
       })),
     (error: Error) => [
       { label: `$(warning) ${vscode.l10n.t('Cannot list the subjects')}`, detail: error.message },
@@ -126,24 +126,27 @@ async function subjectItems(question: Question): Promise<readonly Item[]> {
 }
 
 /** Says at once when the schema cannot be used, and asks for the message where it has several. */
-async function checked(
+async function validateChoice(
   choice: SchemaChoice,
-  { registry, protoPaths }: Question,
-): Promise<Picked | undefined> {
+  { registry, protoPaths }: DecodingOptions,
+): Promise<DecodingSelection | undefined> {
   const lookup = await new SchemaCache({ registry, l10n: vscode.l10n }).chosen({ ...choice, protoPaths });
   if (lookup !== undefined && 'reason' in lookup) {
     void vscode.window.showErrorMessage(lookup.reason);
     return undefined;
   }
   const messages = lookup && isProtobuf(lookup.schema) ? lookup.schema.messages : [];
-  return messages.length > 1 ? await withMessage(choice, messages) : choice;
+  return messages.length > 1 ? await withMessageType(choice, messages) : choice;
 }
 
-async function withMessage(choice: SchemaChoice, messages: readonly string[]): Promise<Picked | undefined> {
+async function withMessageType(
+  choice: SchemaChoice,
+  messages: readonly string[],
+): Promise<DecodingSelection | undefined> {
   const message = await pickMessage(messages);
   return message === undefined ? undefined : { ...choice, message };
 }
 
-function mark(isCurrent: boolean): string {
+function checkIcon(isCurrent: boolean): string {
   return isCurrent ? '$(check)' : '$(blank)';
 }

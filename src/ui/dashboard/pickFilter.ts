@@ -8,17 +8,17 @@ import {
   type SavedFilters,
 } from '../../dashboard/messages/savedFilters.ts';
 
-type Wish = 'use' | 'save' | 'rename' | 'delete';
+type FilterAction = 'use' | 'save' | 'rename' | 'delete';
 
 interface FilterItem extends vscode.QuickPickItem {
   /** undefined = a heading. */
   readonly saved?: SavedFilter;
-  readonly wish?: Wish;
-  readonly buttons?: readonly WishButton[];
+  readonly action?: FilterAction;
+  readonly buttons?: readonly ActionButton[];
 }
 
-interface WishButton extends vscode.QuickInputButton {
-  readonly wish: Wish;
+interface ActionButton extends vscode.QuickInputButton {
+  readonly action: FilterAction;
 }
 
 /** undefined when the user turns back. */
@@ -28,45 +28,45 @@ export async function pickFilter(
   current: RecordsFilter,
 ): Promise<RecordsFilter | undefined> {
   for (;;) {
-    const choice = await choose(topic, itemsOf(filters.all, current));
-    if (choice === undefined || choice.wish === 'use') {
+    const choice = await showPicker(topic, filterItems(filters.all, current));
+    if (choice === undefined || choice.action === 'use') {
       return choice?.saved.filter;
     }
-    await carryOut(choice, filters);
+    await applyAction(choice, filters);
   }
 }
 
-interface Choice {
-  readonly wish: Wish;
+interface FilterSelection {
+  readonly action: FilterAction;
   readonly saved: SavedFilter;
 }
 
-async function carryOut({ wish, saved }: Choice, filters: SavedFilters): Promise<void> {
-  if (wish === 'delete') {
+async function applyAction({ action, saved }: FilterSelection, filters: SavedFilters): Promise<void> {
+  if (action === 'delete') {
     return await filters.remove(saved);
   }
-  const name = await askName(saved.name ?? '', saved.filter.text);
-  if (name !== undefined && wish === 'rename') {
+  const name = await promptForName(saved.name ?? '', saved.filter.text);
+  if (name !== undefined && action === 'rename') {
     await filters.rename(saved, name);
   } else if (name !== undefined) {
     await filters.save(name, saved.filter);
   }
 }
 
-async function askName(value: string, text: string): Promise<string | undefined> {
+async function promptForName(value: string, text: string): Promise<string | undefined> {
   const name = await vscode.window.showInputBox({
     title: vscode.l10n.t('Name of the Filter'),
     prompt: text,
     value,
-    validateInput: (typed) =>
-      typed.trim() === '' || typed.length > maxFilterNameLength
+    validateInput: (input) =>
+      input.trim() === '' || input.length > maxFilterNameLength
         ? vscode.l10n.t('Enter a name of up to {0} characters.', maxFilterNameLength)
         : undefined,
   });
   return name?.trim();
 }
 
-async function choose(topic: string, items: readonly FilterItem[]): Promise<Choice | undefined> {
+async function showPicker(topic: string, items: readonly FilterItem[]): Promise<FilterSelection | undefined> {
   const picker = vscode.window.createQuickPick<FilterItem>();
   picker.title = vscode.l10n.t('Filters of {0}', topic);
   picker.placeholder =
@@ -76,12 +76,12 @@ async function choose(topic: string, items: readonly FilterItem[]): Promise<Choi
   picker.matchOnDescription = true;
   picker.items = items;
   return await new Promise((resolve) => {
-    const end = (saved: SavedFilter | undefined, wish: Wish = 'use'): void => {
-      resolve(saved && { saved, wish });
+    const finish = (saved: SavedFilter | undefined, action: FilterAction = 'use'): void => {
+      resolve(saved && { saved, action });
       picker.hide();
     };
-    picker.onDidAccept(() => end(picker.selectedItems[0]?.saved, picker.selectedItems[0]?.wish));
-    picker.onDidTriggerItemButton(({ item, button }) => end(item.saved, (button as WishButton).wish));
+    picker.onDidAccept(() => finish(picker.selectedItems[0]?.saved, picker.selectedItems[0]?.action));
+    picker.onDidTriggerItemButton(({ item, button }) => finish(item.saved, (button as ActionButton).action));
     picker.onDidHide(() => {
       resolve(undefined);
       picker.dispose();
@@ -90,13 +90,13 @@ async function choose(topic: string, items: readonly FilterItem[]): Promise<Choi
   });
 }
 
-function itemsOf(all: readonly SavedFilter[], current: RecordsFilter): readonly FilterItem[] {
+function filterItems(all: readonly SavedFilter[], current: RecordsFilter): readonly FilterItem[] {
   const named = all.filter(({ name }) => name !== null);
   const recent = all.filter(({ name }) => name === null);
   const heading = (label: string): FilterItem => ({ label, kind: vscode.QuickPickItemKind.Separator });
-  const isNamed = named.some(({ filter }) => isSameFilter(filter, current));
+  const isSaved = named.some(({ filter }) => isSameFilter(filter, current));
   return [
-    ...(current.text.trim() === '' || isNamed
+    ...(current.text.trim() === '' || isSaved
       ? []
       : [
           {
@@ -128,6 +128,6 @@ function itemsOf(all: readonly SavedFilter[], current: RecordsFilter): readonly 
   ];
 }
 
-function button(wish: Wish, icon: string, tooltip: string): WishButton {
-  return { wish, tooltip, iconPath: new vscode.ThemeIcon(icon) };
+function button(action: FilterAction, icon: string, tooltip: string): ActionButton {
+  return { action, tooltip, iconPath: new vscode.ThemeIcon(icon) };
 }

@@ -11,7 +11,7 @@ import type { Side } from '../../schema/wire.ts';
 import { pickFile, pickMessage } from '../schemaFiles/questions.ts';
 import { folderOf, workspaceEncoder } from '../schemas/encoders.ts';
 
-interface Item extends vscode.QuickPickItem {
+interface SchemaItem extends vscode.QuickPickItem {
   /** Asks what else there is to know. */
   readonly next?: () => Promise<SchemaOrigin | undefined>;
 }
@@ -35,21 +35,24 @@ export async function pickSchema(
   return message === undefined ? undefined : { kind, origin, message };
 }
 
-async function pickOrigin(own: string, registry: RegistryService): Promise<SchemaOrigin | undefined> {
+async function pickOrigin(
+  topicSubject: string,
+  registry: RegistryService,
+): Promise<SchemaOrigin | undefined> {
   const placeHolder = vscode.l10n.t('Select a subject or a schema file');
-  const item = await vscode.window.showQuickPick(itemsOf(own, registry), { placeHolder });
+  const item = await vscode.window.showQuickPick(schemaItems(topicSubject, registry), { placeHolder });
   return await item?.next?.();
 }
 
 /** Of subjects, the topic's own stands first. Files can be selected though the registry does not answer. */
-async function itemsOf(own: string, registry: RegistryService): Promise<readonly Item[]> {
+async function schemaItems(topicSubject: string, registry: RegistryService): Promise<readonly SchemaItem[]> {
   const subjects = await registry.subjects().catch((error: unknown) => {
     if (!(error instanceof RegistryError)) throw error;
     void vscode.window.showWarningMessage(error.message);
     return [];
   });
   const ordered = subjects.toSorted(
-    (one, other) => Number(other === own) - Number(one === own) || one.localeCompare(other),
+    (a, b) => Number(b === topicSubject) - Number(a === topicSubject) || a.localeCompare(b),
   );
   return [
     { label: `$(file) ${vscode.l10n.t('Schema file…')}`, next: () => pickLocal(true) },
@@ -76,7 +79,7 @@ async function pickVersion(subject: string, registry: RegistryService): Promise<
 async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
   const file = await pickFile();
   if (file === undefined) return undefined;
-  const path = pathOf(file);
+  const path = toRelativePath(file);
   if (!hasRegistry) return { type: 'file', path };
   const items = [
     {
@@ -97,6 +100,6 @@ async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined
 }
 
 /** As a `.kafka` file would have it on any system. */
-function pathOf(file: vscode.Uri): string {
+function toRelativePath(file: vscode.Uri): string {
   return relative(folderOf(), file.fsPath).replaceAll(sep, '/');
 }

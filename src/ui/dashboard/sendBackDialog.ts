@@ -10,17 +10,19 @@ import type {
   SendBackResult,
   SendBackRoute,
 } from '../../dashboard/messages/sendBack.ts';
-import { mayWrite } from '../commands/mayWrite.ts';
-import { counting, withProgress } from '../common/progress.ts';
+import { checkWritable } from '../commands/mayWrite.ts';
+import { createCountReporter, withProgress } from '../common/progress.ts';
 
 const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
 
 export const sendBackDialogs: SendBackDialogs = {
-  checkWritable: mayWrite,
+  checkWritable,
   chooseTopic,
   confirmSendBack,
   withProgress: (count, work) =>
-    withProgress(l10n.t('Sending back'), (signal, progress) => work(signal, counting(progress, count, l10n))),
+    withProgress(l10n.t('Sending back'), (signal, progress) =>
+      work(signal, createCountReporter(progress, count, l10n)),
+    ),
   showResults,
 };
 
@@ -30,31 +32,31 @@ interface TopicItem extends vscode.QuickPickItem {
 
 async function chooseTopic(
   count: number,
-  all: number,
+  total: number,
   topics: readonly string[],
 ): Promise<string | null | undefined> {
-  const stay: TopicItem = {
+  const skipItem: TopicItem = {
     label: l10n.t('Leave them out'),
     iconPath: new vscode.ThemeIcon('circle-slash'),
     topic: null,
   };
   const items = topics.toSorted().map((topic): TopicItem => ({ label: topic, topic }));
-  const chosen = await vscode.window.showQuickPick(count < all ? [stay, ...items] : items, {
+  const selected = await vscode.window.showQuickPick(count < total ? [skipItem, ...items] : items, {
     title: l10n.t('Send Back to Original Topic'),
     placeHolder: l10n.t(
       'No header names the original topic (messages: {0} of {1}). Select a topic for them',
       l10n.count(count),
-      l10n.count(all),
+      l10n.count(total),
     ),
   });
-  return chosen?.topic;
+  return selected?.topic;
 }
 
 async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsError: boolean } | undefined> {
   const { cluster, routes, isResend, hasErrorHeaders } = plan;
-  const stay = whatStays(plan);
+  const skipReasons = describeSkipped(plan);
   if (routes.length === 0) {
-    void vscode.window.showWarningMessage([l10n.t('Nothing was sent.'), ...stay].join(' '));
+    void vscode.window.showWarningMessage([l10n.t('Nothing was sent.'), ...skipReasons].join(' '));
     return undefined;
   }
   const question = isResend
@@ -62,19 +64,19 @@ async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsErro
     : l10n.t('Send messages back to their original topics on {0}?', cluster);
   const detail = [
     routes.map(routeText).join('\n'),
-    ...(stay.length > 0 ? [stay.join('\n')] : []),
+    ...(skipReasons.length > 0 ? [skipReasons.join('\n')] : []),
     ...(plan.isPartial ? [l10n.t('Only messages in the list are sent. The topic can contain more.')] : []),
     ...(hasErrorHeaders ? [l10n.t('The headers about the error are removed unless you keep them.')] : []),
   ].join('\n\n');
   const send = l10n.t('Send Back');
   const keep = l10n.t('Send Back, Keep Error Headers');
   const actions = hasErrorHeaders ? [send, keep] : [send];
-  const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
-  return answer === undefined ? undefined : { keepsError: answer === keep };
+  const choice = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
+  return choice === undefined ? undefined : { keepsError: choice === keep };
 }
 
 /** A sentence for each reason. */
-function whatStays({
+function describeSkipped({
   missing,
   unknownOriginCount,
   alreadySentCount,
@@ -97,12 +99,12 @@ function routeText({ topic, count }: SendBackRoute): string {
   return l10n.t('{0} to {1}', l10n.count(count), topic);
 }
 
-function showResults(outcomes: readonly SendBackResult[]): void {
-  const sent = outcomes.filter((outcome) => outcome.sent > 0);
-  const routes = sent.map((outcome) => routeText({ topic: outcome.topic, count: outcome.sent })).join(', ');
+function showResults(results: readonly SendBackResult[]): void {
+  const sent = results.filter((result) => result.sent > 0);
+  const routes = sent.map((result) => routeText({ topic: result.topic, count: result.sent })).join(', ');
   const summary =
     sent.length === 0 ? l10n.t('Nothing was sent.') : l10n.t('Messages sent back: {0}.', routes);
-  const failures = outcomes.flatMap(({ topic, count, sent: done, failure }) =>
+  const failures = results.flatMap(({ topic, count, sent: done, failure }) =>
     failure === undefined
       ? []
       : [
@@ -119,7 +121,7 @@ function showResults(outcomes: readonly SendBackResult[]): void {
   );
   if (failures.length > 0) {
     void vscode.window.showErrorMessage([summary, ...failures].join(' '));
-  } else if (outcomes.some((outcome) => outcome.sent < outcome.count)) {
+  } else if (results.some((result) => result.sent < result.count)) {
     void vscode.window.showInformationMessage(`${l10n.t('Cancelled.')} ${summary}`);
   } else {
     void vscode.window.showInformationMessage(summary);

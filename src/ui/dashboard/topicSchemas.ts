@@ -16,26 +16,35 @@ import type { TopicSchemas } from '../../dashboard/messages/messagesDecoder.ts';
 import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
 import { anyObject } from '../../dashboard/requestSchema.ts';
 import type { Side } from '../../schema/wire.ts';
-import { shareChoice, workspaceChoices } from '../common/schemaChoices.ts';
+import { readWorkspaceSchemaChoices, saveWorkspaceSchemaChoice } from '../common/schemaChoices.ts';
 import { openSchema } from '../schemas/openSchema.ts';
 import { pickDecoding } from './pickDecoding.ts';
 
 export function topicSchemas(
-  memory: WorkspaceState,
+  workspaceState: WorkspaceState,
   registry: () => RegistryService | undefined,
 ): TopicSchemas {
-  const ownChoice = (topic: string, side: Side): SchemaChoice | undefined =>
-    anyObject.safeParse(memory.get(keyOf(topic, side))).data;
-  const inForce = (team: TopicChoices, topic: string, side: Side): SchemaChoice | undefined => {
-    const own = ownChoice(topic, side);
-    return own === undefined ? choiceFor(team, topic, side) : { ...own, protoPaths: team.protoPaths };
+  const getUserChoice = (topic: string, side: Side): SchemaChoice | undefined =>
+    anyObject.safeParse(workspaceState.get(storageKey(topic, side))).data;
+  const getEffectiveChoice = (
+    workspaceChoices: TopicChoices,
+    topic: string,
+    side: Side,
+  ): SchemaChoice | undefined => {
+    const userChoice = getUserChoice(topic, side);
+    return userChoice === undefined
+      ? choiceFor(workspaceChoices, topic, side)
+      : { ...userChoice, protoPaths: workspaceChoices.protoPaths };
   };
   /** Of the last decoder. */
   let usesFiles = false;
   return {
     async createDecoder(topic) {
-      const team = await workspaceChoices();
-      const choices = { key: inForce(team, topic, 'key'), value: inForce(team, topic, 'value') };
+      const workspaceChoices = await readWorkspaceSchemaChoices();
+      const choices = {
+        key: getEffectiveChoice(workspaceChoices, topic, 'key'),
+        value: getEffectiveChoice(workspaceChoices, topic, 'value'),
+      };
       usesFiles = (choices.key?.file ?? choices.value?.file) !== undefined;
       const decoder = new RecordDecoder({
         registry: registry(),
@@ -43,24 +52,25 @@ export function topicSchemas(
         l10n: vscode.l10n,
         skipsLarge: true,
       });
-      return { decoder, problems: team.problems };
+      return { decoder, problems: workspaceChoices.problems };
     },
-    async choose(topic, side, messages) {
-      const team = await workspaceChoices();
-      const own = ownChoice(topic, side);
-      const current = inForce(team, topic, side);
+    async choose(topic, side, messageTypes) {
+      const workspaceChoices = await readWorkspaceSchemaChoices();
+      const userChoice = getUserChoice(topic, side);
+      const current = getEffectiveChoice(workspaceChoices, topic, side);
       const picked = await pickDecoding({
         topic,
         side,
-        messages,
-        own,
+        messageTypes,
+        userChoice,
         current,
         registry: registry(),
-        protoPaths: team.protoPaths,
+        protoPaths: workspaceChoices.protoPaths,
       });
       if (picked === undefined) return false;
-      if (picked === 'share' && !(await shareChoice(topic, side, own ?? {}))) return false;
-      await memory.update(keyOf(topic, side), typeof picked === 'string' ? undefined : picked);
+      if (picked === 'share' && !(await saveWorkspaceSchemaChoice(topic, side, userChoice ?? {})))
+        return false;
+      await workspaceState.update(storageKey(topic, side), typeof picked === 'string' ? undefined : picked);
       return true;
     },
     open: openSchema,
@@ -71,6 +81,6 @@ export function topicSchemas(
   };
 }
 
-function keyOf(topic: string, side: Side): string {
+function storageKey(topic: string, side: Side): string {
   return `eddy.messages.${side}Schema.${topic}`;
 }

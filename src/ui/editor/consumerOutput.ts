@@ -11,22 +11,22 @@ import type { RecordFormats } from '../../run/recordText.ts';
 
 const scheme = 'eddy-consumer';
 /** Faster than this nobody reads, and every change sends the whole text to the editor. */
-const drawMilliseconds = 200;
+const refreshIntervalMs = 200;
 
 export class ConsumerOutput {
   readonly #uri: vscode.Uri;
   readonly #history: RecordHistory;
-  readonly #draw: (uri: vscode.Uri) => void;
+  readonly #refresh: (uri: vscode.Uri) => void;
   #received = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(uri: vscode.Uri, formats: RecordFormats, draw: (uri: vscode.Uri) => void) {
+  constructor(uri: vscode.Uri, formats: RecordFormats, refresh: (uri: vscode.Uri) => void) {
     this.#uri = uri;
     this.#history = new RecordHistory(formats, vscode.l10n);
-    this.#draw = draw;
+    this.#refresh = refresh;
   }
 
-  /** Records received since the last `begin`. */
+  /** Records received since the last `startRun`. */
   get received(): number {
     return this.#received;
   }
@@ -36,28 +36,30 @@ export class ConsumerOutput {
   }
 
   /** A new run in the same document. */
-  begin(formats: RecordFormats, header: string): void {
+  startRun(formats: RecordFormats, header: string): void {
     this.#history.formats = formats;
     this.#received = 0;
-    this.line(header);
+    this.appendLine(header);
   }
 
-  record(record: ReceivedRecord): void {
+  appendRecord(record: ReceivedRecord): void {
     this.#received += 1;
     this.#history.add(record);
-    this.#drawSoon();
+    this.#scheduleRefresh();
   }
 
   /** A remark of ours, after the records that came before it. */
-  line(text: string): void {
+  appendLine(text: string): void {
     this.#history.remark(text);
-    this.#drawSoon();
+    this.#scheduleRefresh();
   }
 
   /** Shows the end of the document beside the file, which keeps the focus. */
   async show(): Promise<void> {
-    const shown = vscode.window.visibleTextEditors.some(({ document }) => isSame(document.uri, this.#uri));
-    if (!shown) {
+    const isVisible = vscode.window.visibleTextEditors.some(({ document }) =>
+      isSameUri(document.uri, this.#uri),
+    );
+    if (!isVisible) {
       const document = await vscode.workspace.openTextDocument(this.#uri);
       await vscode.window.showTextDocument(document, {
         viewColumn: vscode.ViewColumn.Beside,
@@ -72,11 +74,11 @@ export class ConsumerOutput {
     clearTimeout(this.#timer);
   }
 
-  #drawSoon(): void {
+  #scheduleRefresh(): void {
     this.#timer ??= setTimeout(() => {
       this.#timer = undefined;
-      this.#draw(this.#uri);
-    }, drawMilliseconds);
+      this.#refresh(this.#uri);
+    }, refreshIntervalMs);
   }
 }
 
@@ -91,7 +93,7 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
   constructor() {
     this.#disposables.addAll(
       vscode.workspace.registerTextDocumentContentProvider(scheme, this),
-      vscode.workspace.onDidChangeTextDocument((event) => followEnd(event)),
+      vscode.workspace.onDidChangeTextDocument((event) => autoScroll(event)),
       this.#changed,
     );
   }
@@ -104,11 +106,11 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
   }
 
   /** The document of a name; the same one again for the same name. */
-  output(name: string, formats: RecordFormats): ConsumerOutput {
+  getOrCreate(name: string, formats: RecordFormats): ConsumerOutput {
     const uri = vscode.Uri.from({ scheme, path: `/${name.replaceAll('/', '∕')}.log` });
-    const known = this.#outputs.get(uri.path);
-    if (known !== undefined) {
-      return known;
+    const existing = this.#outputs.get(uri.path);
+    if (existing !== undefined) {
+      return existing;
     }
     const output = new ConsumerOutput(uri, formats, (changed) => this.#changed.fire(changed));
     this.#outputs.set(uri.path, output);
@@ -124,20 +126,20 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
 }
 
 /** A reader at the end stays at the end; one who has scrolled up is left in peace. */
-function followEnd({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
+function autoScroll({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
   if (document.uri.scheme !== scheme || contentChanges.length === 0) {
     return;
   }
   const firstChange = Math.min(...contentChanges.map(({ range }) => range.start.line));
   for (const editor of vscode.window.visibleTextEditors) {
     const lastVisible = editor.visibleRanges.at(-1)?.end.line ?? 0;
-    if (isSame(editor.document.uri, document.uri) && lastVisible >= firstChange - 1) {
+    if (isSameUri(editor.document.uri, document.uri) && lastVisible >= firstChange - 1) {
       const end = document.lineAt(document.lineCount - 1).range;
       editor.revealRange(end);
     }
   }
 }
 
-function isSame(a: vscode.Uri, b: vscode.Uri): boolean {
+function isSameUri(a: vscode.Uri, b: vscode.Uri): boolean {
   return a.toString() === b.toString();
 }

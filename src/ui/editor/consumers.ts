@@ -18,9 +18,9 @@ import { consumerChoices } from '../../run/consumerChoices.ts';
 import { missingPartitions } from '../../run/preconditions.ts';
 import { choosesPlace, readingHeader, readingOptions } from '../../run/reading.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { type BlockReference, idOf } from '../common/blocks.ts';
+import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock } from '../common/openBlock.ts';
-import { workspaceChoices } from '../common/schemaChoices.ts';
+import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { fileAccessOf } from '../schemas/encoders.ts';
@@ -30,7 +30,7 @@ import type { WorkspaceEnvironments } from './environments.ts';
 import type { Failures } from './failures.ts';
 import type { ConsumerState } from './lenses.ts';
 
-interface Running {
+interface RunningConsumer {
   readonly reference: BlockReference;
   readonly connection: ClusterConnection;
   readonly output: ConsumerOutput;
@@ -46,9 +46,9 @@ export class Consumers implements vscode.Disposable {
   readonly #failures: Failures;
   readonly #activities: Activities;
   readonly #changed = new vscode.EventEmitter<void>();
-  readonly #running = new Map<string, Running>();
+  readonly #running = new Map<string, RunningConsumer>();
   readonly #outputs: ConsumerOutputs;
-  readonly #last = new Map<string, ConsumerOutput>();
+  readonly #lastOutputs = new Map<string, ConsumerOutput>();
   readonly #subscription: vscode.Disposable;
 
   /** Fires when some consumer starts, runs or stops. */
@@ -66,28 +66,28 @@ export class Consumers implements vscode.Disposable {
     this.#topics = topics;
     this.#failures = failures;
     this.#activities = activities;
-    this.#subscription = clusters.onDidChange((current) => this.#endAllExceptOn(current));
+    this.#subscription = clusters.onDidChange((current) => this.#stopOnOtherConnections(current));
   }
 
   state(reference: BlockReference): ConsumerState {
-    return this.#running.get(idOf(reference))?.state ?? 'stopped';
+    return this.#running.get(blockId(reference))?.state ?? 'stopped';
   }
 
   /** Starts the block's consumer and shows its output. Never rejects: failures are shown. */
   async start(reference: BlockReference): Promise<void> {
-    const found = await openBlock(reference, 'consumer');
-    if (found === undefined || (await this.#plan(found)) === undefined) return;
-    const connection = await this.#clusters.ensure();
-    const scope = connection && (await this.#environments.scope(found, connection.service.profile));
-    const plan = scope && (await this.#plan(found, scope));
-    if (plan === undefined || connection === undefined || this.#running.has(idOf(reference))) {
+    const located = await openBlock(reference, 'consumer');
+    if (located === undefined || (await this.#createPlan(located)) === undefined) return;
+    const connection = await this.#clusters.ensureConnection();
+    const scope = connection && (await this.#environments.scope(located, connection.service.profile));
+    const plan = scope && (await this.#createPlan(located, scope));
+    if (plan === undefined || connection === undefined || this.#running.has(blockId(reference))) {
       return;
     }
     await this.#topics.refresh(true);
     const topic = this.#topics.topic(plan.topic.text);
-    const missing = missingPartitions(plan.partitions, topic, vscode.l10n);
-    if (missing !== undefined) {
-      await vscode.window.showErrorMessage(missing);
+    const partitionError = missingPartitions(plan.partitions, topic, vscode.l10n);
+    if (partitionError !== undefined) {
+      await vscode.window.showErrorMessage(partitionError);
       return;
     }
     await this.#run(reference, plan, connection, topic !== undefined, scope?.variables);
@@ -95,18 +95,18 @@ export class Consumers implements vscode.Disposable {
 
   /** Stops the block's consumer; a group member leaves its group. */
   async stop(reference: BlockReference): Promise<void> {
-    const running = this.#running.get(idOf(reference));
+    const running = this.#running.get(blockId(reference));
     if (running?.state !== 'running') {
       return;
     }
-    this.#set({ ...running, state: 'stopping' });
+    this.#track({ ...running, state: 'stopping' });
     await running.consumption?.close().catch(() => undefined);
-    this.#end(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.received));
+    this.#finish(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.received));
   }
 
   /** Brings the records of the block's consumer back into view. */
   async show(reference: BlockReference): Promise<void> {
-    await this.#last.get(idOf(reference))?.show();
+    await this.#lastOutputs.get(blockId(reference))?.show();
   }
 
   async stopAll(): Promise<void> {
@@ -119,10 +119,10 @@ export class Consumers implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  async #plan(found: OpenBlock<ConsumerBlock>, scope?: Scope): Promise<ConsumerPlan | undefined> {
-    const planned = planConsumer(found.block, scope);
+  async #createPlan(located: OpenBlock<ConsumerBlock>, scope?: Scope): Promise<ConsumerPlan | undefined> {
+    const planned = planConsumer(located.block, scope);
     if ('plan' in planned) return planned.plan;
-    await this.#failures.showProblem(planned.error, found);
+    await this.#failures.showProblem(planned.error, located);
     return undefined;
   }
 
@@ -130,13 +130,13 @@ export class Consumers implements vscode.Disposable {
     reference: BlockReference,
     plan: ConsumerPlan,
     connection: ClusterConnection,
-    isThere: boolean,
+    topicExists: boolean,
     variables: Variables | undefined,
   ): Promise<void> {
     const { service } = connection;
     const topic = plan.topic.text;
-    const output = this.#output(plan);
-    const starting: Running = {
+    const output = this.#getOutput(plan);
+    const starting: RunningConsumer = {
       reference,
       connection,
       output,
@@ -144,36 +144,41 @@ export class Consumers implements vscode.Disposable {
       state: 'starting',
       consumption: undefined,
     };
-    this.#set(starting);
-    this.#last.set(idOf(reference), output);
-    const team = await workspaceChoices();
-    const decoder = consumerDecoder(plan, vscode.Uri.parse(reference.uri), team, connection.registry);
-    output.begin(
+    this.#track(starting);
+    this.#lastOutputs.set(blockId(reference), output);
+    const workspaceChoices = await readWorkspaceSchemaChoices();
+    const decoder = consumerDecoder(
+      plan,
+      vscode.Uri.parse(reference.uri),
+      workspaceChoices,
+      connection.registry,
+    );
+    output.startRun(
       { ...plan, decoder, variables, utc: showsUtc() },
       readingHeader(plan, service.profile.name, vscode.l10n),
     );
-    for (const problem of team.problems) output.line(problem);
+    for (const problem of workspaceChoices.problems) output.appendLine(problem);
     await output.show();
-    const wanted = isThere ? plan : await this.#awaitTopic(starting, plan);
-    if (wanted === undefined) return;
+    const effectivePlan = topicExists ? plan : await this.#awaitTopic(starting, plan);
+    if (effectivePlan === undefined) return;
     try {
-      const offsets = choosesPlace(wanted) ? await service.offsets([topic]) : [];
-      const consumption = await service.consume(readingOptions(wanted, offsets), {
-        onRecord: (record) => output.record(record),
+      const offsets = choosesPlace(effectivePlan) ? await service.offsets([topic]) : [];
+      const consumption = await service.consume(readingOptions(effectivePlan, offsets), {
+        onRecord: (record) => output.appendRecord(record),
         onError: (error) => {
           // A cluster that has restarted may give the same ids to other schemas.
           decoder.forgetSchemas();
           this.#onError(reference, error);
         },
       });
-      if (this.#running.get(idOf(reference)) === starting) {
-        this.#set({ ...starting, state: 'running', consumption });
+      if (this.#running.get(blockId(reference)) === starting) {
+        this.#track({ ...starting, state: 'running', consumption });
       } else {
         await consumption.close();
       }
     } catch (error) {
       const failure = toKafkaError(error);
-      this.#end(starting, vscode.l10n.t('Could not start: {0}', failure.message));
+      this.#finish(starting, vscode.l10n.t('Could not start: {0}', failure.message));
       void this.#failures.showError(failure, topic, () => void this.start(reference));
     }
   }
@@ -182,42 +187,42 @@ export class Consumers implements vscode.Disposable {
    * Says that the topic is missing, and goes on when it is there; undefined when the consumer was stopped
    * meanwhile.
    */
-  async #awaitTopic(starting: Running, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
+  async #awaitTopic(starting: RunningConsumer, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
     const { reference, connection, output, topic: name } = starting;
-    const waiting: Running = { ...starting, state: 'running' };
-    this.#set(waiting);
+    const waiting: RunningConsumer = { ...starting, state: 'running' };
+    this.#track(waiting);
     const message = vscode.l10n.t(
       'The topic "{0}" does not exist. The consumer starts as soon as it is created.',
       name,
     );
-    output.line(message);
+    output.appendLine(message);
     void this.#failures.offerTopic(message, name);
-    const isWanted = (): boolean => this.#running.get(idOf(reference)) === waiting;
-    const topic = await awaitTopic(connection.service, name, isWanted);
+    const isStillWaiting = (): boolean => this.#running.get(blockId(reference)) === waiting;
+    const topic = await awaitTopic(connection.service, name, isStillWaiting);
     if (topic === undefined) return undefined;
-    const missing = missingPartitions(plan.partitions, topic, vscode.l10n);
-    if (missing !== undefined) {
-      this.#end(waiting, missing);
+    const partitionError = missingPartitions(plan.partitions, topic, vscode.l10n);
+    if (partitionError !== undefined) {
+      this.#finish(waiting, partitionError);
       return undefined;
     }
-    output.line(vscode.l10n.t('The topic "{0}" has been created.', name));
-    this.#set(starting);
+    output.appendLine(vscode.l10n.t('The topic "{0}" has been created.', name));
+    this.#track(starting);
     // All that it has was written since the consumer was started.
     return { ...plan, from: 'earliest' };
   }
 
   #onError(reference: BlockReference, error: KafkaError): void {
-    const running = this.#running.get(idOf(reference));
+    const running = this.#running.get(blockId(reference));
     if (running === undefined) {
       return;
     }
     if (error.retriable || error.name === 'OFFSET_OUT_OF_RANGE') {
       const reason = error.message.replace(/\.$/, '');
-      running.output.line(vscode.l10n.t('{0}: {1}. Retrying…', error.name, reason));
+      running.output.appendLine(vscode.l10n.t('{0}: {1}. Retrying…', error.name, reason));
       return;
     }
     const failure = failureOf(error, running.topic, vscode.l10n);
-    this.#end(running, failure.message);
+    this.#finish(running, failure.message);
     void running.consumption?.close().catch(() => undefined);
     void this.#failures.show(failure, running.topic, () => void this.start(reference));
   }
@@ -225,23 +230,23 @@ export class Consumers implements vscode.Disposable {
   /**
    * One document per group or topic, kept after the consumer has stopped; a second one of a name is numbered.
    */
-  #output(plan: ConsumerPlan): ConsumerOutput {
+  #getOutput(plan: ConsumerPlan): ConsumerOutput {
     const name =
       plan.group === undefined
         ? vscode.l10n.t('consumer for {0}', plan.topic.text)
         : vscode.l10n.t('consumer {0}', plan.group);
     const busy = new Set([...this.#running.values()].map(({ output }) => output));
-    let output = this.#outputs.output(name, plan);
+    let output = this.#outputs.getOrCreate(name, plan);
     for (let number = 2; busy.has(output); number += 1) {
-      output = this.#outputs.output(`${name} (${number})`, plan);
+      output = this.#outputs.getOrCreate(`${name} (${number})`, plan);
     }
     return output;
   }
 
-  #endAllExceptOn(current: ClusterConnection | undefined): void {
+  #stopOnOtherConnections(current: ClusterConnection | undefined): void {
     for (const running of [...this.#running.values()]) {
       if (running.connection !== current) {
-        this.#end(
+        this.#finish(
           running,
           vscode.l10n.t('The cluster stopped. Messages received: {0}.', running.output.received),
         );
@@ -251,37 +256,37 @@ export class Consumers implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  #set(running: Running): void {
+  #track(running: RunningConsumer): void {
     const { reference, topic } = running;
-    this.#running.set(idOf(reference), running);
+    this.#running.set(blockId(reference), running);
     this.#activities.begin(
-      activityOf(reference),
+      activityId(reference),
       { kind: 'consumer', topic },
       () => void this.stop(reference),
     );
     this.#changed.fire();
   }
 
-  #end({ reference, output }: Running, remark: string): void {
-    if (this.#running.delete(idOf(reference))) {
-      this.#activities.end(activityOf(reference));
-      output.line(remark);
+  #finish({ reference, output }: RunningConsumer, statusLine: string): void {
+    if (this.#running.delete(blockId(reference))) {
+      this.#activities.end(activityId(reference));
+      output.appendLine(statusLine);
       this.#changed.fire();
     }
   }
 }
 
-function activityOf(reference: BlockReference): string {
-  return `consumer ${idOf(reference)}`;
+function activityId(reference: BlockReference): string {
+  return `consumer ${blockId(reference)}`;
 }
 
 /** @param file the `.kafka` file: paths are relative to it */
 function consumerDecoder(
   plan: ConsumerPlan,
   file: vscode.Uri,
-  team: TopicChoices,
+  workspaceChoices: TopicChoices,
   registry: RegistryService | undefined,
 ): RecordDecoder {
-  const choices = consumerChoices(plan, { ...fileAccessOf(file), choices: team });
+  const choices = consumerChoices(plan, { ...fileAccessOf(file), choices: workspaceChoices });
   return new RecordDecoder({ registry, l10n: vscode.l10n, choices, skipsLarge: true });
 }

@@ -24,16 +24,16 @@ import { problemText } from '../../run/recordText.ts';
 import type { Templates } from '../../run/templates.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
-import { rangeOf } from '../common/openBlock.ts';
+import { spanToRange } from '../common/openBlock.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 
 const source = 'Eddy';
 const unknownTopicCode = 'topic-unknown';
 /** The editor shows no more of one file. */
-const mostShown = 1000;
+const maxDiagnostics = 1000;
 /** More blocks are gone through in slices, with the editor's other work between them. */
-const mostAtOnce = 1000;
+const maxSyncBlocks = 1000;
 
 export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {
   readonly #dependencies: KafkaFileDependencies;
@@ -48,12 +48,12 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     this.#templates = templates;
     this.#owner = owner;
     this.#watch = new DocumentWatch({
-      concerns: isKafkaFile,
-      look: (document) => void this.#look(document),
-      forget: (document) => this.#collection.delete(document.uri),
+      appliesTo: isKafkaFile,
+      check: (document) => void this.#check(document),
+      onClose: (document) => this.#collection.delete(document.uri),
     });
-    const lookAtAll = () => this.#watch.lookAtAll();
-    this.#disposables.addAll(dependencies.topics.onDidChange(lookAtAll), owner.onDidChange(lookAtAll));
+    const checkAll = () => this.#watch.checkAll();
+    this.#disposables.addAll(dependencies.topics.onDidChange(checkAll), owner.onDidChange(checkAll));
   }
 
   provideCodeActions(
@@ -77,7 +77,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     this.#collection.dispose();
   }
 
-  async #look(document: vscode.TextDocument): Promise<void> {
+  async #check(document: vscode.TextDocument): Promise<void> {
     if (!this.#owner.isOurs) {
       this.#collection.delete(document.uri);
       return;
@@ -86,42 +86,45 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     void this.#dependencies.topics.refresh();
     const file = parseDocument(document);
     if (this.#templates.loaded === undefined && callsFunctions(file)) {
-      void this.#templates.load().then(() => this.#watch.lookAtAll());
+      void this.#templates.load().then(() => this.#watch.checkAll());
     }
     const functions = this.#templates.loaded;
-    if (file.blocks.length > mostAtOnce) {
-      const isPresent = () => !document.isClosed && parseDocument(document) === file;
-      await forEachInSlices(file.blocks, ({ block }) => diagnoseBlock(block, functions), isPresent);
-      if (!isPresent()) return;
+    if (file.blocks.length > maxSyncBlocks) {
+      const isCurrent = () => !document.isClosed && parseDocument(document) === file;
+      await forEachInSlices(file.blocks, ({ block }) => diagnoseBlock(block, functions), isCurrent);
+      if (!isCurrent()) return;
     }
-    const problems = mostSevere([...diagnose(file, functions), ...expressionProblems(file)]);
-    const diagnostics = problems.map((problem) => diagnosticOf(document, problem));
-    this.#collection.set(document.uri, [...diagnostics, ...this.#unknownTopics(document, file)]);
+    const problems = limitProblems([...diagnose(file, functions), ...expressionProblems(file)]);
+    const diagnostics = problems.map((problem) => toDiagnostic(document, problem));
+    this.#collection.set(document.uri, [...diagnostics, ...this.#unknownTopicDiagnostics(document, file)]);
   }
 
-  #unknownTopics(document: vscode.TextDocument, file: KafkaFile): readonly vscode.Diagnostic[] {
+  #unknownTopicDiagnostics(document: vscode.TextDocument, file: KafkaFile): readonly vscode.Diagnostic[] {
     const { topics } = this.#dependencies;
     if (!topics.known) {
       return [];
     }
     const profile = this.#dependencies.clusters.current?.service.profile;
-    const known = new Set(topics.current);
-    const unknown = file.blocks.flatMap((at) => {
-      const topic = findProperty(at.block, 'topic')?.value;
-      if (!topic?.text || topic.text.includes('{{') || known.has(topic.text)) return [];
-      const isElsewhere = profile && insistsOnAnother(clusterAt(file, at), profile, vscode.l10n);
-      return isElsewhere ? [] : [shiftSpan(topic, at.start)];
+    const existingTopics = new Set(topics.current);
+    const unknown = file.blocks.flatMap((entry) => {
+      const topic = findProperty(entry.block, 'topic')?.value;
+      if (!topic?.text || topic.text.includes('{{') || existingTopics.has(topic.text)) return [];
+      const usesOtherCluster = profile && insistsOnAnother(clusterAt(file, entry), profile, vscode.l10n);
+      return usesOtherCluster ? [] : [shiftSpan(topic, entry.start)];
     });
-    return unknown.slice(0, mostShown).map((topic) => {
-      const { message, severity } = this.#unknownTopic(topic.text);
-      const diagnostic = new vscode.Diagnostic(rangeOf(document, topic), message, severity);
+    return unknown.slice(0, maxDiagnostics).map((topic) => {
+      const { message, severity } = this.#describeUnknownTopic(topic.text);
+      const diagnostic = new vscode.Diagnostic(spanToRange(document, topic), message, severity);
       diagnostic.source = source;
       diagnostic.code = unknownTopicCode;
       return diagnostic;
     });
   }
 
-  #unknownTopic(name: string): { readonly message: string; readonly severity: vscode.DiagnosticSeverity } {
+  #describeUnknownTopic(name: string): {
+    readonly message: string;
+    readonly severity: vscode.DiagnosticSeverity;
+  } {
     switch (this.#dependencies.autoCreatesTopics()) {
       case true:
         return {
@@ -152,17 +155,20 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
 }
 
 /** All problems, or of too many the errors first. */
-function mostSevere(problems: readonly KafkaFileProblem[]): readonly KafkaFileProblem[] {
-  if (problems.length <= mostShown) return problems;
+function limitProblems(problems: readonly KafkaFileProblem[]): readonly KafkaFileProblem[] {
+  if (problems.length <= maxDiagnostics) return problems;
   const isError = ({ severity }: KafkaFileProblem) => severity === 'error';
-  return [...problems.filter(isError), ...problems.filter((one) => !isError(one))].slice(0, mostShown);
+  return [...problems.filter(isError), ...problems.filter((problem) => !isError(problem))].slice(
+    0,
+    maxDiagnostics,
+  );
 }
 
-function diagnosticOf(document: vscode.TextDocument, problem: KafkaFileProblem): vscode.Diagnostic {
+function toDiagnostic(document: vscode.TextDocument, problem: KafkaFileProblem): vscode.Diagnostic {
   const diagnostic = new vscode.Diagnostic(
-    rangeOf(document, problem),
+    spanToRange(document, problem),
     problemText(problem, vscode.l10n),
-    severityOf(problem.severity),
+    toDiagnosticSeverity(problem.severity),
   );
   diagnostic.source = source;
   diagnostic.code = problem.code;
@@ -172,7 +178,7 @@ function diagnosticOf(document: vscode.TextDocument, problem: KafkaFileProblem):
   return diagnostic;
 }
 
-function severityOf(severity: ProblemSeverity): vscode.DiagnosticSeverity {
+function toDiagnosticSeverity(severity: ProblemSeverity): vscode.DiagnosticSeverity {
   switch (severity) {
     case 'error':
       return vscode.DiagnosticSeverity.Error;
@@ -190,7 +196,7 @@ function fixActions(
   functions: TemplateFunctions | undefined,
 ): readonly vscode.CodeAction[] {
   return problems.flatMap((problem) => {
-    if (problem.code !== diagnostic.code || !rangeOf(document, problem).isEqual(diagnostic.range)) {
+    if (problem.code !== diagnostic.code || !spanToRange(document, problem).isEqual(diagnostic.range)) {
       return [];
     }
     return getQuickFixes(parseDocument(document), problem, functions).map((fix, index) =>
@@ -210,7 +216,7 @@ function fixAction(
   action.diagnostics = [diagnostic];
   action.isPreferred = isPreferred;
   action.edit = new vscode.WorkspaceEdit();
-  action.edit.replace(document.uri, rangeOf(document, fix), fix.newText);
+  action.edit.replace(document.uri, spanToRange(document, fix), fix.newText);
   return action;
 }
 

@@ -12,7 +12,7 @@ import { problemText } from '../../run/recordText.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { type OpenBlock, showPlace } from '../common/openBlock.ts';
+import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { registerCommand, registerTitle } from '../schemas/encoders.ts';
@@ -70,7 +70,7 @@ export class Failures {
   async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
     const go = vscode.l10n.t('Go to Line');
     const message = problemText(problem, vscode.l10n);
-    if ((await vscode.window.showErrorMessage(message, go)) === go) await showPlace(problem, block);
+    if ((await vscode.window.showErrorMessage(message, go)) === go) await revealProblem(problem, block);
   }
 
   /** A block has no schema to write with; registering one sends nothing yet. */
@@ -82,7 +82,7 @@ export class Failures {
 
   /** Creates a topic with the settings' partitions and replicas; false when it was refused or failed. */
   async createTopic(name: string): Promise<boolean> {
-    const connection = await this.#clusters.ensure();
+    const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) {
       return false;
     }

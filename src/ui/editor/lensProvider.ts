@@ -10,7 +10,7 @@ import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../common/blocks.ts';
-import { rangeOf } from '../common/openBlock.ts';
+import { spanToRange } from '../common/openBlock.ts';
 import type { Consumers } from './consumers.ts';
 import { variablesLens } from './fileVariables.ts';
 import { type Lens, lensesOf } from './lenses.ts';
@@ -82,7 +82,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
 
   async #ofBlock(document: vscode.TextDocument, file: KafkaFile, at: KeyedBlock): Promise<vscode.CodeLens[]> {
     const { key, start, block } = at;
-    const range = rangeOf(document, shiftSpan(block.keyword, start));
+    const range = spanToRange(document, shiftSpan(block.keyword, start));
     const path = rowFileOf(block);
     const rows = path && (await this.#files.rowFiles.summary(document.uri, path.text));
     const reference = { uri: document.uri.toString(), key };

@@ -9,7 +9,7 @@ import type { RecordToSend } from '../../messages/message.ts';
 import { jsonLinesOf } from '../../messages/messageFile.ts';
 import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
-import { withLateProgress } from '../common/progress.ts';
+import { withDelayedProgress } from '../common/progress.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { Failures } from './failures.ts';
 import { pickTopic } from './pickTopic.ts';
@@ -27,7 +27,7 @@ export async function produceSelection(
   }
   const values = await askLines(valuesOf(editor));
   if (values === undefined) return;
-  const connection = await dependencies.clusters.ensure();
+  const connection = await dependencies.clusters.ensureConnection();
   if (connection === undefined) {
     return;
   }
@@ -64,7 +64,7 @@ async function send(
     pending.delete(record);
     sent.push(result);
   };
-  const failure = await withLateProgress(vscode.l10n.t('Publishing to {0}…', topic), async (signal) => {
+  const failure = await withDelayedProgress(vscode.l10n.t('Publishing to {0}…', topic), async (signal) => {
     const publisher = new Publisher(connection.service, { signal, onAcknowledged });
     await publisher.send([...pending]);
     return publisher.failure;

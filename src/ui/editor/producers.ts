@@ -25,11 +25,11 @@ import {
 import { problemText } from '../../run/recordText.ts';
 import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { mayWrite } from '../commands/mayWrite.ts';
-import { type BlockReference, idOf } from '../common/blocks.ts';
-import { type OpenBlock, openBlock, showPlace } from '../common/openBlock.ts';
-import { counting, withLateProgress } from '../common/progress.ts';
-import { showsUtc, zoneOptions } from '../common/timeZone.ts';
+import { checkWritable } from '../commands/mayWrite.ts';
+import { type BlockReference, blockId } from '../common/blocks.ts';
+import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
+import { createCountReporter, withDelayedProgress } from '../common/progress.ts';
+import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { producingContext } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
@@ -82,16 +82,18 @@ export class Producers implements vscode.Disposable {
     this.#environments = environments;
     this.#activities = dependencies.activities;
     this.#failures = failures;
-    this.#log = outputs.output(vscode.l10n.t('Published messages'), {
+    this.#log = outputs.getOrCreate(vscode.l10n.t('Published messages'), {
       keyFormat: plainText,
       valueFormat: plainText,
     });
-    this.#log.line(vscode.l10n.t('Messages published from .kafka files in this window are listed here.'));
+    this.#log.appendLine(
+      vscode.l10n.t('Messages published from .kafka files in this window are listed here.'),
+    );
     this.#subscription = clusters.onDidChange((current) => this.#endSchedulesExceptOn(current));
   }
 
   state(reference: BlockReference): ProducerState {
-    return this.#states.get(idOf(reference)) ?? idleProducer;
+    return this.#states.get(blockId(reference)) ?? idleProducer;
   }
 
   /**
@@ -109,11 +111,11 @@ export class Producers implements vscode.Disposable {
     const topic = ready.plan.topic.text;
     this.#set(reference, { sending: true, last: undefined, place: undefined });
     try {
-      const { failure } = await withLateProgress(
+      const { failure } = await withDelayedProgress(
         vscode.l10n.t('Publishing to {0}', topic),
         (signal, progress) => {
           const all = count * (ready.rows?.length ?? 1);
-          const onProgress = counting(
+          const onProgress = createCountReporter(
             progress,
             all,
             createFormattingLocalizer(vscode.l10n, vscode.env.language),
@@ -136,7 +138,7 @@ export class Producers implements vscode.Disposable {
   async startSchedule(reference: BlockReference): Promise<void> {
     const ready = await this.#prepare(reference, () => void this.startSchedule(reference));
     const interval = ready?.plan.intervalMs;
-    if (ready === undefined || interval === undefined || this.#schedules.has(idOf(reference))) {
+    if (ready === undefined || interval === undefined || this.#schedules.has(blockId(reference))) {
       return;
     }
     const runs = new PublishSchedule({
@@ -150,7 +152,7 @@ export class Producers implements vscode.Disposable {
     const topic = ready.plan.topic.text;
     const { connection } = ready;
     const schedule: Schedule = { reference, runs, connection, topic };
-    this.#schedules.set(idOf(reference), schedule);
+    this.#schedules.set(blockId(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
     this.#activities.begin(activityOf(reference), activity, () => void this.stopSchedule(reference));
     this.#set(reference, { scheduled: 0 });
@@ -165,7 +167,7 @@ export class Producers implements vscode.Disposable {
 
   /** Nothing more is sent; what is under way is finished first. */
   async stopSchedule(reference: BlockReference): Promise<void> {
-    const schedule = this.#schedules.get(idOf(reference));
+    const schedule = this.#schedules.get(blockId(reference));
     schedule?.runs.stop();
     await schedule?.runs.idle();
   }
@@ -178,7 +180,7 @@ export class Producers implements vscode.Disposable {
   async showMistake(reference: BlockReference): Promise<void> {
     const found = await openBlock(reference, 'producer');
     const mistake = found === undefined ? undefined : findAccidentalContent(found.block)[0];
-    if (found !== undefined && mistake !== undefined) await showPlace(mistake, found);
+    if (found !== undefined && mistake !== undefined) await revealProblem(mistake, found);
   }
 
   /** The log of what was sent in this session. */
@@ -218,12 +220,12 @@ export class Producers implements vscode.Disposable {
       await this.#failures.showProblem(checked.error, found);
       return undefined;
     }
-    const connection = await this.#clusters.ensure();
+    const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return undefined;
     const { profile } = connection.service;
     // For a block of another cluster, `scope` reports that. Making this cluster writable would not help.
     const isForThisCluster = !insistsOnAnother(clusterAt(found.file, found), profile, vscode.l10n);
-    if (isForThisCluster && !mayWrite({ profile })) return undefined;
+    if (isForThisCluster && !checkWritable({ profile })) return undefined;
     const scope = await this.#environments.scope(found, profile);
     if (scope === undefined) return undefined;
     const loading = prepareProducer(
@@ -297,8 +299,8 @@ export class Producers implements vscode.Disposable {
   #endSchedule(schedule: Schedule): void {
     const { reference, runs, topic } = schedule;
     // The last send of an ended schedule can finish after the same block was started again.
-    if (this.#schedules.get(idOf(reference)) !== schedule) return;
-    this.#schedules.delete(idOf(reference));
+    if (this.#schedules.get(blockId(reference)) !== schedule) return;
+    this.#schedules.delete(blockId(reference));
     runs.stop();
     this.#activities.end(activityOf(reference));
     const { scheduled } = this.state(reference);
@@ -315,15 +317,15 @@ export class Producers implements vscode.Disposable {
   }
 
   #set(reference: BlockReference, change: Partial<ProducerState>): void {
-    this.#states.set(idOf(reference), { ...this.state(reference), ...change });
+    this.#states.set(blockId(reference), { ...this.state(reference), ...change });
     this.#changed.fire();
   }
 
   #line(text: string): void {
-    this.#log.line(`${new Date().toLocaleTimeString(undefined, zoneOptions())}  ${text}`);
+    this.#log.appendLine(`${new Date().toLocaleTimeString(undefined, timeZoneOptions())}  ${text}`);
   }
 }
 
 function activityOf(reference: BlockReference): string {
-  return `producer ${idOf(reference)}`;
+  return `producer ${blockId(reference)}`;
 }

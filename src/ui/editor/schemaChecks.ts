@@ -20,7 +20,7 @@ import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
-import { rangeOf } from '../common/openBlock.ts';
+import { spanToRange } from '../common/openBlock.ts';
 import {
   folderOf,
   openSchemaOf,
@@ -61,13 +61,13 @@ export class SchemaChecks
     this.#dependencies = dependencies;
     this.#owner = owner;
     const watch = new DocumentWatch({
-      concerns: isKafkaFile,
-      look: (document) => void this.#look(document),
-      forget: (document) => this.#collection.delete(document.uri),
+      appliesTo: isKafkaFile,
+      check: (document) => void this.#look(document),
+      onClose: (document) => this.#collection.delete(document.uri),
     });
     const lookAnew = (): void => {
       this.#recent.clear();
-      watch.lookAtAll();
+      watch.checkAll();
     };
     this.commands = {
       [registerCommand]: (schema) => register(schema as ToRegister).finally(lookAnew),
@@ -113,7 +113,7 @@ export class SchemaChecks
       findSchemaUses(block).map(({ span, side }) => {
         const query = encodeURIComponent(JSON.stringify([start, side]));
         const target = vscode.Uri.parse(`command:${openCommand}?${query}`);
-        const link = new vscode.DocumentLink(rangeOf(document, shiftSpan(span, start)), target);
+        const link = new vscode.DocumentLink(spanToRange(document, shiftSpan(span, start)), target);
         return Object.assign(link, { tooltip: vscode.l10n.t('Open schema') });
       }),
     );
@@ -132,7 +132,7 @@ export class SchemaChecks
     // Also a file with mistakes.
     if (origin.type !== 'subject')
       return await openSchema({ file: resolve(folderOf(document.uri), origin.path) });
-    if ((await this.#dependencies.clusters.ensure()) === undefined) return;
+    if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
     const { encoder, failure } = await this.#load(document, at, use, Date.now());
     if (encoder !== undefined) await openSchemaOf(encoder);
     else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
@@ -215,7 +215,11 @@ function diagnosticsOf(
 ): readonly vscode.Diagnostic[] {
   const said = (span: Span, message: string, code: string, isCertain = true): vscode.Diagnostic => {
     const severity = isCertain ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;
-    const diagnostic = new vscode.Diagnostic(rangeOf(document, shiftSpan(span, at.start)), message, severity);
+    const diagnostic = new vscode.Diagnostic(
+      spanToRange(document, shiftSpan(span, at.start)),
+      message,
+      severity,
+    );
     return Object.assign(diagnostic, { source: 'Eddy', code });
   };
   const ofSchema = failure ? [said(use.span, failure.message, 'schema', failure.cause !== 'registry')] : [];
@@ -248,7 +252,7 @@ function exampleActions(
   const text = use.text && shiftSpan(use.text, at.start);
   if (encoder === undefined || at.block.kind === 'consumer') return [];
   if (text !== undefined && (offset < text.start || offset > text.end || !isVerbatim(text))) return [];
-  const above = side === 'key' ? use.span.end : document.getText(rangeOf(document, at)).trimEnd().length;
+  const above = side === 'key' ? use.span.end : document.getText(spanToRange(document, at)).trimEnd().length;
   const span = text ?? shiftSpan({ start: above, end: above }, at.start);
   const before = text !== undefined ? '' : side === 'key' ? '\nkey: ' : '\n';
   const titles =
@@ -259,7 +263,7 @@ function exampleActions(
   return [...examples].map((example, index) => {
     const action = new vscode.CodeAction(titles[index] ?? '', vscode.CodeActionKind.QuickFix);
     action.edit = new vscode.WorkspaceEdit();
-    action.edit.replace(document.uri, rangeOf(document, span), before + example);
+    action.edit.replace(document.uri, spanToRange(document, span), before + example);
     return action;
   });
 }

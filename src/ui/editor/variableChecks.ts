@@ -10,7 +10,7 @@ import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
 import { problemText } from '../../run/recordText.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
-import { rangeOf } from '../common/openBlock.ts';
+import { spanToRange } from '../common/openBlock.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { LensOwner } from './lensOwner.ts';
 import type { RowFiles } from './rowFiles.ts';
@@ -37,9 +37,9 @@ export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vsc
       );
   };
   const watch = new DocumentWatch({
-    concerns: isKafkaFile,
-    look: (document) => void look(document),
-    forget: ({ uri }) => collection.delete(uri),
+    appliesTo: isKafkaFile,
+    check: (document) => void look(document),
+    onClose: ({ uri }) => collection.delete(uri),
   });
   const fixes: vscode.CodeActionProvider = {
     provideCodeActions: async (document, range, { diagnostics }) =>
@@ -51,7 +51,7 @@ export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vsc
     watch,
     collection,
     ...[owner, files.environments, files.rowFiles].map((source) =>
-      source.onDidChange(() => watch.lookAtAll()),
+      source.onDidChange(() => watch.checkAll()),
     ),
     vscode.languages.registerCodeActionsProvider({ language: languageId }, fixes),
   );
@@ -60,7 +60,7 @@ export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vsc
 function diagnosticOf(document: vscode.TextDocument, found: KafkaFileProblem): vscode.Diagnostic {
   const severity = vscode.DiagnosticSeverity[found.severity === 'error' ? 'Error' : 'Warning'];
   const diagnostic = new vscode.Diagnostic(
-    rangeOf(document, found),
+    spanToRange(document, found),
     problemText(found, vscode.l10n),
     severity,
   );
@@ -72,9 +72,9 @@ function fixesAt(
   range: vscode.Range,
   { fix }: KafkaFileProblem,
 ): vscode.CodeAction[] {
-  if (fix === undefined || rangeOf(document, fix).intersection(range) === undefined) return [];
+  if (fix === undefined || spanToRange(document, fix).intersection(range) === undefined) return [];
   const edit = new vscode.WorkspaceEdit();
-  edit.replace(document.uri, rangeOf(document, fix), fix.newText);
+  edit.replace(document.uri, spanToRange(document, fix), fix.newText);
   return [{ title: vscode.l10n.t(fix.title, ...fix.values), kind: vscode.CodeActionKind.QuickFix, edit }];
 }
 

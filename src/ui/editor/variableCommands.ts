@@ -8,7 +8,7 @@ import * as vscode from 'vscode';
 import { environmentsPath } from '../../run/environments.ts';
 import type { Handlers } from '../commands/register.ts';
 import { parseDocument } from '../common/blocks.ts';
-import { rangeOf } from '../common/openBlock.ts';
+import { spanToRange } from '../common/openBlock.ts';
 import { folderOf } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type ShownVariable } from './fileVariables.ts';
@@ -40,7 +40,7 @@ async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironment
   if (chosen === undefined) return;
   if (chosen.origin === 'secret') await environments.askSecret(environment, chosen.label);
   else if (chosen.origin === 'environment') await editEnvironments(uri, environments);
-  else await vscode.window.showTextDocument(document, { selection: rangeOf(document, chosen.origin) });
+  else await vscode.window.showTextDocument(document, { selection: spanToRange(document, chosen.origin) });
 }
 
 function originText(origin: ShownVariable['origin']): string {

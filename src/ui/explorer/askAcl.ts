@@ -2,15 +2,15 @@
 import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
 import {
-  type Answer,
-  askChoice,
-  askSteps,
-  askText,
-  mapped,
-  present,
-  type Step,
-  type StepPlace,
-  settle,
+  configureInput,
+  mapStepResult,
+  promptChoice,
+  promptText,
+  runWizard,
+  type StepPosition,
+  type StepResult,
+  showInput,
+  type WizardStep,
 } from '../common/steps.ts';
 
 export interface NewAcl extends AclTarget {
@@ -49,45 +49,45 @@ export async function askAcl(user: string): Promise<NewAcl | undefined> {
     isPrefix: false,
     operations: [],
   };
-  return await askSteps(
+  return await runWizard(
     vscode.l10n.t('Create ACL'),
     [userStep, ...resourceSteps, effectStep, operationStep],
     start,
   );
 }
 
-const userStep: Step<NewAcl> = {
-  ask: async ({ principal }, place) => {
+const userStep: WizardStep<NewAcl> = {
+  run: async ({ principal }, place) => {
     const empty = vscode.l10n.t('Enter a user name.');
     const question = {
       prompt: vscode.l10n.t('User name, or * for all users'),
       value: principal.replace(/^User:/, ''),
       problem: (text: string) => (text === '' ? empty : undefined),
     };
-    return mapped(await askText(question, place), (name) => ({
+    return mapStepResult(await promptText(question, place), (name) => ({
       principal: name.startsWith('User:') ? name : `User:${name}`,
     }));
   },
 };
 
-const resourceSteps: readonly Step<NewAcl>[] = [
+const resourceSteps: readonly WizardStep<NewAcl>[] = [
   {
-    ask: async ({ type }, place) => {
+    run: async ({ type }, place) => {
       const choices: readonly { readonly label: string; readonly value: Type }[] = [
         { label: vscode.l10n.t('Topic'), value: 'topic' },
         { label: vscode.l10n.t('Consumer group'), value: 'group' },
         { label: vscode.l10n.t('Transactional ID'), value: 'transactional-id' },
         { label: vscode.l10n.t('Cluster'), value: 'cluster' },
       ];
-      const answer = await askChoice(vscode.l10n.t('Resource'), choices, type, place);
-      return mapped(answer, (value) =>
+      const answer = await promptChoice(vscode.l10n.t('Resource'), choices, type, place);
+      return mapStepResult(answer, (value) =>
         value === 'cluster' ? { type: value, name: clusterName, isPrefix: false } : { type: value },
       );
     },
   },
   {
     isNeeded: ({ type }) => type !== 'cluster',
-    ask: async ({ name, isPrefix }, place) => {
+    run: async ({ name, isPrefix }, place) => {
       const empty = vscode.l10n.t('Enter a name.');
       const question = {
         prompt: vscode.l10n.t(
@@ -96,7 +96,7 @@ const resourceSteps: readonly Step<NewAcl>[] = [
         value: name === clusterName ? '' : `${name}${isPrefix ? '*' : ''}`,
         problem: (text: string) => (text === '' ? empty : undefined),
       };
-      return mapped(await askText(question, place), (text) =>
+      return mapStepResult(await promptText(question, place), (text) =>
         text !== '*' && text.endsWith('*')
           ? { name: text.slice(0, -1), isPrefix: true }
           : { name: text, isPrefix: false },
@@ -105,8 +105,8 @@ const resourceSteps: readonly Step<NewAcl>[] = [
   },
 ];
 
-const effectStep: Step<NewAcl> = {
-  ask: async ({ isDenied }, place) => {
+const effectStep: WizardStep<NewAcl> = {
+  run: async ({ isDenied }, place) => {
     const choices = [
       { label: vscode.l10n.t('Allow'), value: false },
       {
@@ -115,15 +115,15 @@ const effectStep: Step<NewAcl> = {
         value: true,
       },
     ];
-    const answer = await askChoice(vscode.l10n.t('Permission'), choices, isDenied, place);
-    return mapped(answer, (value) => ({ isDenied: value }));
+    const answer = await promptChoice(vscode.l10n.t('Permission'), choices, isDenied, place);
+    return mapStepResult(answer, (value) => ({ isDenied: value }));
   },
 };
 
-const operationStep: Step<NewAcl> = {
-  ask: async ({ type, operations }, place) => {
+const operationStep: WizardStep<NewAcl> = {
+  run: async ({ type, operations }, place) => {
     const answer = await askMany(['All', ...(operationsOf[type] ?? [])], operations, place);
-    return mapped(answer, (chosen) => ({ operations: chosen.includes('All') ? ['All'] : chosen }));
+    return mapStepResult(answer, (chosen) => ({ operations: chosen.includes('All') ? ['All'] : chosen }));
   },
 };
 
@@ -131,15 +131,15 @@ const operationStep: Step<NewAcl> = {
 function askMany(
   labels: readonly string[],
   chosen: readonly string[],
-  place: StepPlace,
-): Promise<Answer<readonly string[]>> {
+  place: StepPosition,
+): Promise<StepResult<readonly string[]>> {
   const picker = vscode.window.createQuickPick();
-  present(picker, place);
+  configureInput(picker, place);
   picker.placeholder = vscode.l10n.t('Operations');
   picker.canSelectMany = true;
   picker.items = labels.map((label) => ({ label }));
   picker.selectedItems = picker.items.filter(({ label }) => chosen.includes(label));
-  return settle(picker, (resolve) => {
+  return showInput(picker, (resolve) => {
     picker.onDidAccept(() => {
       const value = picker.selectedItems.map(({ label }) => label);
       if (value.length > 0) resolve({ kind: 'next', value });

@@ -8,7 +8,7 @@ import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { messagesText } from '../../sidebar/labels.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
-import { askChoice, askText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/steps.ts';
 
 interface Source {
   readonly service: ClusterService;
@@ -52,7 +52,7 @@ async function askCluster({ choices }: ClusterAccess, { topic, l10n }: Source): 
     ...(id === choices.selected ? { description: l10n.t('same cluster') } : {}),
   }));
   const place = { title: l10n.t('Clone {0}', topic), step: 1, total: 2 };
-  const answer = await askChoice(l10n.t('Select the target cluster'), items, choices.selected, place);
+  const answer = await promptChoice(l10n.t('Select the target cluster'), items, choices.selected, place);
   return answer.kind === 'next' ? answer.value : undefined;
 }
 
@@ -73,7 +73,7 @@ async function askName(
   const existing = new Set((await target.metadata()).topics.map(({ name }) => name));
   const ranges = await service.offsets([topic], { isolation: 'read_committed' });
   const messages = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
-  const answer = await askText(
+  const answer = await promptText(
     {
       prompt: l10n.t(
         'Name of the copy. It gets the same partitions and changed configs, and {0}.',

@@ -9,14 +9,14 @@ import type { NewTopic } from '../../client/model.ts';
 import { gapIn } from '../../naming/legality.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import {
-  type Answer,
-  askSteps,
-  askText,
-  mapped,
-  present,
-  type Step,
-  type StepPlace,
-  settle,
+  configureInput,
+  mapStepResult,
+  promptText,
+  runWizard,
+  type StepPosition,
+  type StepResult,
+  showInput,
+  type WizardStep,
 } from '../common/steps.ts';
 import { completeName } from '../naming/completeName.ts';
 
@@ -39,36 +39,36 @@ export async function askForTopic(options: CreateTopicOptions): Promise<NewTopic
   const { partitions } = defaults;
   const replicationFactor = Math.min(defaults.replicationFactor, brokers);
   const steps = [nameStep(options), partitionsStep(l10n), replicasStep(brokers, l10n), configsStep(options)];
-  return await askSteps<NewTopic>(l10n.t('Create Topic'), steps, { name, partitions, replicationFactor });
+  return await runWizard<NewTopic>(l10n.t('Create Topic'), steps, { name, partitions, replicationFactor });
 }
 
-function nameStep(options: CreateTopicOptions): Step<NewTopic> {
+function nameStep(options: CreateTopicOptions): WizardStep<NewTopic> {
   return {
-    ask: async ({ name }, place) =>
-      mapped(await askName(name, options, place), (chosen) => ({ name: chosen })),
+    run: async ({ name }, place) =>
+      mapStepResult(await askName(name, options, place), (chosen) => ({ name: chosen })),
   };
 }
 
-function partitionsStep(l10n: FormattingLocalizer): Step<NewTopic> {
+function partitionsStep(l10n: FormattingLocalizer): WizardStep<NewTopic> {
   const prompt = l10n.t(
     'Number of partitions. This is the maximum number of consumers per group that can read at the same time.',
   );
   return {
-    ask: async ({ partitions: value }, place) =>
-      mapped(await askNumber({ prompt, value, most: mostPartitions }, l10n, place), (partitions) => ({
+    run: async ({ partitions: value }, place) =>
+      mapStepResult(await askNumber({ prompt, value, most: mostPartitions }, l10n, place), (partitions) => ({
         partitions,
       })),
   };
 }
 
-function replicasStep(brokers: number, l10n: FormattingLocalizer): Step<NewTopic> {
+function replicasStep(brokers: number, l10n: FormattingLocalizer): WizardStep<NewTopic> {
   const prompt = l10n.t(
     'Replication factor: copies of each partition, each on its own broker (brokers: {0})',
     brokers,
   );
   return {
-    ask: async ({ replicationFactor: value }, place) =>
-      mapped(await askNumber({ prompt, value, most: brokers }, l10n, place), (replicationFactor) => ({
+    run: async ({ replicationFactor: value }, place) =>
+      mapStepResult(await askNumber({ prompt, value, most: brokers }, l10n, place), (replicationFactor) => ({
         replicationFactor,
       })),
   };
@@ -78,10 +78,10 @@ function replicasStep(brokers: number, l10n: FormattingLocalizer): Step<NewTopic
  * The cluster knows best which configs there are and what they take: what it refuses stays in the field, with
  * its reason.
  */
-function configsStep({ l10n, refusal }: CreateTopicOptions): Step<NewTopic> {
+function configsStep({ l10n, refusal }: CreateTopicOptions): WizardStep<NewTopic> {
   return {
-    ask: async (topic, place) => {
-      const answer = await askText(
+    run: async (topic, place) => {
+      const answer = await promptText(
         {
           prompt: l10n.t('Topic configs to change. Leave it empty to use the defaults.'),
           placeholder: 'cleanup.policy=compact, retention.ms=3600000',
@@ -94,7 +94,7 @@ function configsStep({ l10n, refusal }: CreateTopicOptions): Step<NewTopic> {
         },
         place,
       );
-      return mapped(answer, (text) => ({ configs: parseConfigs(text) ?? {} }));
+      return mapStepResult(answer, (text) => ({ configs: parseConfigs(text) ?? {} }));
     },
   };
 }
@@ -108,9 +108,9 @@ type ChoiceItem = vscode.QuickPickItem & { readonly choice: NameChoice };
 async function askName(
   start: string,
   options: CreateTopicOptions,
-  place: StepPlace,
-): Promise<Answer<string>> {
-  const chosen: Answer<string> =
+  place: StepPosition,
+): Promise<StepResult<string>> {
+  const chosen: StepResult<string> =
     gapIn(start) === undefined ? await pickName(start, options, place) : { kind: 'next', value: start };
   if (chosen.kind !== 'next' || gapIn(chosen.value) === undefined) return chosen;
   return await completeName(chosen.value, place, (name) => {
@@ -122,17 +122,17 @@ async function askName(
 function pickName(
   start: string,
   { rules, l10n }: CreateTopicOptions,
-  place: StepPlace,
-): Promise<Answer<string>> {
+  place: StepPosition,
+): Promise<StepResult<string>> {
   const picker = vscode.window.createQuickPick<ChoiceItem>();
-  present(picker, place);
+  configureInput(picker, place);
   picker.placeholder = l10n.t('Topic name, for example ecommerce.order.event.created.v1');
   const offer = (typed: string): void => {
     picker.items = nameChoices(typed, rules, l10n).map(toItem);
   };
   picker.value = start;
   offer(start);
-  return settle(picker, (resolve) => {
+  return showInput(picker, (resolve) => {
     picker.onDidChangeValue(offer);
     picker.onDidAccept(() => {
       const choice = picker.selectedItems[0]?.choice;
@@ -154,11 +154,11 @@ function toItem(choice: NameChoice): ChoiceItem {
 async function askNumber(
   { prompt, value, most }: { readonly prompt: string; readonly value: number; readonly most: number },
   l10n: FormattingLocalizer,
-  place: StepPlace,
-): Promise<Answer<number>> {
+  place: StepPosition,
+): Promise<StepResult<number>> {
   const problem = (text: string): string | undefined =>
     /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= most
       ? undefined
       : l10n.t('Enter a whole number from 1 to {0}.', most);
-  return mapped(await askText({ prompt, value: String(value), problem }, place), Number);
+  return mapStepResult(await promptText({ prompt, value: String(value), problem }, place), Number);
 }

@@ -7,7 +7,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { ConfigOwner } from '../../sidebar/configOwner.ts';
-import { askChoice, askText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/steps.ts';
 
 type Item = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 
@@ -101,7 +101,7 @@ async function changeConfig(
       { label: l10n.t('Change value…'), value: false },
       { label: l10n.t('Reset to default: {0}', below(entry, owner) ?? ''), value: true },
     ];
-    const reset = await askChoice(entry.value ?? '', choices, false, place);
+    const reset = await promptChoice(entry.value ?? '', choices, false, place);
     if (reset.kind !== 'next') return;
     if (reset.value) return await attempt(() => owner.alter(admin, { delete: [entry.name] }));
   }
@@ -122,8 +122,8 @@ async function askValue(
   const boolean = ['true', 'false'].map((one) => ({ label: one, value: one }));
   const answer =
     entry.type === 'boolean'
-      ? await askChoice(l10n.t('Value of {0}', entry.name), boolean, before, place)
-      : await askText({ prompt: firstSentence(entry), value: before, refusal }, place);
+      ? await promptChoice(l10n.t('Value of {0}', entry.name), boolean, before, place)
+      : await promptText({ prompt: firstSentence(entry), value: before, refusal }, place);
   return answer.kind === 'next' ? answer.value : undefined;
 
   /** Kafka knows best what it takes: what it refuses stays in the field, with its reason. */

@@ -28,7 +28,7 @@ import {
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
-import { zoneOptions } from '../common/timeZone.ts';
+import { timeZoneOptions } from '../common/timeZone.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
 import { type Handle, TreePane } from './treePane.ts';
 
@@ -51,7 +51,7 @@ export class Explorer implements vscode.Disposable {
   readonly #l10n: FormattingLocalizer = createFormattingLocalizer(
     vscode.l10n,
     vscode.env.language,
-    zoneOptions,
+    timeZoneOptions,
   );
   readonly #clusterPane = new TreePane(viewId);
   readonly #groupPane = new TreePane(groupsViewId);
@@ -253,7 +253,7 @@ export class Explorer implements vscode.Disposable {
     const state: ExplorerState = {
       status: this.#clusters.local.status,
       remotes: this.#remotes.list,
-      currentLocation: this.#remotes.here,
+      currentLocation: this.#remotes.currentLocation,
       remote: this.#clusters.remote,
       reading: this.#live.reading,
       failure: this.#live.failure,

@@ -17,7 +17,7 @@ import {
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { type Answer, askChoice, askText } from '../common/steps.ts';
+import { promptChoice, promptText, type StepResult } from '../common/steps.ts';
 
 type Chosen = TargetOf<'group'>;
 
@@ -77,7 +77,7 @@ async function askTarget(title: string, l10n: FormattingLocalizer): Promise<Rese
       value: 'shift',
     },
   ] as const;
-  const kind = await askChoice<ResetTarget['kind']>(
+  const kind = await promptChoice<ResetTarget['kind']>(
     l10n.t('Select the new position of the group'),
     kinds,
     'earliest',
@@ -97,12 +97,12 @@ async function askTarget(title: string, l10n: FormattingLocalizer): Promise<Rese
       const prompt = l10n.t('Date and time, for example {0}', new Date().toISOString());
       const problem = (text: string) =>
         Number.isNaN(Date.parse(text)) ? l10n.t('Enter a valid date and time.') : undefined;
-      const answer = await askText({ prompt, value: new Date().toISOString(), problem }, place);
+      const answer = await promptText({ prompt, value: new Date().toISOString(), problem }, place);
       return targetOf(answer, (text) => ({ kind: 'time', timestamp: Date.parse(text) }));
     }
     case 'offset': {
       const problem = whole(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
-      const answer = await askText({ prompt: l10n.t('Offset'), value: '0', problem }, place);
+      const answer = await promptText({ prompt: l10n.t('Offset'), value: '0', problem }, place);
       return targetOf(answer, (text) => ({ kind: 'offset', offset: Number(text) }));
     }
     case 'shift': {
@@ -110,7 +110,7 @@ async function askTarget(title: string, l10n: FormattingLocalizer): Promise<Rese
         /^[+-]?\d+$/,
         l10n.t('Enter a whole number. Use a negative number to move back.'),
       );
-      const answer = await askText(
+      const answer = await promptText(
         { prompt: l10n.t('Number of messages to move by'), value: '-10', problem },
         place,
       );
@@ -123,7 +123,7 @@ function whole(pattern: RegExp, sentence: string): (text: string) => string | un
   return (text) => (pattern.test(text) && Number.isSafeInteger(Number(text)) ? undefined : sentence);
 }
 
-function targetOf(answer: Answer<string>, make: (text: string) => ResetTarget): ResetTarget | undefined {
+function targetOf(answer: StepResult<string>, make: (text: string) => ResetTarget): ResetTarget | undefined {
   return answer.kind === 'next' ? make(answer.value) : undefined;
 }
 

@@ -12,7 +12,7 @@ import { firstRows, type Outcome, readMessages, sendMessages } from '../../clien
 import type { Refusal } from '../../messages/jsonLine.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { counting, withProgress } from '../common/progress.ts';
+import { createCountReporter, withProgress } from '../common/progress.ts';
 
 /** MB: a text of 512 is more than the editor can hold. */
 const largest = 256;
@@ -106,7 +106,7 @@ async function send(
   keepsPartitions: boolean,
 ): Promise<Outcome> {
   return await withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) => {
-    const onProgress = counting(progress, messages.length, l10n);
+    const onProgress = createCountReporter(progress, messages.length, l10n);
     return sendMessages({ service, topic, messages, keepsPartitions, signal, onProgress });
   });
 }

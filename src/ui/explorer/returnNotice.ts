@@ -18,7 +18,7 @@ export class ReturnNotice implements vscode.Disposable {
       live.onDidChange(() => {
         const own = clusters.current?.service.ownTopics;
         if (live.cluster === undefined || own === undefined) return;
-        const events = clusters.own?.events.events;
+        const events = clusters.embedded?.events.events;
         for (const { topic, client } of this.#returned.look(live.cluster.topics, own, events)) {
           void vscode.window.showWarningMessage(
             client === undefined

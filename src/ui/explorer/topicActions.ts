@@ -20,7 +20,7 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { askChoice, askText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/steps.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
 import { cancelMoves } from './cancelMoves.ts';
 import { cloneBySteps } from './cloneBySteps.ts';
@@ -63,7 +63,7 @@ async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Prom
 
 async function addPartitions({ service, topic, l10n }: Chosen): Promise<void> {
   const count = (await partitionsOf(service, topic)).length;
-  const answer = await askText(
+  const answer = await promptText(
     {
       prompt: l10n.t(
         'New number of partitions (now {0}). Existing keys may go to other partitions, and you cannot reduce the number later.',
@@ -84,7 +84,7 @@ async function deleteRecords({ service, topic, partition: clicked, l10n }: Chose
   const ranges = (await service.offsets([topic])).toSorted((one, other) => one.partition - other.partition);
   const title = l10n.t('Delete Messages from {0}', topic);
   const all = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
-  const which = await askChoice<number | 'all'>(
+  const which = await promptChoice<number | 'all'>(
     l10n.t('Select a partition. The oldest messages are deleted first.'),
     [
       { label: l10n.t('All partitions: {0}', messagesText(all, l10n)), value: 'all' as const },
@@ -118,7 +118,7 @@ async function askOffset(
   title: string,
   l10n: FormattingLocalizer,
 ): Promise<number | undefined> {
-  const answer = await askText(
+  const answer = await promptText(
     {
       prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
       value: String(high),

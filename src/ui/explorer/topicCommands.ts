@@ -12,7 +12,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { askText } from '../common/steps.ts';
+import { promptText } from '../common/steps.ts';
 import { askForTopic } from './createTopic.ts';
 import type { Explorer } from './explorer.ts';
 import type { ReturnNotice } from './returnNotice.ts';
@@ -134,7 +134,7 @@ async function typesIt(question: string, wanted: string, l10n: FormattingLocaliz
     wanted,
   );
   const problem = (text: string) => (text === wanted ? undefined : l10n.t('Type {0} to confirm.', wanted));
-  const answer = await askText({ prompt, value: '', problem }, { title: question, step: 1, total: 1 });
+  const answer = await promptText({ prompt, value: '', problem }, { title: question, step: 1, total: 1 });
   return answer.kind === 'next';
 }
 

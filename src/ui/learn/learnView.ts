@@ -6,7 +6,7 @@ import type { Learning } from '../../learn/learning.ts';
 import { learnPage } from '../../learn/learnPage.ts';
 import { type LearnNews, learnRequest } from '../../learn/learnProtocol.ts';
 import type { Handlers } from '../commands/register.ts';
-import { pageOf } from '../dashboard/html.ts';
+import { renderWebviewHtml } from '../dashboard/html.ts';
 
 const viewId = 'eddy.learn';
 
@@ -65,8 +65,8 @@ class LearnView implements vscode.WebviewViewProvider {
       this.#learning.setVisible(false);
     });
     webview.options = { enableScripts: true, localResourceRoots: [assets] };
-    webview.html = pageOf({
-      source: webview.cspSource,
+    webview.html = renderWebviewHtml({
+      cspSource: webview.cspSource,
       nonce: nanoid(),
       script: asset('learn.js'),
       style: asset('learn.css'),

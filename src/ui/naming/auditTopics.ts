@@ -13,7 +13,7 @@ import { auditReport } from '../../naming/auditReport.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { showsUtc, zoneOptions } from '../common/timeZone.ts';
+import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
 
 const scheme = 'eddy-audit';
@@ -56,7 +56,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const time = new Intl.DateTimeFormat(language, {
       dateStyle: 'long',
       timeStyle: showsUtc() ? 'long' : 'short', // The long one names the zone.
-      ...zoneOptions(),
+      ...timeZoneOptions(),
     });
     const head = {
       cluster: source.cluster,

@@ -4,14 +4,14 @@
  */
 import * as vscode from 'vscode';
 import { gapIn } from '../../naming/legality.ts';
-import { type Answer, askText, type StepPlace } from '../common/steps.ts';
+import { promptText, type StepPosition, type StepResult } from '../common/steps.ts';
 
 /** @param refusal why a complete name cannot be used; undefined when it can */
 export function completeName(
   name: string,
-  place: StepPlace,
+  place: StepPosition,
   refusal: (name: string) => string | undefined,
-): Promise<Answer<string>> {
+): Promise<StepResult<string>> {
   const prompt = vscode.l10n.t('Replace the text in angle brackets.');
-  return askText({ prompt, value: name, gap: gapIn, problem: refusal }, place);
+  return promptText({ prompt, value: name, gap: gapIn, problem: refusal }, place);
 }

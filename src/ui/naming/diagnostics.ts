@@ -23,13 +23,13 @@ export class NamingDiagnostics implements vscode.Disposable {
   constructor(sources: NameSources) {
     this.#sources = sources;
     this.#watch = new DocumentWatch({
-      concerns: isKafkaFile,
-      look: (document) => this.#look(document),
-      forget: ({ uri }) => this.#show(uri),
+      appliesTo: isKafkaFile,
+      check: (document) => this.#look(document),
+      onClose: ({ uri }) => this.#show(uri),
     });
     this.#disposables.addAll(
-      sources.topics.onDidChange(() => this.#watch.lookAtAll()),
-      sources.conventions.onDidChange(() => this.#watch.lookAtAll()),
+      sources.topics.onDidChange(() => this.#watch.checkAll()),
+      sources.conventions.onDidChange(() => this.#watch.checkAll()),
       sources.names.onDidChange((files) => {
         for (const uri of files) this.#show(uri);
       }),

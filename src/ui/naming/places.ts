@@ -8,7 +8,7 @@ import { shiftSpan } from '../../kafkaFile/syntax.ts';
 import type { PlacedName } from '../../lint/control.ts';
 import type { Finding } from '../../naming/convention.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
-import { rangeOf } from '../common/openBlock.ts';
+import { spanToRange } from '../common/openBlock.ts';
 import type { Conventions } from './conventions.ts';
 import type { KnownTopics } from './knownTopics.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
@@ -45,7 +45,7 @@ export function placesInKafkaFile(
         isVerbatim: true,
         // A large file has thousands of names: who wants one of the two does not wait for the other.
         get range() {
-          return rangeOf(document, shiftSpan(value, start));
+          return spanToRange(document, shiftSpan(value, start));
         },
         get findings() {
           return conventions.check(value.text, topics.current, document.uri);

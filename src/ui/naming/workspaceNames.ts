@@ -90,9 +90,9 @@ export class WorkspaceNames implements vscode.Disposable {
     this.#conventions = conventions;
     this.#log = log;
     this.#watch = new DocumentWatch({
-      concerns: (document) => vscode.workspace.getWorkspaceFolder(document.uri) !== undefined,
-      look: (document) => void this.#look(document),
-      forget: (document) => this.#forget(document),
+      appliesTo: (document) => vscode.workspace.getWorkspaceFolder(document.uri) !== undefined,
+      check: (document) => void this.#look(document),
+      onClose: (document) => this.#forget(document),
     });
     const files = vscode.workspace.createFileSystemWatcher('**/*');
     const changed = (uri: vscode.Uri) => this.#changedOnDisk(uri);

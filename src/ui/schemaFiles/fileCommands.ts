@@ -10,7 +10,7 @@ import { type Standing, standingOf } from '../../client/schemas/standing.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { workspaceChoices } from '../common/schemaChoices.ts';
+import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { placeText } from '../schemas/findSchema.ts';
 import { sentenceOf, type TopicRemark } from './marks.ts';
@@ -82,7 +82,7 @@ async function check(
   const {
     source,
     problems: [problem],
-  } = await schemaIn(document, await workspaceChoices());
+  } = await schemaIn(document, await readWorkspaceSchemaChoices());
   if (problem !== undefined) {
     await parts.files.ask(document);
     void offerProblems(

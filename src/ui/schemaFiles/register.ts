@@ -48,13 +48,13 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
     changed,
     followChanges(files, sources),
     new DocumentWatch({
-      concerns: (document) => maybeSchema(document) || files.factsOf(document) !== undefined,
-      look: (document) => {
+      appliesTo: (document) => maybeSchema(document) || files.factsOf(document) !== undefined,
+      check: (document) => {
         // Other extensions open files by the hundred without showing them.
         if (vscode.window.visibleTextEditors.some((editor) => editor.document === document))
           void files.look(document);
       },
-      forget: ({ uri }) => diagnostics.delete(uri),
+      onClose: ({ uri }) => diagnostics.delete(uri),
     }),
     vscode.languages.registerCodeLensProvider(
       { scheme: 'file', pattern: schemaPattern },

@@ -10,7 +10,7 @@ import { type Standing, standingOf } from '../../client/schemas/standing.ts';
 import { chosenSubjects, SubjectSearch } from '../../client/schemas/subjectSearch.ts';
 import type { SchemaProblem, SchemaSource } from '../../schema/schema.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { workspaceChoices } from '../common/schemaChoices.ts';
+import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { isNamedAsSchema, maybeSchema, schemaIn } from './schemaDocument.ts';
 
 export const setting = 'eddy.code.schemaFiles';
@@ -103,7 +103,7 @@ export class SchemaFiles {
     const { uri } = document;
     const asked = this.#asked.get(document);
     if (!asked && !vscode.workspace.getConfiguration(undefined, uri).get(setting, true)) return undefined;
-    const choices = await workspaceChoices();
+    const choices = await readWorkspaceSchemaChoices();
     const ties = [asked, chosenSubjects(choices, uri.fsPath), this.#remembered[uri.toString()]];
     const isTied = ties.some((tie) => tie !== undefined);
     if (!isTied && !isNamedAsSchema(document)) return undefined;

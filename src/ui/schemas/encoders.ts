@@ -15,7 +15,7 @@ import type { ProducingContext } from '../../run/producing.ts';
 import type { FileAccess } from '../../run/rowFile.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { workspaceChoices } from '../common/schemaChoices.ts';
+import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { openSchema } from './openSchema.ts';
 
 /** `register`, after which `.kafka` files are checked anew. */
@@ -33,7 +33,7 @@ export async function workspaceEncoder(
   return await loadEncoder(request, {
     ...fileAccessOf(document),
     registry,
-    choices: await workspaceChoices(),
+    choices: await readWorkspaceSchemaChoices(),
   });
 }
 
@@ -41,7 +41,7 @@ export async function producingContext(
   { service, registry }: ClusterConnection,
   document: vscode.Uri,
 ): Promise<ProducingContext> {
-  return { ...fileAccessOf(document), service, registry, choices: await workspaceChoices() };
+  return { ...fileAccessOf(document), service, registry, choices: await readWorkspaceSchemaChoices() };
 }
 
 /** In Restricted Mode a document can name no file outside its workspace folder. */

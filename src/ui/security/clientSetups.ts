@@ -11,7 +11,7 @@ import {
 import { clientSetup, type SetupFormat, setupFormats } from '../../connection/clientSetup.ts';
 import { usesSasl } from '../../connection/savedCluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import { askChoice, askSteps, mapped, type Step } from '../common/steps.ts';
+import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/steps.ts';
 import type { KeyStore } from './keyStore.ts';
 
 const scheme = 'eddy-client';
@@ -62,7 +62,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
   /** @param user for whom, where that is known */
   async show(user?: string): Promise<void> {
     await this.#clusters.select('embedded');
-    const connection = await this.#clusters.ensure();
+    const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return;
     const { security } = this.#clusters.local;
     if (hasUsers(security.settings) && security.settings.users.length === 0) return await askForUsers();
@@ -96,38 +96,38 @@ async function ask({ settings }: EmbeddedSecurity, user: string | undefined): Pr
   const { users, mechanisms } = settings;
   const [first = ''] = users;
   const [strongest = 'PLAIN'] = mechanisms;
-  const steps: readonly Step<Chosen>[] = [
+  const steps: readonly WizardStep<Chosen>[] = [
     {
       isNeeded: () => hasUsers(settings) && user === undefined && users.length > 1,
-      ask: async (known, place) => {
+      run: async (known, place) => {
         const choices = users.map((value) => ({ label: value, value }));
-        const answer = await askChoice(vscode.l10n.t('User'), choices, known.user, place);
-        return mapped(answer, (value) => ({ user: value }));
+        const answer = await promptChoice(vscode.l10n.t('User'), choices, known.user, place);
+        return mapStepResult(answer, (value) => ({ user: value }));
       },
     },
     {
       isNeeded: () => usesSasl(settings) && mechanisms.length > 1,
-      ask: async (known, place) => {
+      run: async (known, place) => {
         const choices = mechanisms.map((value) => ({ label: value, value }));
         const placeholder = vscode.l10n.t('Authentication mechanism (sasl.mechanism)');
-        const answer = await askChoice(placeholder, choices, known.mechanism, place);
-        return mapped(answer, (mechanism) => ({ mechanism }));
+        const answer = await promptChoice(placeholder, choices, known.mechanism, place);
+        return mapStepResult(answer, (mechanism) => ({ mechanism }));
       },
     },
     {
-      ask: async (known, place) => {
+      run: async (known, place) => {
         const choices = setupFormats.map((value) => ({
           label: labels[value],
           description: files[value],
           value,
         }));
-        const answer = await askChoice(vscode.l10n.t('Application'), choices, known.format, place);
-        return mapped(answer, (format) => ({ format }));
+        const answer = await promptChoice(vscode.l10n.t('Application'), choices, known.format, place);
+        return mapStepResult(answer, (format) => ({ format }));
       },
     },
   ];
   const known = user !== undefined && users.includes(user) ? user : first;
-  return await askSteps(vscode.l10n.t('Client Configuration'), steps, {
+  return await runWizard(vscode.l10n.t('Client Configuration'), steps, {
     user: known,
     mechanism: strongest,
     format: 'java',

@@ -14,7 +14,7 @@ import { shownVariables } from '../../run/shownVariables.ts';
 import { filesToRun, planFile } from '../../run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { parseDocument } from '../common/blocks.ts';
-import { workspaceChoices } from '../common/schemaChoices.ts';
+import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
 import { fileAccessOf } from '../schemas/encoders.ts';
 import type { Debugging } from './debugging.ts';
@@ -47,10 +47,13 @@ export class TestRuns {
 
   async start(request: vscode.TestRunRequest): Promise<void> {
     const { controller, clusters } = this.#dependencies;
-    const connection = await clusters.ensure();
+    const connection = await clusters.ensureConnection();
     if (connection === undefined || !(await this.#mayRunOn(connection))) return;
-    const { own } = clusters;
-    const brokers = own && { nodes: () => clusters.own?.nodes ?? [], changeNode: own.changeNode };
+    const { embedded } = clusters;
+    const brokers = embedded && {
+      nodes: () => clusters.embedded?.nodes ?? [],
+      changeNode: embedded.changeNode,
+    };
     const run = controller.createTestRun(request);
     const stop = new AbortController();
     const subscriptions = vscode.Disposable.from(
@@ -128,7 +131,7 @@ export class TestRuns {
   ): Promise<RunContext | undefined> {
     const { service, registry } = connection;
     const variables = await this.#dependencies.environments.variables(document, service.profile);
-    const choices = await workspaceChoices();
+    const choices = await readWorkspaceSchemaChoices();
     if (choices.problems[0] !== undefined) throw new Error(choices.problems[0]);
     return (
       variables && {

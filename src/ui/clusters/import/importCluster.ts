@@ -24,76 +24,80 @@ import type { ConfigFile, Settings } from '../../../connection/import/settings.t
 import { isSpring } from '../../../connection/import/springConfig.ts';
 import { YamlFault } from '../../../connection/import/yamlFile.ts';
 import type { SavedCluster } from '../../../connection/savedCluster.ts';
-import { besides, kindOf, type OpenedConfig, openConfig } from './openConfig.ts';
-import { sayOfFile } from './sayOfFile.ts';
+import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
+import { showFileMessage } from './sayOfFile.ts';
 
-const likelyFiles =
+const configFileGlob =
   '**/{application*.yml,application*.yaml,application*.properties,*client*.properties,*kafka*.properties}';
-const builtFolders = '**/{node_modules,target,build,out,bin}/**';
-const mostFiles = 50;
+const excludedFoldersGlob = '**/{node_modules,target,build,out,bin}/**';
+const maxFiles = 50;
 
 /**
  * @returns the cluster as far as the file tells it; undefined when the user changes their mind, or there is
  * none in it
  */
 export async function importFromFile(
-  start: SavedCluster,
-  given: vscode.Uri | undefined,
+  defaults: SavedCluster,
+  requestedUri: vscode.Uri | undefined,
   log: vscode.LogOutputChannel,
 ): Promise<ClusterDraft | undefined> {
-  const uri = given ?? (await pickFile());
+  const uri = requestedUri ?? (await pickFile());
   if (uri === undefined) return undefined;
   const l10n = vscode.l10n;
   const file = basename(uri.fsPath);
   const roots = (vscode.workspace.workspaceFolders ?? []).map((folder) => folder.uri.fsPath);
-  const places = { directory: dirname(uri.fsPath), roots };
-  const opened = await open(uri, file, places);
+  const searchPaths = { directory: dirname(uri.fsPath), roots };
+  const opened = await openOrNotify(uri, file, searchPaths);
   if (opened === undefined) return undefined;
   const candidate = await pickCandidate(opened.candidates, file);
   if (candidate === undefined) return undefined;
   const settings = await fillPlaceholders(candidate, l10n);
   if (settings === undefined) return undefined;
   const name = [candidate.profile, candidate.role].filter((part) => part !== undefined).join(' ');
-  const kindThere = (path: string) => kindOf(besides(uri, path));
-  const cluster = await locateFiles(importCluster(settings), places, kindThere);
+  const getFileKind = (path: string) => statKind(uriWithPath(uri, path));
+  const cluster = await locateFiles(importCluster(settings), searchPaths, getFileKind);
   const imported = withRegistry(
     cluster,
-    await locateFiles(importRegistry(settings, cluster), places, kindThere),
+    await locateFiles(importRegistry(settings, cluster), searchPaths, getFileKind),
   );
   const { connection, secrets } = imported;
-  const notes = [...opened.notes, ...imported.notes, ...otherLetters(imported, opened.file, settings)];
-  const sentences = notes.map((note) => noteText(note, l10n, placeOf(note, candidate)));
-  for (const sentence of sentences) log.info(`${file}: ${sentence}`);
-  const isAllTaken = notes.every(({ kind }) => kind === 'notConnection');
-  if (isAllTaken) for (const sentence of sentences) void vscode.window.showInformationMessage(sentence);
-  else if (!(await readNotes(file, sentences))) return undefined;
-  return { saved: { ...start, ...connection, name }, secrets, stored: new Set() };
+  const notes = [...opened.notes, ...imported.notes, ...encodingNotes(imported, opened.file, settings)];
+  const messages = notes.map((note) => noteText(note, l10n, noteLocation(note, candidate)));
+  for (const sentence of messages) log.info(`${file}: ${sentence}`);
+  const isFullyImported = notes.every(({ kind }) => kind === 'notConnection');
+  if (isFullyImported) for (const sentence of messages) void vscode.window.showInformationMessage(sentence);
+  else if (!(await confirmNotes(file, messages))) return undefined;
+  return { saved: { ...defaults, ...connection, name }, secrets, stored: new Set() };
 }
 
 /** Undefined when there is no cluster in it, which was said then. */
-async function open(uri: vscode.Uri, file: string, places: Places): Promise<OpenedConfig | undefined> {
+async function openOrNotify(
+  uri: vscode.Uri,
+  file: string,
+  searchPaths: Places,
+): Promise<OpenedConfig | undefined> {
   try {
-    const opened = await openConfig(uri, places);
+    const opened = await openConfig(uri, searchPaths);
     if (opened.candidates.length > 0) return opened;
-    const none = vscode.l10n.t(
+    const notFoundMessage = vscode.l10n.t(
       'No Kafka cluster found in {0}. The file must contain bootstrap.servers or spring.kafka.bootstrap-servers.',
       file,
     );
-    const imports = opened.notes.map((note) => noteText(note, vscode.l10n, placeOf(note)));
-    void sayOfFile('warning', [none, ...imports].join(' '), { uri });
+    const imports = opened.notes.map((note) => noteText(note, vscode.l10n, noteLocation(note)));
+    void showFileMessage('warning', [notFoundMessage, ...imports].join(' '), { uri });
   } catch (error) {
     const reason = errorMessage(error);
     // The fault may be in a file that this one builds on.
-    const where = error instanceof YamlFault ? error : { file, line: 1 };
-    const message = vscode.l10n.t('Cannot read {0}: {1}', where.file, reason);
-    if (where.file === file) void sayOfFile('error', message, { uri, line: where.line });
+    const location = error instanceof YamlFault ? error : { file, line: 1 };
+    const message = vscode.l10n.t('Cannot read {0}: {1}', location.file, reason);
+    if (location.file === file) void showFileMessage('error', message, { uri, line: location.line });
     else void vscode.window.showErrorMessage(message);
   }
   return undefined;
 }
 
 /** The file and line that a note is about, as far as one says it. */
-function placeOf(note: Note, candidate?: Candidate): string | undefined {
+function noteLocation(note: Note, candidate?: Candidate): string | undefined {
   if ('where' in note) return note.where;
   const settings = [...(candidate?.settings.values() ?? [])];
   if (note.kind === 'missingFile') return settings.find(({ text }) => text === note.file)?.where;
@@ -101,7 +105,7 @@ function placeOf(note: Note, candidate?: Candidate): string | undefined {
   return 'key' in note ? candidate?.settings.get(note.key)?.where : undefined;
 }
 
-function otherLetters(
+function encodingNotes(
   { connection, secrets }: ImportedCluster,
   file: ConfigFile,
   settings: Settings,
@@ -110,21 +114,21 @@ function otherLetters(
   const { password } = secrets;
   return Object.entries({ username, password }).flatMap(([field, value]): Note[] => {
     const key = settings.has('sasl.jaas.config') ? 'sasl.jaas.config' : `sasl.${field}`;
-    const oddity = typeof value === 'string' ? letterOddityOf(file, value) : undefined;
-    return oddity === undefined ? [] : [{ kind: 'odd', field, oddity, key }];
+    const issue = typeof value === 'string' ? letterOddityOf(file, value) : undefined;
+    return issue === undefined ? [] : [{ kind: 'odd', field, oddity: issue, key }];
   });
 }
 
 async function pickFile(): Promise<vscode.Uri | undefined> {
-  const found = await vscode.workspace.findFiles(likelyFiles, builtFolders, mostFiles);
-  if (found.length === 0) return await browse();
-  const items = found
+  const files = await vscode.workspace.findFiles(configFileGlob, excludedFoldersGlob, maxFiles);
+  if (files.length === 0) return await browse();
+  const items = files
     .map((uri) => ({ label: vscode.workspace.asRelativePath(uri), uri }))
     .toSorted((a, b) => a.label.localeCompare(b.label));
-  const other = { label: `$(folder-opened) ${vscode.l10n.t('Select File…')}`, uri: undefined };
+  const browseItem = { label: `$(folder-opened) ${vscode.l10n.t('Select File…')}`, uri: undefined };
   const title = vscode.l10n.t('Import Cluster');
   const placeHolder = vscode.l10n.t('client.properties (Java) or application.yml (Spring)');
-  const picked = await vscode.window.showQuickPick([...items, other], { title, placeHolder });
+  const picked = await vscode.window.showQuickPick([...items, browseItem], { title, placeHolder });
   return picked === undefined ? undefined : (picked.uri ?? (await browse()));
 }
 
@@ -142,7 +146,7 @@ async function browse(): Promise<vscode.Uri | undefined> {
 async function pickCandidate(candidates: readonly Candidate[], file: string): Promise<Candidate | undefined> {
   if (candidates.length <= 1) return candidates[0];
   const items = candidates.map((candidate) => ({
-    label: labelOf(candidate),
+    label: candidateLabel(candidate),
     description: candidate.settings.get('bootstrap.servers')?.text ?? '',
     candidate,
   }));
@@ -150,24 +154,25 @@ async function pickCandidate(candidates: readonly Candidate[], file: string): Pr
   return (await vscode.window.showQuickPick(items, { title, matchOnDescription: true }))?.candidate;
 }
 
-function labelOf({ profile, role }: Candidate): string {
-  const where = profile === undefined ? vscode.l10n.t('No profile') : vscode.l10n.t('Profile {0}', profile);
-  return role === undefined ? where : `${where} · ${role}`;
+function candidateLabel({ profile, role }: Candidate): string {
+  const profileLabel =
+    profile === undefined ? vscode.l10n.t('No profile') : vscode.l10n.t('Profile {0}', profile);
+  return role === undefined ? profileLabel : `${profileLabel} · ${role}`;
 }
 
 /** A value that came from a secret setting is asked for as one. */
-const secretSetting = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
+const secretSettingPattern = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
 
 async function fillPlaceholders(
   { settings, file }: Candidate,
   l10n: Localizer,
 ): Promise<Settings | undefined> {
-  const typed = new Map<string, string>();
+  const enteredValues = new Map<string, string>();
   // A file of a stranger could send what the environment holds to a server of its own.
   const environment = vscode.workspace.isTrusted ? process.env : {};
   for (;;) {
-    const known = (name: string) => lookUp(name, { typed, environment, file });
-    const resolved = resolvePlaceholders(settings, known, isSpring([file]) ? 'spring' : 'kafka');
+    const resolveName = (name: string) => lookUp(name, { typed: enteredValues, environment, file });
+    const resolved = resolvePlaceholders(settings, resolveName, isSpring([file]) ? 'spring' : 'kafka');
     const next = resolved.missing.find(({ key }) => isOfConnection(key) || isOfRegistry(key));
     if (next === undefined) return resolved.settings;
     const value = await vscode.window.showInputBox({
@@ -178,17 +183,20 @@ async function fillPlaceholders(
         next.key,
       ),
       placeHolder: next.name,
-      password: secretSetting.test(next.key) || secretSetting.test(next.name),
+      password: secretSettingPattern.test(next.key) || secretSettingPattern.test(next.name),
       ignoreFocusOut: true,
     });
     if (value === undefined) return undefined;
-    typed.set(next.name, value);
+    enteredValues.set(next.name, value);
   }
 }
 
-async function readNotes(file: string, sentences: readonly string[]): Promise<boolean> {
-  const goOn = vscode.l10n.t('Continue');
+async function confirmNotes(file: string, messages: readonly string[]): Promise<boolean> {
+  const continueLabel = vscode.l10n.t('Continue');
   const message = vscode.l10n.t('Check these settings of {0}.', file);
-  const detail = sentences.join('\n\n');
-  return (await vscode.window.showWarningMessage(message, { modal: true, detail }, goOn)) === goOn;
+  const detail = messages.join('\n\n');
+  return (
+    (await vscode.window.showWarningMessage(message, { modal: true, detail }, continueLabel)) ===
+    continueLabel
+  );
 }

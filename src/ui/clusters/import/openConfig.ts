@@ -14,7 +14,7 @@ import {
 } from '../../../connection/import/configFile.ts';
 import { type PlaceKind, type Places, placesOf } from '../../../connection/import/filePlaces.ts';
 import type { ConfigFile } from '../../../connection/import/settings.ts';
-import { sayOfFile } from './sayOfFile.ts';
+import { showFileMessage } from './sayOfFile.ts';
 
 export interface OpenedConfig {
   readonly file: ConfigFile;
@@ -24,22 +24,22 @@ export interface OpenedConfig {
 }
 
 /** @throws {Error} when it is no configuration */
-export async function openConfig(uri: vscode.Uri, places: Places): Promise<OpenedConfig> {
+export async function openConfig(uri: vscode.Uri, searchPaths: Places): Promise<OpenedConfig> {
   const notes: Note[] = [];
   const file = await readFile(uri);
-  const open: OpenImport = async (location, where) => {
-    const found = await openImport(uri, location, places);
-    if (found === 'unreadable') notes.push({ kind: 'notImported', location, where });
-    return typeof found === 'object' ? found : undefined;
+  const resolveImport: OpenImport = async (location, where) => {
+    const imported = await openImport(uri, location, searchPaths);
+    if (imported === 'unreadable') notes.push({ kind: 'notImported', location, where });
+    return typeof imported === 'object' ? imported : undefined;
   };
-  const candidates = await readCandidates(file, await readBase(uri), open, ({ text, where }) => {
+  const candidates = await readCandidates(file, await readBase(uri), resolveImport, ({ text, where }) => {
     notes.push({ kind: 'cloudPlatform', platform: text, where });
   });
   return { file, candidates, notes };
 }
 
 /** What is there: undefined = nothing. */
-export async function kindOf(uri: vscode.Uri): Promise<PlaceKind | undefined> {
+export async function statKind(uri: vscode.Uri): Promise<PlaceKind | undefined> {
   return await vscode.workspace.fs.stat(uri).then(
     ({ type }) => ((type & vscode.FileType.Directory) === 0 ? 'file' : 'folder'),
     () => undefined,
@@ -47,16 +47,16 @@ export async function kindOf(uri: vscode.Uri): Promise<PlaceKind | undefined> {
 }
 
 /** A path in the file system that another file is in. */
-export function besides(uri: vscode.Uri, path: string): vscode.Uri {
+export function uriWithPath(uri: vscode.Uri, path: string): vscode.Uri {
   return uri.with({ path: vscode.Uri.file(path).path });
 }
 
-/** @param form of a file whose name does not tell it, e.g. `.yml` */
-async function readFile(uri: vscode.Uri, form = ''): Promise<ConfigFile> {
-  const name = `${basename(uri.fsPath)}${/ya?ml/i.test(form) ? form : ''}`;
+/** @param extensionHint of a file whose name does not tell it, e.g. `.yml` */
+async function readFile(uri: vscode.Uri, extensionHint = ''): Promise<ConfigFile> {
+  const name = `${basename(uri.fsPath)}${/ya?ml/i.test(extensionHint) ? extensionHint : ''}`;
   // Java takes .properties files for ISO 8859-1.
-  const older = /\.ya?ml$/i.test(name) ? undefined : 'iso88591';
-  const decoded = decodeText(await vscode.workspace.fs.readFile(uri), older);
+  const fallbackEncoding = /\.ya?ml$/i.test(name) ? undefined : 'iso88591';
+  const decoded = decodeText(await vscode.workspace.fs.readFile(uri), fallbackEncoding);
   if (decoded === undefined) throw new Error(vscode.l10n.t('It is not a text file.'));
   if (decoded.isGuessed) {
     const { encoding } = decoded;
@@ -65,7 +65,7 @@ async function readFile(uri: vscode.Uri, form = ''): Promise<ConfigFile> {
       name,
       encodingNames[encoding],
     );
-    void sayOfFile('warning', message, { uri, encoding });
+    void showFileMessage('warning', message, { uri, encoding });
   }
   return { name, ...decoded };
 }
@@ -73,7 +73,7 @@ async function readFile(uri: vscode.Uri, form = ''): Promise<ConfigFile> {
 async function readBase(uri: vscode.Uri): Promise<ConfigFile | undefined> {
   for (const name of baseFiles(basename(uri.fsPath))) {
     const base = vscode.Uri.joinPath(uri, '..', name);
-    if ((await kindOf(base)) === 'file') return await readFile(base);
+    if ((await statKind(base)) === 'file') return await readFile(base);
   }
   return undefined;
 }
@@ -85,15 +85,16 @@ async function readBase(uri: vscode.Uri): Promise<ConfigFile | undefined> {
 async function openImport(
   from: vscode.Uri,
   location: string,
-  places: Places,
+  searchPaths: Places,
 ): Promise<ConfigFile | 'unreadable' | undefined> {
-  const [, optional, named = '', form = ''] = /^(optional:)?(.*?)(?:\[(\.\w+)\])?$/i.exec(location) ?? [];
-  const isFile = !/^(?!file:|classpath:)[a-z][\w.+-]+:/i.test(named) && !named.endsWith('/');
+  const [, optional, path0 = '', extensionHint = ''] =
+    /^(optional:)?(.*?)(?:\[(\.\w+)\])?$/i.exec(location) ?? [];
+  const isFile = !/^(?!file:|classpath:)[a-z][\w.+-]+:/i.test(path0) && !path0.endsWith('/');
   // A file of a stranger could send what other files hold to a server of its own.
   if (!isFile || !vscode.workspace.isTrusted) return 'unreadable';
-  for (const path of placesOf(named, { ...places, directory: dirname(from.fsPath) })) {
-    const uri = besides(from, path);
-    if ((await kindOf(uri)) === 'file') return await readFile(uri, form);
+  for (const path of placesOf(path0, { ...searchPaths, directory: dirname(from.fsPath) })) {
+    const uri = uriWithPath(from, path);
+    if ((await statKind(uri)) === 'file') return await readFile(uri, extensionHint);
   }
   return optional === undefined ? 'unreadable' : undefined;
 }

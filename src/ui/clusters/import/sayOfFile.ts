@@ -5,7 +5,7 @@
 import * as vscode from 'vscode';
 import type { TextEncoding } from '../../../base/decodeText.ts';
 
-export interface FilePlace {
+export interface FileToOpen {
   readonly uri: vscode.Uri;
   /** From 1 on. */
   readonly line?: number;
@@ -13,17 +13,17 @@ export interface FilePlace {
   readonly encoding?: TextEncoding;
 }
 
-export async function sayOfFile(
+export async function showFileMessage(
   severity: 'error' | 'warning',
   message: string,
-  { uri, line = 1, encoding }: FilePlace,
+  { uri, line = 1, encoding }: FileToOpen,
 ): Promise<void> {
   const open = vscode.l10n.t('Open File');
-  const chosen =
+  const choice =
     severity === 'error'
       ? await vscode.window.showErrorMessage(message, open)
       : await vscode.window.showWarningMessage(message, open);
-  if (chosen !== open) return;
+  if (choice !== open) return;
   const options = encoding === undefined ? {} : { encoding };
   const document = await vscode.workspace.openTextDocument(uri, options);
   const start = new vscode.Position(line - 1, 0);

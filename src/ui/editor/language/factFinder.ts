@@ -22,8 +22,8 @@ import { rowFileOf } from '../../../kafkaFile/variables/rows.ts';
 import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
 import { newVariables } from '../../../run/variables.ts';
-import { workspaceChoices } from '../../common/schemaChoices.ts';
-import { zoneOptions } from '../../common/timeZone.ts';
+import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';
+import { timeZoneOptions } from '../../common/timeZone.ts';
 import { fileAccessOf, workspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { ClusterName, WorkspaceEnvironments } from '../environments.ts';
@@ -131,7 +131,7 @@ export class FactFinder implements vscode.Disposable {
     const topics = await this.#finders.topics(question);
     if (name === undefined || topics === undefined) return undefined;
     const layout = topics.find((one) => one.name === name);
-    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, zoneOptions);
+    const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
     const lines =
       layout && (await this.#ask(question, `topic ${name}`, (service) => topicLines(service, name, l10n)));
     return {
@@ -147,7 +147,7 @@ export class FactFinder implements vscode.Disposable {
     const topic = await this.#topicName(question);
     if (topic === undefined) return undefined;
     return await this.#ask(question, `messages ${topic}`, async (service) => {
-      const team = await workspaceChoices();
+      const team = await readWorkspaceSchemaChoices();
       const choices = { key: choiceFor(team, topic, 'key'), value: choiceFor(team, topic, 'value') };
       const decoder = new RecordDecoder({
         registry: question.registry,

@@ -16,7 +16,7 @@ import { getFoldingRanges, getOutline, type OutlineItem } from '../../../kafkaFi
 import type { CompletionSuggestion } from '../../../kafkaFile/service/suggestion.ts';
 import { topicLinks } from '../../code/topicHover.ts';
 import { languageId, parseDocument } from '../../common/blocks.ts';
-import { rangeOf } from '../../common/openBlock.ts';
+import { spanToRange } from '../../common/openBlock.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { WorkspaceEnvironments } from '../environments.ts';
 import type { LensOwner } from '../lensOwner.ts';
@@ -45,7 +45,7 @@ export function registerLanguage(
     languages.registerFoldingRangeProvider(languageId, {
       provideFoldingRanges: (document) =>
         getFoldingRanges(parseDocument(document)).map((span) => {
-          const { start, end } = rangeOf(document, span);
+          const { start, end } = spanToRange(document, span);
           return new vscode.FoldingRange(start.line, end.line);
         }),
     }),
@@ -123,7 +123,7 @@ async function hoverAt(
   if (found.code !== undefined) text.appendCodeblock(found.code, 'text');
   const { topic } = facts;
   const links = topic?.layout !== undefined && topic.isSelected ? [topicLinks(topic.name)] : [];
-  return new vscode.Hover([text, ...links], rangeOf(document, found.span));
+  return new vscode.Hover([text, ...links], spanToRange(document, found.span));
 }
 
 /** In milliseconds. A hover says that it is loading, and holds up nothing. */
@@ -137,7 +137,7 @@ const symbolKinds: Readonly<Record<OutlineItem['kind'], keyof typeof vscode.Symb
 };
 
 function symbolOf(document: vscode.TextDocument, item: OutlineItem): vscode.DocumentSymbol {
-  const range = rangeOf(document, item);
+  const range = spanToRange(document, item);
   const kind = vscode.SymbolKind[symbolKinds[item.kind]];
   return new vscode.DocumentSymbol(item.name, item.detail, kind, range, range.with({ end: range.start }));
 }

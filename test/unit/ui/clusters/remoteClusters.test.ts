@@ -101,7 +101,7 @@ describe('added clusters', () => {
       remotes.list.map(({ name }) => name),
       ['other'],
     );
-    const { security } = await remotes.profileOf(saved, { password: 'tried' });
+    const { security } = await remotes.loadProfile(saved, { password: 'tried' });
     assert.deepEqual(security?.sasl, { mechanism: 'PLAIN', username: 'me', password: 'tried' });
   });
 
@@ -113,7 +113,7 @@ describe('added clusters', () => {
     const [old] = remotes.list;
     assert.ok(old !== undefined);
     assert.equal(JSON.stringify(old), before);
-    const { bootstrapServers, security } = await remotes.profileOf(old);
+    const { bootstrapServers, security } = await remotes.loadProfile(old);
     assert.deepEqual([bootstrapServers, security], [['127.0.0.1:1'], {}]);
     await remotes.save({ ...old, savedIn: 'local' }, {});
     assert.deepEqual(remotes.list, [{ ...old, savedIn: 'wsl' }]);
@@ -138,7 +138,7 @@ describe('added clusters', () => {
     const { remotes } = setup();
     const directory = mkdtempSync(join(tmpdir(), 'eddy-ca-'));
     const caFile = join(directory, 'ca.pem');
-    const profile = () => remotes.profileOf({ ...saved, caFile });
+    const profile = () => remotes.loadProfile({ ...saved, caFile });
     writeFileSync(caFile, '\uFEFF-----BEGIN CERTIFICATE-----\r\n', 'utf16le');
     assert.equal((await profile()).security?.tls?.ca, '-----BEGIN CERTIFICATE-----\r\n');
     writeFileSync(caFile, Buffer.from([0x30, 0x82, 0, 1]));

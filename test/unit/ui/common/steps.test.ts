@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { resetUser, user } from '../fakeVscode.ts';
 
-const { askText } = await import('../../../../src/ui/common/steps.ts');
+const { promptText } = await import('../../../../src/ui/common/steps.ts');
 const place = { title: 'Connect', step: 1, total: 1 };
 
 describe('askText', () => {
@@ -10,14 +10,17 @@ describe('askText', () => {
 
   it('trims ordinary text', async () => {
     user.types = ' orders ';
-    assert.deepEqual(await askText({ prompt: 'Name', value: '' }, place), { kind: 'next', value: 'orders' });
+    assert.deepEqual(await promptText({ prompt: 'Name', value: '' }, place), {
+      kind: 'next',
+      value: 'orders',
+    });
   });
 
   it('validates and returns a password exactly as it was entered', async () => {
     user.types = ' secret ';
     const validated = new Set<string>();
     const problem = (text: string) => void validated.add(text);
-    const answer = await askText({ prompt: 'Password', value: '', password: true, problem }, place);
+    const answer = await promptText({ prompt: 'Password', value: '', password: true, problem }, place);
     assert.deepEqual(answer, { kind: 'next', value: ' secret ' });
     assert.deepEqual([...validated], [' secret ']);
   });

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
-import { pageOf } from '../../../../src/ui/dashboard/html.ts';
+import { renderWebviewHtml } from '../../../../src/ui/dashboard/html.ts';
 
 describe('the page of the panel', () => {
-  const page = pageOf({
-    source: 'https://host.example',
+  const page = renderWebviewHtml({
+    cspSource: 'https://host.example',
     nonce: 'n0nce',
     script: 'https://host.example/webview.js?a=1&b=2',
     style: 'https://host.example/webview.css',
     language: 'ko',
     title: '<Eddy>',
-    kept: { value: '</div>"<script>' },
+    savedState: { value: '</div>"<script>' },
   });
 
   it('allows its own style, font and one script, and nothing else', () => {

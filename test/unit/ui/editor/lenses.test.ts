@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { asReference, idOf, keyedBlocks } from '../../../../src/ui/common/blocks.ts';
+import { blockId, keyedBlocks, toBlockReference } from '../../../../src/ui/common/blocks.ts';
 import { type BlockState, idleProducer, lensesOf } from '../../../../src/ui/editor/lenses.ts';
 
 const idle: BlockState = { producer: idleProducer, consumer: 'stopped', cluster: 'Embedded cluster' };
@@ -123,10 +123,10 @@ describe('references to blocks', () => {
 
   it('are told from anything else a command may be called with', () => {
     const reference = { uri: 'file:///a', key: 'consumer g 1' };
-    assert.deepEqual(asReference(reference), reference);
-    assert.equal(idOf(reference), 'file:///a\nconsumer g 1');
+    assert.deepEqual(toBlockReference(reference), reference);
+    assert.equal(blockId(reference), 'file:///a\nconsumer g 1');
     for (const other of [undefined, null, 'x', {}, { uri: 1, key: 'a' }, { uri: 'a' }]) {
-      assert.equal(asReference(other), undefined);
+      assert.equal(toBlockReference(other), undefined);
     }
   });
 });
