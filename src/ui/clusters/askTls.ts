@@ -1,4 +1,4 @@
-/** The questions about TLS: whom to trust, under which name, and who the client is. */
+/** The wizard steps for TLS: the trusted CA, the expected server name and the client certificate. */
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import type { Localizer } from '../../base/localizer.ts';
@@ -17,7 +17,7 @@ export function authorityStep(l10n: Localizer): ClusterStep {
   return pemStep('ca', { ask: placeholder, none: l10n.t('CAs trusted by Node.js') }, hasTls, l10n);
 }
 
-/** The client's certificate, which is asked for in these words, and its key. */
+/** The steps for the client certificate, its private key and the key's passphrase. */
 export function identitySteps(placeholder: string, l10n: Localizer): readonly ClusterStep[] {
   const hasCertificate = (draft: ClusterDraft): boolean => hasTls(draft) && hasPem(draft, 'cert');
   const hasKey = (draft: ClusterDraft): boolean => hasCertificate(draft) && hasPem(draft, 'key');
@@ -35,8 +35,8 @@ function hasTls({ saved }: ClusterDraft): boolean {
 }
 
 /**
- * Brokers behind a tunnel or a proxy have a certificate for another name than the address they are reached
- * by.
+ * Behind a tunnel or proxy, the name in a broker's certificate differs from the address that the client
+ * connects to.
  */
 function serverNameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localizer): ClusterStep {
   const choices = [
@@ -77,7 +77,10 @@ function hasPem(draft: ClusterDraft, pem: PemField): boolean {
   return draft.saved[`${pem}File`] !== undefined || hasInlinePem(draft, pem);
 }
 
-/** An import may have brought the text itself. A key is a secret, a certificate is not. */
+/**
+ * An imported cluster can have PEM text instead of a file. The key is stored as a secret, and certificates as
+ * plain settings.
+ */
 function hasInlinePem(draft: ClusterDraft, pem: PemField): boolean {
   return pem === 'key' ? hasSecret(draft, 'key') : draft.saved[pem] !== undefined;
 }
@@ -111,7 +114,7 @@ function pemStep(
   return { isNeeded, run };
 }
 
-/** A file, or nothing, in place of what there was. */
+/** Replaces the current file or PEM text with `file`, or removes it if `file` is undefined. */
 function withPemFile(
   { saved, secrets }: ClusterDraft,
   pem: PemField,

@@ -1,6 +1,5 @@
 /**
- * How the other views reach the cluster: the current connection, and a polite way to get one. Types only;
- * `clusters.ts` implements it.
+ * The interface through which views get a connection to the selected cluster. `clusters.ts` implements it.
  */
 import type { Event } from 'vscode';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -9,38 +8,46 @@ import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 
 export interface ClusterConnection {
-  /** One object per connection: a restarted cluster is a new one, the old one is closed. */
+  /**
+   * Each connection has its own service. When the cluster restarts, the old service is closed and a new one
+   * is created.
+   */
   readonly service: ClusterService;
-  /** Real group members over the wire, for watching lag without an application. */
+  /**
+   * Starts a real group member over the Kafka protocol, so that users can watch lag without an application.
+   */
   readonly startPracticeConsumer: StartPracticeConsumer;
-  /** Its schema registry, if it has one. */
+  /** The cluster's schema registry, if it has one. */
   readonly registry?: RegistryAdmin | undefined;
 }
 
-/** Whoever has borrowed it closes it. */
+/** A temporary connection. The caller must close it. */
 export interface BorrowedService {
   readonly service: ClusterService;
   close(): Promise<void>;
 }
 
 export interface ClusterAccess {
-  /** undefined while no cluster runs and none is attached. */
+  /** Undefined while no cluster is running or attached. */
   readonly current: ClusterConnection | undefined;
-  /** The clusters there are to choose from, the selected one among them. */
+  /** All clusters that the user can select, and the ID of the selected one. */
   readonly choices: {
     readonly selected: string;
     readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
   };
-  /** The embedded cluster, while it runs and is the one that is worked with. */
+  /** The embedded cluster, if it is running and selected. */
   readonly embedded: OwnCluster | undefined;
   /**
-   * A connection to any of the choices, for one task beside what is selected; undefined when the embedded
-   * cluster does not run.
+   * Opens a temporary connection to any cluster without changing the selection. Returns undefined for the
+   * embedded cluster if it is not running.
    */
   borrow(id: string): Promise<BorrowedService | undefined>;
-  /** Works with another cluster: `embedded`, or the id of an added one. */
+  /** Selects a cluster by ID: `embedded`, or the ID of a saved cluster. */
   select(id: string): Promise<void>;
   readonly onDidChange: Event<ClusterConnection | undefined>;
-  /** The connection; when there is none, asks the user to start the cluster. undefined = they declined. */
+  /**
+   * Returns the current connection. If there is none, offers to start the cluster, and returns undefined if
+   * the user declines.
+   */
   ensureConnection(): Promise<ClusterConnection | undefined>;
 }

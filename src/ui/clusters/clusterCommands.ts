@@ -1,6 +1,6 @@
 /**
- * The commands about the cluster as a whole, and the status bar item. What a command does to the cluster is
- * `Clusters`' matter; here is what is asked and said.
+ * The cluster-level commands and the status bar item. This file has the prompts and notifications, and
+ * `Clusters` does the work.
  */
 
 import * as vscode from 'vscode';
@@ -81,7 +81,9 @@ async function restart(clusters: Clusters): Promise<void> {
   }
 }
 
-/** A cluster in memory loses what is in it. One that is kept, or empty, is not worth a question. */
+/**
+ * Prompts before an in-memory cluster loses its topics. A persistent or empty cluster needs no confirmation.
+ */
 async function confirmDataLoss(clusters: Clusters, action: string): Promise<boolean> {
   if (clusters.local.status.kind !== 'running' || clusters.local.isPersistent) {
     return true;

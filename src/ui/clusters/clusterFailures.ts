@@ -1,16 +1,14 @@
-/**
- * What a person is told when the embedded cluster does not start, ends without being asked to, or is back.
- */
+/** Notifications for an embedded cluster that fails to start, stops unexpectedly or is restored. */
 
 import * as vscode from 'vscode';
 import { runCommand } from '../commands/runCommand.ts';
 
-/** For so long the status bar says that the cluster is back (ms). */
+/** How long the status bar shows that the cluster was restored. */
 const restoredMessageMs = 10_000;
 
 interface ClusterExit {
   readonly reason: string;
-  /** Whether what it held is still there. */
+  /** Whether the cluster's data survived. */
   readonly isPersistent: boolean;
 }
 
@@ -23,7 +21,7 @@ export async function notifyStartFailed(reason: string, log: vscode.LogOutputCha
   else if (choice === showLog) log.show(true);
 }
 
-/** @param start starts it again */
+/** @param start Starts the cluster again. */
 export async function offerRestart(
   { reason, isPersistent }: ClusterExit,
   log: vscode.LogOutputChannel,

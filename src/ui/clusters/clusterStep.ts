@@ -1,4 +1,4 @@
-/** The kinds of question that are asked about a cluster. */
+/** Shared building blocks for the steps of the cluster wizards. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
@@ -15,7 +15,7 @@ export type ClusterStep = WizardStep<ClusterDraft>;
 export type ClusterStepResult = StepResult<Partial<ClusterDraft>>;
 type ClusterChanges = { readonly [Field in keyof SavedCluster]?: SavedCluster[Field] | undefined };
 
-/** The draft with an answer in it; `undefined` leaves a field out. */
+/** Applies a step's result to the draft. A field that is set to `undefined` is not saved. */
 export function applyToDraft<Value>(
   { saved }: ClusterDraft,
   result: StepResult<Value>,
@@ -31,7 +31,7 @@ interface TextStepOptions {
   problem?(text: string): string | undefined;
 }
 
-/** An empty answer leaves the field out. */
+/** A text step for an optional field. Empty input removes the field. */
 export function optionalStep(
   field: 'tokenEndpoint' | 'clientId' | 'scope',
   { prompt, isNeeded, problem }: TextStepOptions,
@@ -51,11 +51,11 @@ export function optionalStep(
 
 interface SecretLabels {
   readonly prompt: string;
-  /** What there is instead of the secret; without it the secret is needed. */
+  /** The label of the choice to use no secret. If omitted, the secret is required. */
   readonly none?: string;
 }
 
-/** Asks for a secret; one that is stored can be kept without seeing it. */
+/** Prompts for a secret. The user can keep a stored secret, which is never displayed. */
 export function secretStep(
   field: SecretField,
   labels: SecretLabels,

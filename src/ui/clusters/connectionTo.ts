@@ -1,4 +1,4 @@
-/** A cluster as the views work with it: one that is read-only refuses what would change it. */
+/** Creates the connection that the views use. For a read-only cluster, the connection rejects all changes. */
 import * as vscode from 'vscode';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import { startPracticeConsumer } from '../../client/consume/practiceConsumer.ts';

@@ -32,7 +32,10 @@ export interface LocalClusterDependencies {
   readonly storagePaths: Places;
   readonly workspaceState: vscode.Memento;
   readonly log: vscode.LogOutputChannel;
-  /** Builds the security from the current settings. @throws {Error} if the keys cannot be created or read */
+  /**
+   * Builds the security configuration from the current settings.
+   * @throws {Error} If the keys cannot be created or read.
+   */
   readSecurity(): Promise<EmbeddedSecurity>;
 }
 
@@ -116,14 +119,17 @@ export class LocalCluster implements vscode.Disposable {
     return this.isPersistent ? this.storagePaths.kept : dirname(this.storagePaths.memoryFile);
   }
 
-  /** The security of the last start. An attached cluster is reached with the same credentials. */
+  /**
+   * The security configuration of the last start. Connections to an attached cluster use the same
+   * credentials.
+   */
   get security(): EmbeddedSecurity {
     return this.#security;
   }
 
   /**
    * Starts the embedded cluster, and prompts the user if a port is in use. Never rejects.
-   * @param previous the options of the run to continue; by default they come from the settings
+   * @param previous The options of the run to continue. By default, the options come from the settings.
    */
   start(previous?: ServerOptions): Promise<void> {
     if (this.#attachment?.isThere === true || this.#embedded.state.kind === 'running') {
@@ -162,7 +168,7 @@ export class LocalCluster implements vscode.Disposable {
     return this.#embedded.stop(true);
   }
 
-  /** Kills, stops or starts a broker, or begins or ends a fault. */
+  /** Kills, stops or starts a broker, or injects or clears a fault. */
   async changeNode(request: NodeRequest): Promise<void> {
     this.#log.info(JSON.stringify(request));
     await this.#embedded.changeNode(request);
@@ -219,7 +225,7 @@ export class LocalCluster implements vscode.Disposable {
     this.#attach({ bootstrapServers, owner, schemaRegistry });
   }
 
-  /** @param fallbacks tried in order if a port is in use, before the user is prompted */
+  /** @param fallbacks Options to try in order if a port is in use, before the user is prompted. */
   async #startWith(options: ServerOptions, fallbacks: readonly ServerOptions[] = []): Promise<void> {
     const startMs = performance.now();
     this.#options = options;

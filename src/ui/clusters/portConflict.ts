@@ -1,6 +1,6 @@
 /**
- * A port of the cluster is taken: says by whom, where that can be known, and asks what to do. A cluster of
- * Eddy on this machine is joined without a question: that is what a second window is for.
+ * Handles a cluster port that is in use. It identifies the owner if possible and prompts the user. If the
+ * owner is an Eddy cluster on this machine, typically in another window, it attaches without a prompt.
  */
 import * as vscode from 'vscode';
 import { isEddyCluster } from '../../client/connection/metadata.ts';
@@ -15,7 +15,7 @@ export type PortConflictResolution =
   | { readonly kind: 'otherPorts' }
   | { readonly kind: 'nothing' };
 
-/** @param security how this window gets into a cluster of Eddy */
+/** @param security The credentials that this window uses to connect to an Eddy cluster. */
 export async function resolvePortConflict(
   port: number,
   security: ClusterSecurity,
@@ -54,7 +54,7 @@ export async function resolvePortConflict(
 }
 
 function ownerText(holder: PortHolder | undefined, cluster: FoundCluster | undefined): string {
-  // Whoever forwards the port here is not whose cluster it is.
+  // The local process only forwards the port. It does not own the cluster.
   if (cluster?.machine !== undefined && !isThisMachine(cluster.machine)) {
     return vscode.l10n.t('Eddy on another machine, {0}', cluster.machine);
   }

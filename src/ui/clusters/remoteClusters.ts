@@ -1,6 +1,6 @@
 /**
- * The clusters that the user has added: what is open about them in the editor's memory, their secrets in its
- * secret storage and nowhere else. Of VS Code it knows the types only, so that tests see what is stored
+ * Stores the clusters that the user has added. Settings go into `globalState`, and secrets only into the
+ * secret storage. This file imports only types from VS Code, so that unit tests can check what is stored
  * where.
  */
 
@@ -28,10 +28,10 @@ export class RemoteClusters {
   readonly #secrets: vscode.SecretStorage;
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
-  /** The place that this window works in, as `placeOf` names it. */
+  /** Where this window runs: on the local machine or on a remote host. */
   readonly currentLocation: string;
 
-  /** @param remoteName as VS Code has it of this window */
+  /** @param remoteName The value of `vscode.env.remoteName`. */
   constructor(
     { globalState, secrets }: Pick<vscode.ExtensionContext, 'globalState' | 'secrets'>,
     remoteName: string | undefined,
@@ -41,7 +41,7 @@ export class RemoteClusters {
     this.#secrets = secrets;
   }
 
-  /** In the order in which they were added. */
+  /** The saved clusters, in the order in which they were added. */
   get list(): readonly SavedCluster[] {
     return this.#globalState.get<readonly SavedCluster[]>(clustersKey, []);
   }
@@ -50,7 +50,9 @@ export class RemoteClusters {
     return this.list.find((saved) => saved.id === id);
   }
 
-  /** Adds it, or replaces the one of the same id. Secrets that are left out stay as they are. */
+  /**
+   * Adds the cluster, or replaces the one with the same ID. Secrets that are not in `changes` stay unchanged.
+   */
   async save(cluster: SavedCluster, changes: SecretChanges): Promise<void> {
     const saved = { ...cluster, savedIn: this.currentLocation };
     const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
@@ -73,7 +75,7 @@ export class RemoteClusters {
     this.#fireChange();
   }
 
-  /** Which secrets are stored; not what they are. */
+  /** Returns the names of the stored secrets, without their values. */
   async storedSecrets(id: string): Promise<ReadonlySet<SecretField>> {
     return new Set(Object.keys(await this.#readSecrets(id)) as SecretField[]);
   }
@@ -83,7 +85,7 @@ export class RemoteClusters {
     return stored === undefined ? {} : (JSON.parse(stored) as ClusterSecrets);
   }
 
-  /** @throws {Error} when a certificate's file cannot be read */
+  /** @throws {Error} If a certificate file cannot be read. */
   async loadProfile(saved: SavedCluster, changes: SecretChanges = {}): Promise<ClusterProfile> {
     const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
     return await profileOf(saved, secrets, readPem);

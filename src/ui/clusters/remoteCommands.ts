@@ -1,4 +1,4 @@
-/** The commands about clusters that the user has added: connect, edit, test, remove, use. */
+/** The commands that add, import, edit, test, remove and select saved clusters. */
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
@@ -37,7 +37,7 @@ export function remoteCommands(clusters: Clusters, remotes: RemoteClusters, log:
   } satisfies Handlers;
 }
 
-/** What the doctor says. */
+/** The part that failed, if any, and the diagnosis to show to the user. */
 interface ConnectionTestResult {
   readonly failed: 'brokers' | 'registry' | undefined;
   readonly text: string;
@@ -68,8 +68,8 @@ async function add(clusters: Clusters, remotes: RemoteClusters, runTest: RunConn
 }
 
 /**
- * A file knows neither a name nor whether one may write; what else it leaves open is asked as of any new
- * cluster.
+ * A file has no display name or access mode, so the user is always prompted for those. If it lacks other
+ * settings, the full wizard runs.
  */
 async function importCluster(
   clusters: Clusters,
@@ -121,8 +121,9 @@ async function edit(
 }
 
 /**
- * Tests what was answered. Where it does not work, nothing is lost: it can be mended, or kept as it is.
- * @param firstWizard asks less than everything, the first time
+ * Runs a wizard and tests the connection. If the test fails, the user can edit the settings or save them
+ * anyway.
+ * @param firstWizard A shorter wizard for the first attempt.
  */
 async function promptAndTest(
   initialDraft: ClusterDraft,
@@ -189,7 +190,7 @@ async function switchCluster(
   if (selectedId !== undefined) await clusters.select(selectedId);
 }
 
-/** undefined = the user changed their mind. `add` goes on to the questions about a new one. */
+/** Returns undefined if the user cancels or chooses to add a cluster. */
 async function pickCluster(clusters: Clusters, remotes: RemoteClusters): Promise<string | undefined> {
   const items = [
     { label: `$(database) ${vscode.l10n.t('Embedded cluster')}`, id: 'embedded' },
@@ -229,7 +230,7 @@ async function testConnection(
   return { failed: isHealthy ? undefined : 'brokers', text: lines.join('\n') };
 }
 
-/** Many a cluster is called by its address, which a finding begins with. */
+/** Many clusters are named after their address, and a diagnosis already starts with the address. */
 function prefixWithName({ name }: SavedCluster, text: string): string {
   return text.startsWith(name) ? text : `${name}: ${text}`;
 }

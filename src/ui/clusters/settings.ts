@@ -1,4 +1,4 @@
-/** The user's `eddy.cluster.*` settings as what the embedded cluster is started with. */
+/** Reads the `eddy.cluster.*` settings and converts them to options for the embedded cluster. */
 import * as vscode from 'vscode';
 import { type ClusterSettings, serverOptions } from '../../clusters/embedded/serverOptions.ts';
 import type { ServerOptions } from '../../server/control.ts';
@@ -20,14 +20,14 @@ export function readClusterSettings(): ClusterSettings {
   };
 }
 
-/** Whether the cluster starts without being asked for: never for a folder that nobody trusts yet. */
+/** Returns whether the cluster starts automatically. Always false in an untrusted workspace. */
 export function startsOnOpen(): boolean {
   return (
     vscode.workspace.isTrusted && vscode.workspace.getConfiguration(clusterSection).get('startOnOpen', false)
   );
 }
 
-/** @param dataDirectory where files may be kept */
+/** @param dataDirectory The directory for the data of a persistent cluster. */
 export function readServerOptions(dataDirectory: string): ServerOptions {
   return serverOptions(readClusterSettings(), dataDirectory);
 }

@@ -1,6 +1,6 @@
 /**
- * Starts the embedded cluster by itself when a window first needs it, if the user has said so: most windows
- * never do.
+ * Implements `eddy.cluster.startOnOpen`. The start is deferred until the window needs the cluster, because
+ * most windows never do.
  */
 import * as vscode from 'vscode';
 import { languageId } from '../common/blocks.ts';
@@ -12,8 +12,8 @@ export interface VisibleView {
 }
 
 /**
- * When the view, the panel or a `.kafka` file is first seen. Whoever stops the cluster afterwards is not
- * contradicted.
+ * Starts the cluster when the Kafka view, the dashboard or a `.kafka` file first becomes visible. This
+ * happens only once, so a cluster that the user stops stays stopped.
  */
 export function startOnOpen(view: VisibleView, start: () => Promise<void>): vscode.Disposable {
   const check = (): void => {
@@ -37,7 +37,7 @@ function isKafkaFileVisible(): boolean {
 function isDashboardVisible(): boolean {
   return vscode.window.tabGroups.all.some(({ activeTab }) => {
     const input = activeTab?.input;
-    // VS Code puts a word of its own before the type.
+    // VS Code adds its own prefix to the view type.
     return input instanceof vscode.TabInputWebview && input.viewType.endsWith('eddy.panel');
   });
 }

@@ -1,6 +1,6 @@
 /**
- * "Delete Stored Data…": what embedded clusters have left of this workspace goes, for good, while no cluster
- * uses it.
+ * The Delete Stored Data command. It permanently deletes the embedded cluster's data for this workspace while
+ * the cluster is stopped.
  */
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -21,7 +21,7 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
     void vscode.window.showInformationMessage(noDataMessage);
     return;
   }
-  // Without a folder open, windows share one place.
+  // All windows without an open folder share one data directory.
   if (await exists(vscode.Uri.joinPath(dataUri, '.lock'))) {
     const lockedMessage = vscode.l10n.t('A cluster is using the stored data, possibly in another window.');
     const anyway = vscode.l10n.t('Delete Anyway…');
@@ -35,7 +35,7 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
   for (const directory of [storagePaths.kept, dirname(storagePaths.memoryFile)])
     for (const path of dataPlaces(directory)) await rm(path, { recursive: true, force: true });
-  // What was stored may be why the last start failed, and nobody waits for it any more.
+  // The stored data may have caused the last failure. `stop` resets that status and discards the saved run.
   if (status.kind === 'failed' || status.kind === 'stopped') await clusters.local.stop();
 }
 

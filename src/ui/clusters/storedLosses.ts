@@ -1,6 +1,7 @@
 /**
- * What of its stored data a cluster could not use when it started. A person who has pressed Start hears of it
- * in one message, with the way back where there is one; the output channel has every line.
+ * Collects warnings about stored data that the cluster could not load at startup. They are shown in one
+ * notification, with a Restore button if the data can be recovered. Every line also goes to the output
+ * channel.
  */
 import * as vscode from 'vscode';
 import type { StorageLoss } from '../../server/control.ts';
@@ -11,13 +12,13 @@ export class StorageWarnings {
   #lines: string[] = [];
   #hasStrayLogs = false;
 
-  /** @param restore starts the cluster again with what was put aside */
+  /** @param restore Restarts the cluster and restores the stray logs that it had set aside. */
   constructor(log: vscode.LogOutputChannel, restore: () => Promise<void>) {
     this.#log = log;
     this.#restore = restore;
   }
 
-  /** One line of the cluster, whatever it is about. */
+  /** Writes a log line from the cluster to the output channel, and collects it if it reports lost data. */
   log(line: string, loss: StorageLoss | undefined): void {
     if (loss === undefined) {
       this.#log.info(line);
@@ -28,7 +29,7 @@ export class StorageWarnings {
     this.#hasStrayLogs ||= loss === 'aside';
   }
 
-  /** The cluster serves: says what there is to say, once. */
+  /** Shows the collected warnings and clears them. Called once the cluster is running. */
   async notify(): Promise<void> {
     const lines = this.#lines;
     const hasStrayLogs = this.#hasStrayLogs;

@@ -1,4 +1,4 @@
-/** From a topic of the cluster to the files that name it. */
+/** The Find in Code command, which finds the files that refer to a topic. */
 import * as vscode from 'vscode';
 import { type NamedPlace, type NameSources, placesInSource } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
@@ -7,7 +7,7 @@ interface LocationItem extends vscode.QuickPickItem {
   readonly location: NamedPlace;
 }
 
-/** Opens the only place that names the topic, or lets the user choose and look while choosing. */
+/** Opens the reference if there is only one. Otherwise, shows a quick pick that previews each reference. */
 export async function findInCode(sources: NameSources, topic: string): Promise<void> {
   const folders = vscode.workspace.workspaceFolders ?? [];
   for (const folder of folders) {

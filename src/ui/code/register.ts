@@ -1,4 +1,7 @@
-/** Ways between topics and the code that names them: links, hovers and a search. It holds no behaviour. */
+/**
+ * Registers the features that link topics and source code: code lenses, hovers, Find in Code and Topics in
+ * This Workspace.
+ */
 
 import * as vscode from 'vscode';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
@@ -11,7 +14,6 @@ import { TopicLenses } from './topicLenses.ts';
 import { TopicWatch } from './topicWatch.ts';
 import { type ViewVisibility, WorkspaceTopics } from './workspaceTopics.ts';
 
-/** All end with the extension. */
 export function registerTopicsInCode(
   context: vscode.ExtensionContext,
   live: LiveCluster,

@@ -1,6 +1,7 @@
 /**
- * How the name under the pointer was found, and what the cluster knows of the topic, with ways to see it:
- * where links are shown, for they ask.
+ * The hover for a topic name in source code. It shows how the name was resolved, plus the topic's size,
+ * consumer groups and links. The cluster data is available only where code lenses are shown, because the
+ * lenses request it.
  */
 
 import * as vscode from 'vscode';
@@ -24,7 +25,7 @@ export class TopicHover implements vscode.HoverProvider {
   }
 
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
-    // These files have a hover of their own, for the cluster of each block.
+    // `.kafka` files have their own hover, which uses the cluster of each block.
     if (isKafkaFile(document)) return undefined;
     const reference = placesIn(document, this.#sources).find(({ range }) => range.contains(position));
     if (reference === undefined) return undefined;

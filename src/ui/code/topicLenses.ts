@@ -1,6 +1,6 @@
 /**
- * Links above the topic names of source files: who reads the topic and how far behind, or that the cluster
- * has no such topic. `.kafka` files have links of their own, and documentation is left in peace.
+ * Code lenses above topic names in source files. They show the topic's consumer groups and lag, or that the
+ * topic does not exist. `.kafka` files have their own lenses, and documentation gets none.
  */
 
 import * as vscode from 'vscode';
@@ -15,7 +15,7 @@ import type { WorkspaceNames } from '../naming/workspaceNames.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 const section = 'eddy.code';
-/** A file with more names is a list, which nobody reads by its links. */
+/** A file with more topic names than this is a plain list, in which lenses are not useful. */
 const maxLenses = 500;
 
 export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
@@ -24,7 +24,7 @@ export class TopicLenses implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
-  /** What is on the screen, to draw again only what has changed. */
+  /** The serialized lenses of the visible editors, used to skip refreshes that would change nothing. */
   #renderedKey = '';
 
   readonly onDidChangeCodeLenses = this.#changed.event;

@@ -1,6 +1,6 @@
 /**
- * What the connected cluster knows of the topics that are on the screen. It never creates a topic, and asks
- * nothing while no source file that names one is visible.
+ * Polls the connected cluster for the topics that visible source files refer to. It never creates a topic,
+ * and sends no requests while no such file is visible.
  */
 
 import * as vscode from 'vscode';
@@ -16,12 +16,12 @@ export class TopicWatch implements vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #subscription: Disposable;
-  /** While any topic is wanted. */
+  /** Set while at least one topic is watched. */
   #polling: Disposable | undefined;
   #topics: ReadonlySet<string> = new Set();
   #summaries: ReadonlyMap<string, TopicSummary> | undefined;
 
-  /** Fires after every answer, and when the cluster is another or none. */
+  /** Fires after each poll, and when the connection changes or closes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(live: LiveCluster, clusters: ClusterAccess) {
@@ -30,12 +30,12 @@ export class TopicWatch implements vscode.Disposable {
     this.#subscription = live.onDidChange(() => this.#update());
   }
 
-  /** The name of the cluster that has answered; undefined while none has. */
+  /** The name of the cluster. Undefined until its first response. */
   get cluster(): string | undefined {
     return this.#summaries === undefined ? undefined : this.#clusters.current?.service.profile.name;
   }
 
-  /** Why facts are worth less than they seem; undefined while all is well. */
+  /** Returns a warning if the data is outdated or the cluster has no majority. */
   statusWarning(l10n: FormattingLocalizer): string | undefined {
     const { reading, failure } = this.#live;
     if (reading === undefined) return undefined;
@@ -43,19 +43,19 @@ export class TopicWatch implements vscode.Disposable {
     return reading.withoutMajority ? noMajorityText(l10n) : undefined;
   }
 
-  /** undefined when the cluster has no such topic, or has not answered. */
+  /** Returns undefined if the topic does not exist or the cluster has not responded yet. */
   getSummary(topic: string): TopicSummary | undefined {
     return this.#summaries?.get(topic);
   }
 
-  /** The topics that somebody looks at from now on. */
+  /** Replaces the set of watched topics. */
   setTopics(topics: ReadonlySet<string>): void {
     const hasNewTopic = [...topics].some((topic) => !this.#topics.has(topic));
     this.#topics = topics;
     if (topics.size === 0) {
       this.#polling?.dispose();
       this.#polling = undefined;
-      // Nobody asks any more, so what is known grows old.
+      // Without polling, the summaries would become outdated.
       this.#summaries = undefined;
     } else if (this.#polling === undefined) {
       this.#polling = this.#live.watch((all) => all.filter(({ name }) => this.#topics.has(name)));

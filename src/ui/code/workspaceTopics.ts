@@ -1,6 +1,6 @@
 /**
- * The view Topics in This Workspace. It shows what the linter knows, and is there only where the workspace
- * names topics: somebody who opens the Eddy view wants to know, so that the workspace is looked through then.
+ * The Topics in This Workspace view. It shows the linter's results, and appears only if the workspace refers
+ * to topics. The workspace is scanned when the user first opens the Kafka view.
  */
 
 import * as vscode from 'vscode';
@@ -17,7 +17,7 @@ import { scanWithProgress } from '../naming/scanWithProgress.ts';
 
 const viewId = 'eddy.workspaceTopics';
 
-/** Of the view beside it. */
+/** The visibility of the Kafka view. */
 export interface ViewVisibility {
   readonly isVisible: boolean;
   readonly onDidChangeVisibility: vscode.Event<unknown>;
@@ -62,7 +62,7 @@ export class WorkspaceTopics implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  /** Opens a new document with what is known of the topics once all files have been looked at. */
+  /** Scans all files, then opens the exported topics in a new document. */
   async #export(language: string, format: (topics: readonly ServiceTopic[]) => string): Promise<void> {
     const { names } = this.#sources;
     for (const folder of vscode.workspace.workspaceFolders ?? []) {
@@ -81,7 +81,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   #render(): void {
     const { names, topics } = this.#sources;
     void vscode.commands.executeCommand('setContext', `${viewId}.exist`, names.haveTopics);
-    // Names change with every pause in typing.
+    // The names change after every typing pause, so skip rendering while the view is hidden.
     if (!this.#pane.view.visible) return;
     const onCluster = new Set(topics.current);
     const rows = workspaceTopicsTree(names.topicPlaces, (topic) => onCluster.has(topic), this.#l10n);
@@ -91,7 +91,10 @@ export class WorkspaceTopics implements vscode.Disposable {
   }
 }
 
-/** A file's URI, and a line from 0 on behind `#`. Commands may be called by anybody with anything. */
+/**
+ * Opens `URI#line`, where the line is zero-based. The argument is validated because any extension can call
+ * the command.
+ */
 async function openLocation(location: unknown): Promise<void> {
   const [, file, line] = /^(.+)#(\d+)$/.exec(String(location)) ?? [];
   if (file === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Says that a cluster is read-only before anything is asked, and leads to where that is changed. The service
- * would refuse anyway.
+ * Warns that a cluster is read-only before a command prompts for input, and offers to edit the cluster. The
+ * service would reject the write anyway.
  */
 
 import * as vscode from 'vscode';
@@ -13,7 +13,7 @@ export function checkWritable({ profile }: { readonly profile: ClusterProfile })
   return false;
 }
 
-/** Why nothing is written to it; also what its service answers. */
+/** The message for a rejected write. The read-only service uses the same text. */
 export function readOnlyReason(name: string): string {
   return vscode.l10n.t('{0} is read-only. To allow changes, edit the cluster.', name);
 }

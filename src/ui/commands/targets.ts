@@ -25,7 +25,10 @@ export interface Connection {
 
 export class NoRegistryError extends Error {}
 
-/** Targets in the selected cluster. The user is offered to start a cluster if none is running. */
+/**
+ * Resolves targets in the selected cluster. If no cluster is running, the user is first prompted to start
+ * one.
+ */
 export const connectedResolvers = {
   cluster: (row, { service }, l10n) => ({ ...row, service, l10n }),
   async topic(row, { service }, l10n) {

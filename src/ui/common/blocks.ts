@@ -1,6 +1,7 @@
 /**
- * Blocks of open `.kafka` files by a key that survives editing: what runs is found again after its text has
- * changed. Parses each version of a document once; imports types of vscode only.
+ * Identifies the blocks of open `.kafka` files by a key that survives edits, so that a running block can be
+ * found after its text changes. Each document version is parsed once. This file imports only types from VS
+ * Code.
  */
 import type { TextDocument } from 'vscode';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
@@ -12,10 +13,13 @@ export function isKafkaFile(document: TextDocument): boolean {
   return document.languageId === languageId;
 }
 
-/** Which block of which file; travels as an argument of commands. */
+/** Identifies a block in a file. It is passed as a command argument. */
 export interface BlockReference {
   readonly uri: string;
-  /** Kind, label, and which of several with the same label, e.g. `consumer my-group 1`. */
+  /**
+   * The block's kind, its label, and its number among blocks with the same label, such as
+   * `consumer my-group 1`.
+   */
   readonly key: string;
 }
 
@@ -25,7 +29,7 @@ export interface KeyedBlock extends PositionedBlock {
 
 const parseCache = new WeakMap<TextDocument, { readonly version: number; readonly file: KafkaFile }>();
 
-/** The parse of a document's present text; what an edit has not touched is not read again. */
+/** Parses the current text of a document. Blocks that an edit did not touch are reused. */
 export function parseDocument(document: TextDocument): KafkaFile {
   const cached = parseCache.get(document);
   if (cached?.version === document.version) {
@@ -54,12 +58,15 @@ export function keyedBlocks(file: KafkaFile): readonly KeyedBlock[] {
   return keyed;
 }
 
-/** The reference as one string, for maps. */
+/** Returns the reference as one string, for use as a map key. */
 export function blockId(reference: BlockReference): string {
   return `${reference.uri}\n${reference.key}`;
 }
 
-/** Commands may be called by anybody with anything: a reference, if the argument is one. */
+/**
+ * Returns undefined if the argument is not a block reference. Any extension can call a command with any
+ * arguments.
+ */
 export function toBlockReference(argument: unknown): BlockReference | undefined {
   const isReference =
     typeof argument === 'object' &&

@@ -1,7 +1,4 @@
-/**
- * Calls back for every open document that somebody cares for: when it opens, a typing pause after it changes,
- * when it closes, and for all of them on request.
- */
+/** Checks documents when they open, after a typing pause, and on request, and reports when they close. */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -9,10 +6,9 @@ import { DisposableStore } from '../../base/disposable.ts';
 const debounceMs = 250;
 
 interface DocumentWatcher {
-  /** Whether the watcher cares for a document at all. */
+  /** Returns whether the watcher handles this document. */
   appliesTo(document: vscode.TextDocument): boolean;
   check(document: vscode.TextDocument): void;
-  /** It has been closed. */
   onClose(document: vscode.TextDocument): void;
 }
 

@@ -1,4 +1,7 @@
-/** Finds the block a command is about in the present text of its document, which may have changed since. */
+/**
+ * Finds the block that a command refers to in the current text of its document, which may have been edited in
+ * the meantime.
+ */
 import * as vscode from 'vscode';
 import {
   type ConsumerBlock,
@@ -14,10 +17,10 @@ import { type BlockReference, keyedBlocks, languageId, parseDocument } from './b
 export interface OpenBlock<Block> {
   readonly document: vscode.TextDocument;
   readonly block: Block;
-  /** Where the block starts: what is said of it counts from there. */
+  /** The offset of the block in the document. Positions inside the block are relative to it. */
   readonly start: number;
   readonly end: number;
-  /** As it was when the block was found. */
+  /** The parsed file at the time the block was found. */
   readonly file: KafkaFile;
 }
 
@@ -60,7 +63,7 @@ export function blockAtCursor():
     : { reference: { uri: editor.document.uri.toString(), key: match.key }, block: match.block };
 }
 
-/** Selects what is said of a block. */
+/** Selects the range of a problem in the editor. */
 export async function revealProblem(
   problem: KafkaFileProblem,
   { document, start }: OpenBlock<KafkaFileBlock>,

@@ -1,4 +1,4 @@
-/** Work that takes a while and can be cancelled, as a notification. */
+/** Helpers that show a cancellable progress notification for long-running work. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -17,10 +17,12 @@ export async function withProgress<Result>(
   });
 }
 
-/** Milliseconds; what ends sooner is not worth a notification. */
+/** Work that finishes within this time shows no notification. */
 const progressDelayMs = 1_000;
 
-/** The same for work that is quick as a rule: it shows only when it takes longer than a moment. */
+/**
+ * Like `withProgress`, for work that is usually fast. The notification appears only after `progressDelayMs`.
+ */
 export async function withDelayedProgress<Result>(
   title: string,
   work: (signal: AbortSignal, progress: Progress) => Promise<Result>,
@@ -45,7 +47,7 @@ export async function withDelayedProgress<Result>(
   });
 }
 
-/** Says "3 of 12" when it hears of 3. */
+/** Returns a callback that reports a count as progress, such as "3 of 12". */
 export function createCountReporter(
   progress: Progress,
   total: number,

@@ -1,4 +1,4 @@
-/** The schemas that the folders of the workspace have chosen for topics, in `.eddy/schemas.json`. */
+/** Reads and writes `.eddy/schemas.json`, which assigns schemas to topics for a workspace folder. */
 import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
 import {
@@ -11,13 +11,15 @@ import {
 } from '../../client/schemas/topicChoices.ts';
 import type { Side } from '../../schema/wire.ts';
 
-/** As saved now: the files are small, and are read for each call. Never rejects. */
+/** The files are small, so every call reads them from disk. Never rejects. */
 export async function readWorkspaceSchemaChoices(): Promise<TopicChoices> {
   const folders = vscode.workspace.workspaceFolders ?? [];
   return await readTopicChoices(folders.map(({ uri }) => uri.fsPath));
 }
 
-/** Writes a choice into the file, and shows that. False when it could not; why has been said then. */
+/**
+ * Writes a choice to the file and opens the file. Shows an error and returns false if that is not possible.
+ */
 export async function saveWorkspaceSchemaChoice(
   topic: string,
   side: Side,

@@ -1,6 +1,6 @@
 /**
- * Questions one after the other in the editor's own input: each can be gone back from, and nothing happens
- * before the last one.
+ * A multi-step input built on VS Code's quick picks and input boxes. The user can go back from any step, and
+ * nothing is applied until the last step is complete.
  */
 import * as vscode from 'vscode';
 
@@ -8,7 +8,7 @@ export type StepResult<Value> =
   | { readonly kind: 'next'; readonly value: Value }
   | { readonly kind: 'back' | 'cancel' };
 
-/** What an answer says, in another form. */
+/** Converts the value of a `next` result. Other results are returned unchanged. */
 export function mapStepResult<From, To>(
   result: StepResult<From>,
   convert: (value: From) => To,
@@ -22,14 +22,14 @@ export interface StepPosition {
   readonly total: number;
 }
 
-/** One question: asks, and puts the answer into what is known so far. */
+/** One step of a wizard. It prompts the user and returns the changes to the wizard's state. */
 export interface WizardStep<State> {
-  /** Whether it has to be asked, given what is known; always when left out. */
+  /** Returns whether the step applies to the current state. If omitted, the step always runs. */
   isNeeded?(state: State): boolean;
   run(state: State, position: StepPosition): Promise<StepResult<Partial<State>>>;
 }
 
-/** @returns undefined when the user changes their mind */
+/** Returns the final state, or undefined if the user cancels. */
 export async function runWizard<State extends object>(
   title: string,
   steps: readonly WizardStep<State>[],
@@ -64,15 +64,15 @@ export interface TextPromptOptions {
   /** Hides the text, and keeps its leading and trailing spaces. */
   readonly password?: boolean;
   /**
-   * The first part of a text that still has to be typed over: it is selected, and there is no going on
-   * before.
+   * Returns the range of the first placeholder that the user must replace. The range is selected, and the
+   * input is not accepted until it is replaced.
    */
   gap?(text: string): { readonly start: number; readonly end: number } | undefined;
-  /** What is wrong with it, as a sentence; undefined when it will do. */
+  /** Returns an error message, or undefined if the text is valid. */
   problem?(text: string): string | undefined;
   /**
-   * Asked when there is no such problem: why somebody else, such as the cluster, refuses it. Then the text
-   * stays in the field.
+   * A slower check, such as a request to the cluster, that runs after `validate` passes. If it returns a
+   * message, the input stays open with its text.
    */
   refusal?(text: string): Promise<string | undefined>;
 }
@@ -141,7 +141,7 @@ export function promptChoice<Value>(
 
 type Input = vscode.InputBox | vscode.QuickPick<vscode.QuickPickItem>;
 
-/** Gives an input its title, its place among the steps, and a way back. */
+/** Sets the title, step number and Back button of an input. */
 export function configureInput(input: Input, position: StepPosition): void {
   input.title = position.title;
   input.step = position.step;
@@ -150,7 +150,7 @@ export function configureInput(input: Input, position: StepPosition): void {
   input.buttons = position.step > 1 ? [vscode.QuickInputButtons.Back] : [];
 }
 
-/** Shows an input until it is answered, gone back from or given up. */
+/** Shows an input, and resolves when the user accepts it, goes back or cancels. */
 export function showInput<Value>(
   input: Input,
   listen: (resolve: (result: StepResult<Value>) => void) => void,

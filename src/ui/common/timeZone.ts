@@ -1,11 +1,11 @@
-/** Whether a person wants to see times in UTC: one setting, for all views. */
+/** Returns whether times are shown in UTC. One setting applies to all views. */
 import * as vscode from 'vscode';
 
 export function showsUtc(): boolean {
   return vscode.workspace.getConfiguration('eddy').get('timeZone') === 'utc';
 }
 
-/** For what `Intl` writes. */
+/** Returns the time zone option for `Intl.DateTimeFormat`. */
 export function timeZoneOptions(): Intl.DateTimeFormatOptions {
   return showsUtc() ? { timeZone: 'UTC' } : {};
 }

@@ -1,4 +1,7 @@
-/** Start, stop and remove the example from anywhere: the welcome view, the panel, the Command Palette. */
+/**
+ * The commands that start, stop and remove the example. The welcome view, the dashboard and the Command
+ * Palette use them.
+ */
 
 import * as vscode from 'vscode';
 import type { Example } from '../../dashboard/example/example.ts';
@@ -16,18 +19,18 @@ export function exampleCommands(example: Example, clusters: Clusters) {
   } satisfies Handlers;
 }
 
-/** Opens the view in which lag moves. */
+/** Starts the example and opens the Groups view, where the user can watch the lag change. */
 async function start(example: Example, clusters: Clusters): Promise<void> {
   await clusters.local.start();
   if (clusters.embedded === undefined) {
-    // Why a cluster did not start has been said.
+    // If the cluster failed to start, the user has already seen the error.
     if (clusters.current === undefined) return;
     const message = vscode.l10n.t('The example runs only in the embedded cluster of this window.');
     void vscode.window.showInformationMessage(message);
     return;
   }
   const open = (target?: ExampleView | null) => runCommand('eddy.panel.open', { ...target, view: 'groups' });
-  // The page loads while the topic is made.
+  // Load the page while the topic is being created.
   void open();
   await open(await example.start());
 }

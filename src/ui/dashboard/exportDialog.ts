@@ -1,4 +1,4 @@
-/** Asks what to export and where to, and writes the file as it comes. */
+/** Prompts for the messages to export, the format and the file, and returns a writer for that file. */
 import { createWriteStream } from 'node:fs';
 import { finished } from 'node:stream/promises';
 import * as vscode from 'vscode';
@@ -10,7 +10,7 @@ interface ExportItem extends vscode.QuickPickItem {
   readonly format: ExportFormat;
 }
 
-/** undefined when the user gives up. */
+/** Returns undefined if the user cancels. */
 export async function chooseExport(offer: ExportChoices): Promise<OpenExport | undefined> {
   const choice = await vscode.window.showQuickPick(exportItems(offer), {
     title: vscode.l10n.t('Export Messages from {0}', offer.topic),
@@ -66,7 +66,7 @@ type ExportWriter = ExportTarget & Pick<OpenExport, 'close'>;
 function streamWriter(path: string): ExportWriter {
   const stream = createWriteStream(path);
   const done = finished(stream);
-  done.catch(() => undefined); // Said by the write or the close that waits for it.
+  done.catch(() => undefined); // `write` or `close` reports the error when it awaits `done`.
   return {
     write: async (text) => {
       if (!stream.write(text)) {
@@ -80,7 +80,9 @@ function streamWriter(path: string): ExportWriter {
   };
 }
 
-/** Where files are not on this machine, VS Code writes them as a whole. */
+/**
+ * VS Code's file system API cannot stream, so a file that is not local is buffered and written in one call.
+ */
 function bufferedWriter(uri: vscode.Uri): ExportWriter {
   const chunks: Buffer[] = [];
   return {

@@ -1,17 +1,16 @@
 /**
- * The page the panel starts with: a strict content security policy, one stylesheet, one script, and nothing
- * else; everything seen is rendered by the script.
+ * The initial HTML of a webview: a strict content security policy, one stylesheet and one script. The script
+ * renders all content.
  */
 
 export interface WebviewHtmlOptions {
-  /** The webview's `cspSource`. */
   readonly cspSource: string;
   readonly nonce: string;
   readonly script: string;
   readonly style: string;
   readonly language: string;
   readonly title: string;
-  /** What an earlier page has kept: as data, for the script alone. */
+  /** The state that an earlier page saved. It is embedded as JSON for the script to read. */
   readonly savedState?: unknown;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The panel as VS Code sees it: one webview panel, its command, its return after a reload, and the clock that
- * polls while it is visible. What is said to the webview is the session's matter.
+ * Hosts the dashboard in a webview panel. It registers the command, restores the panel after a reload, and
+ * polls while the panel is visible. The session handles the messages to and from the webview.
  */
 
 import { join } from 'node:path';
@@ -45,15 +45,15 @@ export interface DashboardDependencies {
   readonly example: Example;
   readonly activities: Activities;
   readonly dashboardState: DashboardViewState;
-  /** The linter's word on topic names. */
+  /** The rules for validating topic names. */
   readonly nameRules: TopicNameRules;
   /** Opens the page or setting that explains the naming convention. */
   openNamingSettings(): void;
-  /** Something was created or sent: the tree may look again. */
+  /** Called after a topic is created or a message is sent, so that the tree can refresh. */
   onClusterChanged(): void;
 }
 
-/** Argument of `eddy.panel.open`; tree items and code lenses pass it. */
+/** The argument of `eddy.panel.open`. Tree rows and code lenses pass it. */
 interface OpenDashboardOptions {
   readonly view?: PanelView;
   readonly topic?: string;
@@ -62,7 +62,7 @@ interface OpenDashboardOptions {
 }
 
 const viewType = 'eddy.panel';
-/** What the page was showing and what was typed into it; only pages know what is in it. */
+/** Stores the page's selected view and form input. Only the page interprets the value. */
 const pageStateKey = 'eddy.panel.page';
 const pollIntervalMs = 1_000;
 const exampleCommands: Readonly<Record<ExampleAction, CommandId>> = {
@@ -77,7 +77,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   const workspaceState = context.workspaceState;
   const valuePath = join((context.storageUri ?? context.globalStorageUri).fsPath, 'value.txt');
   let open: DashboardPanel | undefined;
-  // It stays when the panel is closed, with all that goes on.
+  // The session outlives the panel, so its activities continue after the panel is closed.
   let session: DashboardSession | undefined;
   const post = (message: DashboardUpdate) => void open?.panel.webview.postMessage(message);
   const attachPanel = (panel: vscode.WebviewPanel): void => {
@@ -100,7 +100,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   };
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel: vscode.WebviewPanel): Promise<void> {
-      attachPanel(panel); // The webview restores its own form and choices from its state.
+      attachPanel(panel); // The webview restores its form and selections from its own state.
     },
   });
   const dispose = (): void => {
@@ -115,7 +115,7 @@ export function registerDashboard(context: vscode.ExtensionContext, dependencies
   return { 'eddy.panel.open': show } satisfies Handlers;
 }
 
-/** One webview panel, from its opening to its end. */
+/** Wraps one webview panel for as long as it is open. */
 class DashboardPanel {
   readonly panel: vscode.WebviewPanel;
   readonly #session: DashboardSession;
@@ -147,7 +147,7 @@ class DashboardPanel {
     this.#schedulePoll(0);
   }
 
-  /** Goes to a view; a webview that is still loading gets the wish as soon as it can hear it. */
+  /** Switches to a view. If the webview is still loading, the request is sent once it is ready. */
   show(options: OpenDashboardOptions): void {
     if (options.view === undefined && options.topic === undefined && options.group === undefined) {
       return;
@@ -166,15 +166,19 @@ class DashboardPanel {
 
   #receive(message: unknown): void {
     void this.#session.receive(message);
-    // A webview that was hidden starts anew and says so; the messages before that would have been lost. What
-    // the page before still said may arrive once it is hidden: nobody hears a wish then.
+    // A hidden webview reloads when it is shown, and receives messages only after it has sent its first one.
+    // A late message from the previous page can arrive while the panel is hidden, and must not mark the panel
+    // as ready.
     if (this.panel.visible) {
       this.#ready = true;
       this.#flush();
     }
   }
 
-  /** Polls while visible, never two at once, a second after the last one ended. */
+  /**
+   * Polls while the panel is visible. The next poll starts one interval after the previous one ends, so polls
+   * never overlap.
+   */
   #schedulePoll(delayMs: number): void {
     clearTimeout(this.#timer);
     if (!this.panel.visible) {
@@ -187,7 +191,7 @@ class DashboardPanel {
   }
 }
 
-/** What the panel does in VS Code. */
+/** Creates the dashboard session and connects it to VS Code. */
 function createSession(
   dependencies: DashboardDependencies,
   workspaceState: vscode.Memento,
@@ -268,7 +272,7 @@ function loadPage(panel: vscode.WebviewPanel, extensionUri: vscode.Uri, savedSta
   });
 }
 
-/** What a caller passed, as far as it makes sense: commands can be called by anybody. */
+/** Returns the valid fields of the command's argument. Any extension can call the command. */
 function readOptions(value: unknown): OpenDashboardOptions {
   if (typeof value !== 'object' || value === null) {
     return {};
@@ -293,7 +297,10 @@ async function openDocument(language: string, content: string): Promise<void> {
   await vscode.window.showTextDocument(document);
 }
 
-/** Prompts before practice consumers join an application's group, which has `waiting` unread messages. */
+/**
+ * Prompts before practice consumers join an application's group, where they would consume its unread
+ * messages.
+ */
 async function confirmJoinGroup(group: string, unreadCount: number): Promise<boolean> {
   const { t } = vscode.l10n;
   const question = t('Let practice consumers join {0}?', group);

@@ -1,15 +1,16 @@
 /**
- * Asks for a column of the Messages view: a field that its messages have, or any expression that is typed.
+ * Prompts for a new column in the Messages view. The user selects a field of the messages or enters an
+ * expression.
  */
 import * as vscode from 'vscode';
 import { compilePart } from '../../messages/expression.ts';
 
 interface ColumnItem extends vscode.QuickPickItem {
-  /** undefined for an expression that is not valid. */
+  /** Undefined if the expression is invalid. */
   readonly path: string | undefined;
 }
 
-/** undefined when the user turns back. */
+/** Returns undefined if the user cancels. */
 export async function pickColumn(paths: readonly string[]): Promise<string | undefined> {
   const picker = vscode.window.createQuickPick<ColumnItem>();
   const fieldItems = paths.map((path) => ({ label: path, path }));

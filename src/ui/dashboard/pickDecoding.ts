@@ -1,6 +1,6 @@
 /**
- * "Decode as…": asks for the schema of a topic's keys or values, among the files of the workspace and the
- * registry's subjects.
+ * The Decode As quick pick. It prompts for the schema of a topic's keys or values, from the workspace's files
+ * or the registry's subjects.
  */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
@@ -17,22 +17,22 @@ interface DecodingOptions {
   readonly side: Side;
   readonly registry: RegistryService | undefined;
   readonly protoPaths: readonly string[];
-  /** What this person has chosen before. */
+  /** The user's previous choice. */
   readonly userChoice: SchemaChoice | undefined;
-  /** That, or the team's. */
+  /** The choice in effect: the user's, or else the workspace's. */
   readonly current: SchemaChoice | undefined;
-  /** Of the Protobuf schema in use. */
+  /** The message types of the Protobuf schema in use. */
   readonly messageTypes: readonly string[];
 }
 
 type DecodingSelection = SchemaChoice | 'automatic' | 'share';
 
 interface DecodingItem extends vscode.QuickPickItem {
-  /** May ask on; absent where the item only says something. */
+  /** Returns the selection, possibly after further prompts. Informational items omit it. */
   readonly pick?: () => DecodingSelection | Promise<DecodingSelection | undefined>;
 }
 
-/** undefined when the user turns back. */
+/** Returns undefined if the user cancels. */
 export async function pickDecoding(options: DecodingOptions): Promise<DecodingSelection | undefined> {
   const { topic, side } = options;
   const picker = vscode.window.createQuickPick<DecodingItem>();
@@ -44,7 +44,7 @@ export async function pickDecoding(options: DecodingOptions): Promise<DecodingSe
   picker.matchOnDescription = true;
   picker.items = [...generalItems(options), ...(await fileItems(options))];
   picker.busy = true;
-  // Files can be selected while a registry does not respond.
+  // Subjects load in the background, so that files can be selected even if the registry does not respond.
   void subjectItems(options).then((items) => {
     if (items.length > 0) picker.items = [...picker.items, ...items];
     picker.busy = false;
@@ -100,7 +100,7 @@ async function fileItems(options: DecodingOptions): Promise<readonly DecodingIte
   ];
 }
 
-/** The imports of a file of the workspace are looked for inside its folder. */
+/** The imports of a workspace file are resolved within its workspace folder. */
 function fileChoice(uri: vscode.Uri): SchemaChoice {
   const root = vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath;
   return { file: uri.fsPath, ...(root && { root }) };
@@ -125,7 +125,7 @@ async function subjectItems(options: DecodingOptions): Promise<readonly Decoding
   ];
 }
 
-/** Says at once when the schema cannot be used, and asks for the message where it has several. */
+/** Shows an error if the schema cannot be loaded. Prompts for the message type if the schema has several. */
 async function validateChoice(
   choice: SchemaChoice,
   { registry, protoPaths }: DecodingOptions,

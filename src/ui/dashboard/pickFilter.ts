@@ -1,4 +1,4 @@
-/** Offers the filters of a topic, and to save, rename and delete them. */
+/** A quick pick in which the user applies, saves, renames and deletes the filters of a topic. */
 import * as vscode from 'vscode';
 import type { RecordsFilter } from '../../dashboard/messages/messagesProtocol.ts';
 import {
@@ -11,7 +11,7 @@ import {
 type FilterAction = 'use' | 'save' | 'rename' | 'delete';
 
 interface FilterItem extends vscode.QuickPickItem {
-  /** undefined = a heading. */
+  /** Undefined for separators. */
   readonly saved?: SavedFilter;
   readonly action?: FilterAction;
   readonly buttons?: readonly ActionButton[];
@@ -21,7 +21,7 @@ interface ActionButton extends vscode.QuickInputButton {
   readonly action: FilterAction;
 }
 
-/** undefined when the user turns back. */
+/** Returns undefined if the user cancels. */
 export async function pickFilter(
   topic: string,
   filters: SavedFilters,

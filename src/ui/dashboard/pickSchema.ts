@@ -1,6 +1,6 @@
 /**
- * Asks which schema the form is to use: a subject and its version, or a file; of a `.proto`, also which
- * message.
+ * Prompts for the schema of the Publish form: a subject and version, or a file. For Protobuf, it also prompts
+ * for the message type.
  */
 import { relative, sep } from 'node:path';
 import * as vscode from 'vscode';
@@ -12,7 +12,7 @@ import { pickFile, pickMessage } from '../schemaFiles/questions.ts';
 import { folderOf, workspaceEncoder } from '../schemas/encoders.ts';
 
 interface SchemaItem extends vscode.QuickPickItem {
-  /** Asks what else there is to know. */
+  /** Runs the remaining prompts for this item. */
   readonly next?: () => Promise<SchemaOrigin | undefined>;
 }
 
@@ -44,7 +44,7 @@ async function pickOrigin(
   return await item?.next?.();
 }
 
-/** Of subjects, the topic's own stands first. Files can be selected though the registry does not answer. */
+/** Lists the topic's own subject first. Files can be selected even if the registry does not respond. */
 async function schemaItems(topicSubject: string, registry: RegistryService): Promise<readonly SchemaItem[]> {
   const subjects = await registry.subjects().catch((error: unknown) => {
     if (!(error instanceof RegistryError)) throw error;
@@ -99,7 +99,7 @@ async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined
   return picked && { type: picked.type, path };
 }
 
-/** As a `.kafka` file would have it on any system. */
+/** Returns a relative path with forward slashes, as `.kafka` files use on every platform. */
 function toRelativePath(file: vscode.Uri): string {
   return relative(folderOf(), file.fsPath).replaceAll(sep, '/');
 }

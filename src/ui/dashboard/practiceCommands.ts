@@ -1,4 +1,7 @@
-/** Kills a practice consumer from its row in the tree, as the Groups view does. */
+/**
+ * The command that kills a practice consumer from its tree row. The dashboard's Groups view has the same
+ * action.
+ */
 
 import * as vscode from 'vscode';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';

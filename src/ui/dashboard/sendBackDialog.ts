@@ -1,7 +1,4 @@
-/**
- * "Send Back to Original Topic" as a person sees it: where messages go, how far it is, and what became of
- * them.
- */
+/** The dialogs of Send Back to Original Topic: topic selection, confirmation, progress and result. */
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type {
@@ -75,7 +72,7 @@ async function confirmSendBack(plan: SendBackPlan): Promise<{ readonly keepsErro
   return choice === undefined ? undefined : { keepsError: choice === keep };
 }
 
-/** A sentence for each reason. */
+/** Returns one sentence for each reason why messages are skipped. */
 function describeSkipped({
   missing,
   unknownOriginCount,

@@ -1,6 +1,6 @@
 /**
- * Where the Messages view gets its schemas in VS Code. A person's choice is remembered for the workspace, and
- * wins over the team's.
+ * Provides the schemas for the Messages view. The user's choice is stored in `workspaceState` and overrides
+ * `.eddy/schemas.json`.
  */
 
 import * as vscode from 'vscode';
@@ -36,7 +36,7 @@ export function topicSchemas(
       ? choiceFor(workspaceChoices, topic, side)
       : { ...userChoice, protoPaths: workspaceChoices.protoPaths };
   };
-  /** Of the last decoder. */
+  /** Whether the most recent decoder uses schema files. */
   let usesFiles = false;
   return {
     async createDecoder(topic) {

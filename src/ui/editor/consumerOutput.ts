@@ -1,6 +1,6 @@
 /**
- * Where consumers' records are read: a read-only document per consumer, beside the file, which follows its
- * end while the reader is there. What it holds is `recordHistory.ts`'s matter.
+ * Shows each consumer's messages in a read-only document next to the `.kafka` file. `RecordHistory` provides
+ * the text.
  */
 
 import * as vscode from 'vscode';
@@ -10,7 +10,7 @@ import { RecordHistory } from '../../run/recordHistory.ts';
 import type { RecordFormats } from '../../run/recordText.ts';
 
 const scheme = 'eddy-consumer';
-/** Faster than this nobody reads, and every change sends the whole text to the editor. */
+/** Each refresh sends the whole text to the editor, and faster updates would be unreadable anyway. */
 const refreshIntervalMs = 200;
 
 export class ConsumerOutput {
@@ -26,7 +26,7 @@ export class ConsumerOutput {
     this.#refresh = refresh;
   }
 
-  /** Records received since the last `startRun`. */
+  /** The number of records received since the last `startRun`. */
   get received(): number {
     return this.#received;
   }
@@ -35,7 +35,7 @@ export class ConsumerOutput {
     return await this.#history.text();
   }
 
-  /** A new run in the same document. */
+  /** Starts a new run in the same document. */
   startRun(formats: RecordFormats, header: string): void {
     this.#history.formats = formats;
     this.#received = 0;
@@ -48,13 +48,13 @@ export class ConsumerOutput {
     this.#scheduleRefresh();
   }
 
-  /** A remark of ours, after the records that came before it. */
+  /** Appends a status line after the records received so far. */
   appendLine(text: string): void {
     this.#history.remark(text);
     this.#scheduleRefresh();
   }
 
-  /** Shows the end of the document beside the file, which keeps the focus. */
+  /** Opens the document at its end, next to the `.kafka` file, which keeps the focus. */
   async show(): Promise<void> {
     const isVisible = vscode.window.visibleTextEditors.some(({ document }) =>
       isSameUri(document.uri, this.#uri),
@@ -105,7 +105,7 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
     );
   }
 
-  /** The document of a name; the same one again for the same name. */
+  /** Returns the output with this name, and creates it on first use. */
   getOrCreate(name: string, formats: RecordFormats): ConsumerOutput {
     const uri = vscode.Uri.from({ scheme, path: `/${name.replaceAll('/', '∕')}.log` });
     const existing = this.#outputs.get(uri.path);
@@ -125,7 +125,7 @@ export class ConsumerOutputs implements vscode.TextDocumentContentProvider, vsco
   }
 }
 
-/** A reader at the end stays at the end; one who has scrolled up is left in peace. */
+/** Scrolls to the new end of the document, unless the user has scrolled up. */
 function autoScroll({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
   if (document.uri.scheme !== scheme || contentChanges.length === 0) {
     return;

@@ -1,6 +1,6 @@
 /**
- * Runs consumer blocks: starts and stops real consumers, and shows what they receive in a document each.
- * A consumer ends with its cluster.
+ * Starts and stops the consumers of CONSUMER blocks, and shows each consumer's messages in its own document.
+ * A consumer stops when its connection closes.
  */
 import * as vscode from 'vscode';
 import type { Consumption } from '../../client/clusterService.ts';
@@ -51,7 +51,7 @@ export class Consumers implements vscode.Disposable {
   readonly #lastOutputs = new Map<string, ConsumerOutput>();
   readonly #subscription: vscode.Disposable;
 
-  /** Fires when some consumer starts, runs or stops. */
+  /** Fires when the state of any consumer changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(
@@ -73,7 +73,7 @@ export class Consumers implements vscode.Disposable {
     return this.#running.get(blockId(reference))?.state ?? 'stopped';
   }
 
-  /** Starts the block's consumer and shows its output. Never rejects: failures are shown. */
+  /** Starts the block's consumer and shows its output. Shows errors to the user instead of rejecting. */
   async start(reference: BlockReference): Promise<void> {
     const located = await openBlock(reference, 'consumer');
     if (located === undefined || (await this.#createPlan(located)) === undefined) return;
@@ -93,7 +93,7 @@ export class Consumers implements vscode.Disposable {
     await this.#run(reference, plan, connection, topic !== undefined, scope?.variables);
   }
 
-  /** Stops the block's consumer; a group member leaves its group. */
+  /** Stops the block's consumer. A group member leaves its group. */
   async stop(reference: BlockReference): Promise<void> {
     const running = this.#running.get(blockId(reference));
     if (running?.state !== 'running') {
@@ -104,7 +104,7 @@ export class Consumers implements vscode.Disposable {
     this.#finish(running, vscode.l10n.t('Stopped. Messages received: {0}.', running.output.received));
   }
 
-  /** Brings the records of the block's consumer back into view. */
+  /** Reveals the output of the block's consumer. */
   async show(reference: BlockReference): Promise<void> {
     await this.#lastOutputs.get(blockId(reference))?.show();
   }
@@ -166,7 +166,7 @@ export class Consumers implements vscode.Disposable {
       const consumption = await service.consume(readingOptions(effectivePlan, offsets), {
         onRecord: (record) => output.appendRecord(record),
         onError: (error) => {
-          // A cluster that has restarted may give the same ids to other schemas.
+          // After a cluster restart, the same IDs may refer to different schemas.
           decoder.forgetSchemas();
           this.#onError(reference, error);
         },
@@ -184,8 +184,8 @@ export class Consumers implements vscode.Disposable {
   }
 
   /**
-   * Says that the topic is missing, and goes on when it is there; undefined when the consumer was stopped
-   * meanwhile.
+   * Reports that the topic does not exist, and waits until it is created. Returns undefined if the consumer
+   * stops in the meantime.
    */
   async #awaitTopic(starting: RunningConsumer, plan: ConsumerPlan): Promise<ConsumerPlan | undefined> {
     const { reference, connection, output, topic: name } = starting;
@@ -207,7 +207,7 @@ export class Consumers implements vscode.Disposable {
     }
     output.appendLine(vscode.l10n.t('The topic "{0}" has been created.', name));
     this.#track(starting);
-    // All that it has was written since the consumer was started.
+    // The topic is new, so all of its messages were written after the consumer started.
     return { ...plan, from: 'earliest' };
   }
 
@@ -228,7 +228,8 @@ export class Consumers implements vscode.Disposable {
   }
 
   /**
-   * One document per group or topic, kept after the consumer has stopped; a second one of a name is numbered.
+   * Each group or topic has one document, which remains after the consumer stops. If it is in use, a numbered
+   * document is added.
    */
   #getOutput(plan: ConsumerPlan): ConsumerOutput {
     const name =
@@ -280,7 +281,7 @@ function activityId(reference: BlockReference): string {
   return `consumer ${blockId(reference)}`;
 }
 
-/** @param file the `.kafka` file: paths are relative to it */
+/** @param file The `.kafka` file. Schema paths are relative to it. */
 function consumerDecoder(
   plan: ConsumerPlan,
   file: vscode.Uri,

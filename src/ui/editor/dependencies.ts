@@ -1,4 +1,4 @@
-/** What the composition root hands to `registerKafkaFiles`. Types only. */
+/** The services that `extension.ts` passes to `registerKafkaFiles`. */
 
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { Templates } from '../../run/templates.ts';
@@ -8,12 +8,12 @@ import type { KnownTopics } from '../naming/knownTopics.ts';
 
 export interface KafkaFileDependencies {
   readonly clusters: ClusterAccess;
-  /** Made once by the composition root (`new KnownTopics(clusters)`), shared with `registerNaming`. */
+  /** Shared with `registerNaming`. */
   readonly topics: KnownTopics;
   readonly conventions: Conventions;
   readonly templates: Templates;
-  /** Schedules and consumers are seen there, too. */
+  /** Scheduled producers and consumers are listed as running activities. */
   readonly activities: Activities;
-  /** Whether the cluster creates unknown topics by itself; undefined when nobody knows. */
+  /** Returns whether the cluster creates topics automatically, or undefined if that is unknown. */
   autoCreatesTopics(): boolean | undefined;
 }

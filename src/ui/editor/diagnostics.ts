@@ -1,6 +1,6 @@
 /**
- * Problems of `.kafka` files as diagnostics with quick fixes, and topics the connected cluster does not
- * have. What is a problem is decided in `kafkaFile/`; names are the linter's (`ui/naming/`).
+ * Diagnostics and quick fixes for `.kafka` files, including topics that do not exist on the connected
+ * cluster. `kafkaFile/` finds the problems, and `ui/naming/` checks the topic names.
  */
 
 import * as vscode from 'vscode';
@@ -30,9 +30,9 @@ import type { LensOwner } from './lensOwner.ts';
 
 const source = 'Eddy';
 const unknownTopicCode = 'topic-unknown';
-/** The editor shows no more of one file. */
+/** VS Code shows at most this many diagnostics for one file. */
 const maxDiagnostics = 1000;
-/** More blocks are gone through in slices, with the editor's other work between them. */
+/** Files with more blocks are checked in slices, so that the extension host stays responsive. */
 const maxSyncBlocks = 1000;
 
 export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {
@@ -154,7 +154,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   }
 }
 
-/** All problems, or of too many the errors first. */
+/** Limits the problems to `maxDiagnostics`. If there are too many, errors take priority. */
 function limitProblems(problems: readonly KafkaFileProblem[]): readonly KafkaFileProblem[] {
   if (problems.length <= maxDiagnostics) return problems;
   const isError = ({ severity }: KafkaFileProblem) => severity === 'error';

@@ -1,6 +1,7 @@
 /**
- * "Import a Cluster from a File…": which file, which cluster in it, and what it leaves open. The file is only
- * read. Secrets go from it into the draft and from there into the secret storage, never anywhere else.
+ * The Import Cluster from File command. It prompts for the file, a cluster in that file, and any undefined
+ * placeholders. The file is never modified. Secrets go only into the draft, and from there into the secret
+ * storage.
  */
 
 import { basename, dirname } from 'node:path';
@@ -33,8 +34,8 @@ const excludedFoldersGlob = '**/{node_modules,target,build,out,bin}/**';
 const maxFiles = 50;
 
 /**
- * @returns the cluster as far as the file tells it; undefined when the user changes their mind, or there is
- * none in it
+ * Returns a draft with the settings from the file. Returns undefined if the user cancels or the file defines
+ * no cluster.
  */
 export async function importFromFile(
   defaults: SavedCluster,
@@ -70,7 +71,7 @@ export async function importFromFile(
   return { saved: { ...defaults, ...connection, name }, secrets, stored: new Set() };
 }
 
-/** Undefined when there is no cluster in it, which was said then. */
+/** Notifies the user and returns undefined if the file is unreadable or defines no cluster. */
 async function openOrNotify(
   uri: vscode.Uri,
   file: string,
@@ -87,7 +88,7 @@ async function openOrNotify(
     void showFileMessage('warning', [notFoundMessage, ...imports].join(' '), { uri });
   } catch (error) {
     const reason = errorMessage(error);
-    // The fault may be in a file that this one builds on.
+    // The error can be in a base file or an imported file.
     const location = error instanceof YamlFault ? error : { file, line: 1 };
     const message = vscode.l10n.t('Cannot read {0}: {1}', location.file, reason);
     if (location.file === file) void showFileMessage('error', message, { uri, line: location.line });
@@ -96,7 +97,7 @@ async function openOrNotify(
   return undefined;
 }
 
-/** The file and line that a note is about, as far as one says it. */
+/** Returns the file and line that a note refers to, if they are known. */
 function noteLocation(note: Note, candidate?: Candidate): string | undefined {
   if ('where' in note) return note.where;
   const settings = [...(candidate?.settings.values() ?? [])];
@@ -160,7 +161,7 @@ function candidateLabel({ profile, role }: Candidate): string {
   return role === undefined ? profileLabel : `${profileLabel} · ${role}`;
 }
 
-/** A value that came from a secret setting is asked for as one. */
+/** Input is masked for placeholders whose name or setting matches this pattern. */
 const secretSettingPattern = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
 
 async function fillPlaceholders(
@@ -168,7 +169,7 @@ async function fillPlaceholders(
   l10n: Localizer,
 ): Promise<Settings | undefined> {
   const enteredValues = new Map<string, string>();
-  // A file of a stranger could send what the environment holds to a server of its own.
+  // An untrusted file could send environment variables to an attacker's server.
   const environment = vscode.workspace.isTrusted ? process.env : {};
   for (;;) {
     const resolveName = (name: string) => lookUp(name, { typed: enteredValues, environment, file });

@@ -1,6 +1,6 @@
 /**
- * Reads a configuration file and what belongs to it: the common one below a profile's, and those that Spring
- * imports.
+ * Reads a configuration file, the base file if it is a profile-specific file, and any files that it imports
+ * through Spring.
  */
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
@@ -19,11 +19,11 @@ import { showFileMessage } from './sayOfFile.ts';
 export interface OpenedConfig {
   readonly file: ConfigFile;
   readonly candidates: readonly Candidate[];
-  /** What could not be imported, or holds elsewhere. */
+  /** Notes about imports that failed and settings that apply only on another platform. */
   readonly notes: readonly Note[];
 }
 
-/** @throws {Error} when it is no configuration */
+/** @throws {Error} If the file is not a configuration file. */
 export async function openConfig(uri: vscode.Uri, searchPaths: Places): Promise<OpenedConfig> {
   const notes: Note[] = [];
   const file = await readFile(uri);
@@ -38,7 +38,7 @@ export async function openConfig(uri: vscode.Uri, searchPaths: Places): Promise<
   return { file, candidates, notes };
 }
 
-/** What is there: undefined = nothing. */
+/** Returns whether the URI is a file or a folder, or undefined if it does not exist. */
 export async function statKind(uri: vscode.Uri): Promise<PlaceKind | undefined> {
   return await vscode.workspace.fs.stat(uri).then(
     ({ type }) => ((type & vscode.FileType.Directory) === 0 ? 'file' : 'folder'),
@@ -46,15 +46,15 @@ export async function statKind(uri: vscode.Uri): Promise<PlaceKind | undefined> 
   );
 }
 
-/** A path in the file system that another file is in. */
+/** Returns a URI for `path` on the same file system as `uri`. */
 export function uriWithPath(uri: vscode.Uri, path: string): vscode.Uri {
   return uri.with({ path: vscode.Uri.file(path).path });
 }
 
-/** @param extensionHint of a file whose name does not tell it, e.g. `.yml` */
+/** @param extensionHint The format of a file whose name does not show it, such as `.yml`. */
 async function readFile(uri: vscode.Uri, extensionHint = ''): Promise<ConfigFile> {
   const name = `${basename(uri.fsPath)}${/ya?ml/i.test(extensionHint) ? extensionHint : ''}`;
-  // Java takes .properties files for ISO 8859-1.
+  // Java reads .properties files as ISO 8859-1.
   const fallbackEncoding = /\.ya?ml$/i.test(name) ? undefined : 'iso88591';
   const decoded = decodeText(await vscode.workspace.fs.readFile(uri), fallbackEncoding);
   if (decoded === undefined) throw new Error(vscode.l10n.t('It is not a text file.'));
@@ -79,8 +79,8 @@ async function readBase(uri: vscode.Uri): Promise<ConfigFile | undefined> {
 }
 
 /**
- * `optional:file:./.env[.properties]`: what follows in brackets is the form of a file whose name does not
- * tell it. Undefined when an optional file is not there.
+ * Opens a Spring import such as `optional:file:./.env[.properties]`, where the brackets contain an extension
+ * hint. Returns undefined if an optional file does not exist.
  */
 async function openImport(
   from: vscode.Uri,
@@ -90,7 +90,7 @@ async function openImport(
   const [, optional, path0 = '', extensionHint = ''] =
     /^(optional:)?(.*?)(?:\[(\.\w+)\])?$/i.exec(location) ?? [];
   const isFile = !/^(?!file:|classpath:)[a-z][\w.+-]+:/i.test(path0) && !path0.endsWith('/');
-  // A file of a stranger could send what other files hold to a server of its own.
+  // An untrusted file could send the contents of other files to an attacker's server.
   if (!isFile || !vscode.workspace.isTrusted) return 'unreadable';
   for (const path of placesOf(path0, { ...searchPaths, directory: dirname(from.fsPath) })) {
     const uri = uriWithPath(from, path);

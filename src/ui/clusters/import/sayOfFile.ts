@@ -1,15 +1,15 @@
 /**
- * Says something about a file, and opens it for who wants to mend it. With a button the editor shows the
- * whole sentence.
+ * Shows an error or warning about a file, with a button that opens the file. The button also makes VS Code
+ * show the message in full.
  */
 import * as vscode from 'vscode';
 import type { TextEncoding } from '../../../base/decodeText.ts';
 
 export interface FileToOpen {
   readonly uri: vscode.Uri;
-  /** From 1 on. */
+  /** One-based. */
   readonly line?: number;
-  /** Where the editor would not find it out by itself. */
+  /** Needed if VS Code would not detect the encoding. */
   readonly encoding?: TextEncoding;
 }
 
