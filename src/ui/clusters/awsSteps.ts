@@ -5,7 +5,7 @@ import { readAwsProfiles } from '../../client/auth/awsProfiles.ts';
 import { parseMskRegion } from '../../client/auth/mskLogin.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { type SavedCluster, usesSasl } from '../../connection/savedCluster.ts';
-import { promptChoice, promptText, type StepChoice } from '../common/steps.ts';
+import { promptChoice, promptText, type StepChoice } from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep, secretStep } from './clusterStep.ts';
 
 export function awsSteps(l10n: Localizer): readonly ClusterStep[] {

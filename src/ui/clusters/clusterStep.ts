@@ -9,7 +9,7 @@ import {
   type StepPosition,
   type StepResult,
   type WizardStep,
-} from '../common/steps.ts';
+} from '../common/wizard.ts';
 
 export type ClusterStep = WizardStep<ClusterDraft>;
 export type ClusterStepResult = StepResult<Partial<ClusterDraft>>;

@@ -5,11 +5,11 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import { parseServers, type SecurityProtocol } from '../../connection/savedCluster.ts';
-import { promptChoice, promptText, runWizard } from '../common/steps.ts';
-import { tlsSteps } from './askTls.ts';
+import { promptChoice, promptText, runWizard } from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep } from './clusterStep.ts';
 import { loginSteps } from './loginSteps.ts';
 import { registrySteps } from './registrySteps.ts';
+import { tlsSteps } from './tlsSteps.ts';
 
 /** Returns undefined if the user cancels. */
 export function promptForCluster(

@@ -8,7 +8,7 @@ import { Selection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
-import { createConnection } from './connectionTo.ts';
+import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
 import type { RemoteClusters } from './remoteClusters.ts';
 

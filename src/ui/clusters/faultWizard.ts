@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
 import { anyDelay, apiChoices, effectChoices } from '../../clusters/embedded/faultChoices.ts';
 import type { Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
-import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/steps.ts';
+import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/wizard.ts';
 
 interface FaultDraft {
   readonly api?: FaultyApi;

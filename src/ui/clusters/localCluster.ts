@@ -20,11 +20,11 @@ import { openWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { NodeRequest, ServerOptions } from '../../server/control.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
-import { notifyRestored, notifyStartFailed, offerRestart } from './clusterFailures.ts';
-import { createConnection } from './connectionTo.ts';
+import { notifyRestored, notifyStartFailed, offerRestart } from './clusterNotifications.ts';
+import { createConnection } from './createConnection.ts';
 import { resolvePortConflict } from './portConflict.ts';
 import { readServerOptions } from './settings.ts';
-import { StorageWarnings } from './storedLosses.ts';
+import { StorageWarnings } from './storageWarnings.ts';
 
 export interface LocalClusterDependencies {
   /** The bundle that runs the brokers. */

@@ -4,7 +4,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type ClusterDraft, dependsOnEncoding } from '../../connection/clusterDraft.ts';
 import { type SaslMechanism, saslMechanisms, usesSasl } from '../../connection/savedCluster.ts';
-import { promptChoice, promptText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/wizard.ts';
 import { awsSteps } from './awsSteps.ts';
 import { applyToDraft, type ClusterStep, optionalStep, secretStep } from './clusterStep.ts';
 

@@ -18,10 +18,10 @@ import {
   promptText,
   type StepPosition,
   type StepResult,
-} from '../common/steps.ts';
-import { authorityStep, identitySteps } from './askTls.ts';
+} from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep } from './clusterStep.ts';
 import { credentialSteps } from './loginSteps.ts';
+import { authorityStep, identitySteps } from './tlsSteps.ts';
 
 export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
   const sharedSteps = [

@@ -10,7 +10,7 @@ import { RegistryError } from '../../client/schemas/registryService.ts';
 import type { CommandEntry, ConnectedTarget, TargetType } from '../../commands/entry.ts';
 import { type CommandId, commandTable } from '../../commands/table.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
-import { checkWritable } from './mayWrite.ts';
+import { checkWritable } from './checkWritable.ts';
 import {
   argumentResolvers,
   type Connection,

@@ -7,7 +7,7 @@ import type {
   SendBackResult,
   SendBackRoute,
 } from '../../dashboard/messages/sendBack.ts';
-import { checkWritable } from '../commands/mayWrite.ts';
+import { checkWritable } from '../commands/checkWritable.ts';
 import { createCountReporter, withProgress } from '../common/progress.ts';
 
 const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);

@@ -25,7 +25,7 @@ import {
 import { problemText } from '../../run/recordText.ts';
 import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
-import { checkWritable } from '../commands/mayWrite.ts';
+import { checkWritable } from '../commands/checkWritable.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts';
 import { createCountReporter, withDelayedProgress } from '../common/progress.ts';

@@ -11,7 +11,7 @@ import {
   type StepResult,
   showInput,
   type WizardStep,
-} from '../common/steps.ts';
+} from '../common/wizard.ts';
 
 export interface NewAcl extends AclTarget {
   readonly operations: readonly string[];

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { PartitionReassignmentInfo } from '../../client/adminService.ts';
 import { commaList } from '../../sidebar/labels.ts';
-import { readOnlyReason } from '../commands/mayWrite.ts';
+import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { TargetOf } from '../commands/targets.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {

@@ -8,7 +8,7 @@ import { type CloneResult, cloneTopic } from '../../client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { messagesText } from '../../sidebar/labels.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
-import { promptChoice, promptText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/wizard.ts';
 
 interface Source {
   readonly service: ClusterService;

@@ -17,7 +17,7 @@ import {
   type StepResult,
   showInput,
   type WizardStep,
-} from '../common/steps.ts';
+} from '../common/wizard.ts';
 import { completeName } from '../naming/completeName.ts';
 
 export interface CreateTopicOptions {

@@ -7,7 +7,7 @@ import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { AdminService, ConfigEntry } from '../../client/adminService.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { ConfigOwner } from '../../sidebar/configOwner.ts';
-import { promptChoice, promptText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/wizard.ts';
 
 type Item = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 

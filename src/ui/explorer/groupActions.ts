@@ -17,7 +17,7 @@ import {
 import type { GroupDetail, GroupPartition } from '../../client/model.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
-import { promptChoice, promptText, type StepResult } from '../common/steps.ts';
+import { promptChoice, promptText, type StepResult } from '../common/wizard.ts';
 
 type Chosen = TargetOf<'group'>;
 

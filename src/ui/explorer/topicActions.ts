@@ -20,7 +20,7 @@ import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { promptChoice, promptText } from '../common/steps.ts';
+import { promptChoice, promptText } from '../common/wizard.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
 import { cancelMoves } from './cancelMoves.ts';
 import { cloneBySteps } from './cloneBySteps.ts';

@@ -12,7 +12,7 @@ import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
-import { promptText } from '../common/steps.ts';
+import { promptText } from '../common/wizard.ts';
 import { askForTopic } from './createTopic.ts';
 import type { Explorer } from './explorer.ts';
 import type { ReturnNotice } from './returnNotice.ts';

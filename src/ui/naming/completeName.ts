@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { gapIn } from '../../naming/legality.ts';
-import { promptText, type StepPosition, type StepResult } from '../common/steps.ts';
+import { promptText, type StepPosition, type StepResult } from '../common/wizard.ts';
 
 /** @param refusal why a complete name cannot be used; undefined when it can */
 export function completeName(

@@ -11,7 +11,7 @@ import {
 import { clientSetup, type SetupFormat, setupFormats } from '../../connection/clientSetup.ts';
 import { usesSasl } from '../../connection/savedCluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';
-import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/steps.ts';
+import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/wizard.ts';
 import type { KeyStore } from './keyStore.ts';
 
 const scheme = 'eddy-client';

@@ -26,7 +26,7 @@ import { isSpring } from '../../../connection/import/springConfig.ts';
 import { YamlFault } from '../../../connection/import/yamlFile.ts';
 import type { SavedCluster } from '../../../connection/savedCluster.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
-import { showFileMessage } from './sayOfFile.ts';
+import { showFileMessage } from './showFileMessage.ts';
 
 const configFileGlob =
   '**/{application*.yml,application*.yaml,application*.properties,*client*.properties,*kafka*.properties}';

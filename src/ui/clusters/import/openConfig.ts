@@ -14,7 +14,7 @@ import {
 } from '../../../connection/import/configFile.ts';
 import { type PlaceKind, type Places, placesOf } from '../../../connection/import/filePlaces.ts';
 import type { ConfigFile } from '../../../connection/import/settings.ts';
-import { showFileMessage } from './sayOfFile.ts';
+import { showFileMessage } from './showFileMessage.ts';
 
 export interface OpenedConfig {
   readonly file: ConfigFile;

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { Localizer } from '../../base/localizer.ts';
 import { type ClusterDraft, hasSecret } from '../../connection/clusterDraft.ts';
 import { usesTls } from '../../connection/savedCluster.ts';
-import { promptChoice, promptText, type StepPosition } from '../common/steps.ts';
+import { promptChoice, promptText, type StepPosition } from '../common/wizard.ts';
 import { applyToDraft, type ClusterStep, type ClusterStepResult, secretStep } from './clusterStep.ts';
 
 export function tlsSteps(l10n: Localizer): readonly ClusterStep[] {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { resetUser, user } from '../fakeVscode.ts';
 
-const { promptText } = await import('../../../../src/ui/common/steps.ts');
+const { promptText } = await import('../../../../src/ui/common/wizard.ts');
 const place = { title: 'Connect', step: 1, total: 1 };
 
 describe('askText', () => {

@@ -6,7 +6,7 @@ import { localError } from '../../client/errors.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import { readOnlyService } from '../../client/readOnly.ts';
 import { RegistryClient } from '../../client/schemas/registryClient.ts';
-import { readOnlyReason } from '../commands/mayWrite.ts';
+import { readOnlyReason } from '../commands/checkWritable.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
 
 export function createConnection(profile: ClusterProfile, hasMajority?: () => boolean): ClusterConnection {
