@@ -25,7 +25,7 @@ export class LogMemory {
   /** One holder less; the last one frees the piece. */
   letGo(piece: ArrayBufferLike): void {
     const holders = this.#holders.get(piece);
-    assert(holders !== undefined, 'Only what is held can be let go');
+    assert(holders !== undefined, 'Only a retained buffer can be released');
     if (holders > 1) {
       this.#holders.set(piece, holders - 1);
       return;

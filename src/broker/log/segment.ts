@@ -88,7 +88,7 @@ export class Segment {
   append(view: Buffer, position: number): void {
     const size = readBatchSize(view, position);
     const baseOffset = readBaseOffset(view, position);
-    assert(baseOffset >= this.nextOffset, 'Batches of a segment ascend');
+    assert(baseOffset >= this.nextOffset, 'Batches must be appended in offset order');
     const start = view.byteOffset + position;
     const isNewExtent = this.#extend(view, start, size);
     if (isNewExtent || this.#unindexedBytes >= indexInterval) {
@@ -294,7 +294,7 @@ export class Segment {
 
   #extent(number: number): Extent {
     const extent = this.#extents[number];
-    assert(extent !== undefined, 'A place lies in an extent of its segment');
+    assert(extent !== undefined, 'A batch location must refer to an extent of its segment');
     return extent;
   }
 }
