@@ -24,7 +24,7 @@ import {
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
 import { ControllerChannel } from './controllerChannel.ts';
 import type { Disk } from './disk.ts';
-import { FetchSessions } from './fetch/fetchSessions.ts';
+import { FetchSessionCache } from './fetch/fetchSessions.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
 import { contextOfNode } from './handlers/contextOfNode.ts';
 import { allHandlers } from './handlers/table.ts';
@@ -97,7 +97,7 @@ export class Broker {
   readonly shareGroups: ShareGroups;
   readonly producerIds: ProducerIdManager;
   readonly autoTopics: AutoTopicCreation;
-  readonly fetchSessions: FetchSessions;
+  readonly fetchSessions: FetchSessionCache;
   readonly clientMetrics: ClientMetrics;
   /** The level of this node's logger (see `config/logLevel.ts`). */
   logLevel = 'INFO';
@@ -135,7 +135,7 @@ export class Broker {
     this.clientMetrics = new ClientMetrics(this.image, configs, options.newUuid);
     this.producerIds = new ProducerIdManager(this);
     this.autoTopics = new AutoTopicCreation(this);
-    this.fetchSessions = new FetchSessions(this.purgatory, configs, options.random);
+    this.fetchSessions = new FetchSessionCache(this.purgatory, configs, options.random);
     this.shareGroups = new ShareGroups(this, peers);
     this.groups = new GroupCoordinator(this, this.shareGroups.states, options.newUuid);
     this.transactions = new TransactionCoordinator(this, peers);

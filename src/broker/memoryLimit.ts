@@ -7,7 +7,7 @@ import { errorCodes } from '../protocol/errors.ts';
 import type { Disk } from './disk.ts';
 import { isInternalTopic } from './internalTopics.ts';
 import type { LogMemory } from './log/logMemory.ts';
-import type { AppendOrigin, Rejection } from './log/validateRecords.ts';
+import type { AppendOrigin, AppendRejection } from './log/validateRecords.ts';
 import type { Partition } from './replica/partition.ts';
 import type { ReplicaManager } from './replica/replicaManager.ts';
 
@@ -80,7 +80,7 @@ export class MemoryLimit {
    * Makes room for `bytes` that a leader is about to append. Takes constant time if there is enough room.
    * @returns the rejection, or undefined if the append is allowed
    */
-  admit(bytes: number, origin: AppendOrigin, now: number): Rejection | undefined {
+  admit(bytes: number, origin: AppendOrigin, now: number): AppendRejection | undefined {
     const { limitBytes, memory } = this.#options;
     // Do not evict anything for a batch that could never fit.
     const mayFit = bytes <= limitBytes * evictionTarget;
@@ -114,7 +114,7 @@ export class MemoryLimit {
         let newestTime = Number.NEGATIVE_INFINITY;
         for (const segment of leader.log.segments) {
           if (segment.nextOffset > leader.highWatermark) break;
-          newestTime = Math.max(newestTime, segment.newestTime);
+          newestTime = Math.max(newestTime, segment.largestTimestamp);
           yield { leader, endOffset: segment.nextOffset, newestTime };
         }
       }
@@ -151,7 +151,7 @@ function isDeletable({ topic, log }: Partition): boolean {
  * timeout. Coordinators do get KAFKA_STORAGE_ERROR and map it to NOT_COORDINATOR, so that group members retry
  * later.
  */
-function memoryFullRejection(origin: AppendOrigin, limitBytes: number): Rejection {
+function memoryFullRejection(origin: AppendOrigin, limitBytes: number): AppendRejection {
   const mebibytes = Math.floor(limitBytes / (1024 * 1024));
   return {
     error: origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR,

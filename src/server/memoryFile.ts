@@ -126,7 +126,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, HeldFiles>, room: Roo
   const left: SharedSegment[] = [];
   for (const shared of newestFirst(nodes)) {
     const { held, segment, parts, path } = shared;
-    const entry = { nodes: shared.nodes, path, modified: segment.lastModified };
+    const entry = { nodes: shared.nodes, path, modified: segment.lastModifiedMs };
     if (held.isInternal) add(entry, parts);
     // Where one is left out, those before it are, too: a log has no gap.
     else if (left.length > 0 || position + segment.sizeBytes > room.bytes) left.push(shared);
@@ -170,7 +170,7 @@ function newestFirst(nodes: ReadonlyMap<number, HeldFiles>): readonly SharedSegm
       for (const segment of held.log.segments.toReversed()) {
         const path = segmentPath(held, segment.baseOffset);
         const parts = segmentParts(segment);
-        if (!held.isInternal) newestTime = Math.min(newestTime, segment.newestTime);
+        if (!held.isInternal) newestTime = Math.min(newestTime, segment.largestTimestamp);
         const known = byPath.get(path) ?? [];
         const same = known.find((one) => areSameMemory(one.parts, parts));
         if (same === undefined) known.push({ path, held, segment, parts, nodes: [node], newestTime });

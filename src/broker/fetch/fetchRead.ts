@@ -19,7 +19,7 @@ type TopicResponse = FetchResponse['responses'][number];
 type PartitionResponse = TopicResponse['partitions'][number];
 
 /** What a fetch has found, partition by partition. */
-export interface Findings {
+export interface FetchReadResult {
   readonly bytes: number;
   readonly parts: readonly {
     readonly fetched: FetchedPartition;
@@ -32,8 +32,8 @@ export class FetchRead {
   readonly #broker: Broker;
   readonly #request: FetchRequest;
   readonly #session: FetchSession;
-  readonly #tellsLeaders: boolean;
-  readonly #rights: Rights;
+  readonly #includesLeaderHints: boolean;
+  readonly #permissions: Rights;
   /** The answer names every partition; else only those of which there is news. */
   readonly #isFull: boolean;
 
@@ -42,19 +42,19 @@ export class FetchRead {
     broker: Broker,
     request: FetchRequest,
     session: FetchSession,
-    { tellsLeaders, rights }: { readonly tellsLeaders: boolean; readonly rights: Rights },
+    { includesLeaderHints, rights }: { readonly includesLeaderHints: boolean; readonly rights: Rights },
   ) {
     this.#broker = broker;
     this.#request = request;
     this.#session = session;
-    this.#tellsLeaders = tellsLeaders;
-    this.#rights = rights;
+    this.#includesLeaderHints = includesLeaderHints;
+    this.#permissions = rights;
     this.#isFull = request.sessionEpoch <= 0;
-    const named = session.update(request, broker.timers.now);
+    const updated = session.update(request, broker.timers.now);
     if (!this.#isFollower) return;
     broker.replicas.heardOf(session.replicaId);
     broker.purgatory.together(() => {
-      for (const fetched of named) this.#acknowledge(fetched);
+      for (const fetched of updated) this.#acknowledge(fetched);
     });
   }
 
@@ -65,16 +65,17 @@ export class FetchRead {
     // Until it knows its session, a follower cannot say what else it follows by now.
     if (this.#isFollower && this.#isFull && this.#session.id !== 0) return true;
     let bytes = 0;
-    for (const fetched of this.#session.unsettled) {
+    for (const fetched of this.#session.dirtyPartitions) {
       const { request } = fetched;
-      const { partition } = this.#find(fetched);
+      const { partition } = this.#findPartition(fetched);
       if (partition === undefined || isOutOfRange(partition, request)) return true;
       if (this.#isFollower && partition.awaits(this.#session.replicaId)) this.#acknowledge(fetched);
-      if (divergence(partition, request) !== undefined) return true;
-      if (this.#isFollower && hasNews(partition, fetched)) return true;
+      if (findDivergingEpoch(partition, request) !== undefined) return true;
+      if (this.#isFollower && hasFollowerUpdate(partition, fetched)) return true;
       const bound = this.#upperBound(partition);
       if (request.fetchOffset >= bound) {
-        if (this.#isFull || !isUntold(partition, fetched)) this.#session.settle(fetched, partition.key);
+        if (this.#isFull || !hasUnsentOffsets(partition, fetched))
+          this.#session.markIdle(fetched, partition.key);
         continue;
       }
       bytes += partition.log.read(request.fetchOffset, request.partitionMaxBytes, bound, true).bytes;
@@ -84,24 +85,27 @@ export class FetchRead {
   }
 
   /** Reads everything that is there now, within the limits. Nobody has been told of it before `response`. */
-  findings(): Findings {
-    let left = Math.min(this.#request.maxBytes, this.#broker.configs.number('fetch.max.bytes'));
+  readAll(): FetchReadResult {
+    let remainingBytes = Math.min(this.#request.maxBytes, this.#broker.configs.number('fetch.max.bytes'));
     let bytes = 0;
-    const parts = Array.from(this.#isFull ? this.#session.partitions : this.#session.unsettled, (fetched) => {
-      const read = this.#read(fetched, left, bytes === 0);
-      left -= read.bytes;
-      bytes += read.bytes;
-      return { fetched, ...read };
-    });
+    const parts = Array.from(
+      this.#isFull ? this.#session.partitions : this.#session.dirtyPartitions,
+      (fetched) => {
+        const read = this.#read(fetched, remainingBytes, bytes === 0);
+        remainingBytes -= read.bytes;
+        bytes += read.bytes;
+        return { fetched, ...read };
+      },
+    );
     return { bytes, parts };
   }
 
-  response({ parts }: Findings): FetchResponse {
+  response({ parts }: FetchReadResult): FetchResponse {
     const responses: (TopicResponse & { readonly partitions: PartitionResponse[] })[] = [];
     const leaders: number[] = [];
     for (const { fetched, response, bytes } of parts) {
-      if (bytes > 0) this.#session.served(fetched);
-      if (!tell(fetched, response, bytes) && !this.#isFull) continue;
+      if (bytes > 0) this.#session.moveToEnd(fetched);
+      if (!markSent(fetched, response, bytes) && !this.#isFull) continue;
       if (response.currentLeader?.leaderId !== undefined) leaders.push(response.currentLeader.leaderId);
       const { topic, topicId } = fetched;
       const last = responses.at(-1);
@@ -117,11 +121,12 @@ export class FetchRead {
   }
 
   /** What a session goes on fetching is looked at each time: rights may have been taken away since. */
-  #find({ topic: name, topicId, request }: FetchedPartition): Found {
+  #findPartition({ topic: name, topicId, request }: FetchedPartition): Found {
     const topic = topicOf(this.#broker, name, topicId);
-    const mayRead = this.#isFollower || this.#rights.may('read', 'topic', topic?.name ?? name);
-    const isNamed = topic !== undefined || topicId === zeroUuid;
-    if (isNamed && !mayRead) return { partition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
+    const mayRead = this.#isFollower || this.#permissions.may('read', 'topic', topic?.name ?? name);
+    const isNameKnown = topic !== undefined || topicId === zeroUuid;
+    if (isNameKnown && !mayRead)
+      return { partition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
     return leaderPartition(this.#broker, topic, topicId, request.partition, request.currentLeaderEpoch);
   }
 
@@ -130,8 +135,8 @@ export class FetchRead {
    * ours.
    */
   #acknowledge(fetched: FetchedPartition): void {
-    const { partition } = this.#find(fetched);
-    if (partition === undefined || divergence(partition, fetched.request) !== undefined) return;
+    const { partition } = this.#findPartition(fetched);
+    if (partition === undefined || findDivergingEpoch(partition, fetched.request) !== undefined) return;
     const { fetchOffset, logStartOffset } = fetched.request;
     if (fetchOffset > partition.log.logEndOffset) return;
     const { replicaId, replicaEpoch } = this.#session;
@@ -146,11 +151,11 @@ export class FetchRead {
   #read(
     fetched: FetchedPartition,
     maxBytes: number,
-    first: boolean,
+    minOneBatch: boolean,
   ): { readonly response: PartitionResponse; readonly bytes: number } {
     const { partition: partitionIndex, fetchOffset, partitionMaxBytes } = fetched.request;
-    const { partition, error } = this.#find(fetched);
-    if (partition === undefined) return { response: this.#failed(fetched, error), bytes: 0 };
+    const { partition, error } = this.#findPartition(fetched);
+    if (partition === undefined) return { response: this.#errorResponse(fetched, error), bytes: 0 };
     const { log } = partition;
     const positions = {
       partitionIndex,
@@ -158,22 +163,22 @@ export class FetchRead {
       lastStableOffset: partition.lastStableOffset,
       logStartOffset: log.logStartOffset,
     };
-    const divergingEpoch = divergence(partition, fetched.request);
+    const divergingEpoch = findDivergingEpoch(partition, fetched.request);
     if (divergingEpoch !== undefined) {
       const errorCode = errorCodes.NONE;
       return {
-        response: { ...positions, errorCode, divergingEpoch, abortedTransactions: null, records: nothing },
+        response: { ...positions, errorCode, divergingEpoch, abortedTransactions: null, records: noRecords },
         bytes: 0,
       };
     }
     if (isOutOfRange(partition, fetched.request)) {
-      const failed = this.#failed(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
+      const failed = this.#errorResponse(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
       // A follower begins anew where the leader begins; Kafka's would ask with ListOffsets, which consumers
       // have to.
       return { response: this.#isFollower ? { ...failed, ...positions } : failed, bytes: 0 };
     }
     const limit = Math.max(0, Math.min(maxBytes, partitionMaxBytes));
-    const read = log.read(fetchOffset, limit, this.#upperBound(partition), first);
+    const read = log.read(fetchOffset, limit, this.#upperBound(partition), minOneBatch);
     const readsCommitted = this.#request.isolationLevel === 1;
     const abortedTransactions = readsCommitted
       ? log.producers.abortedTransactions(fetchOffset, read.nextOffset)
@@ -184,28 +189,31 @@ export class FetchRead {
     };
   }
 
-  #failed({ topic: name, topicId, request }: FetchedPartition, errorCode: number): PartitionResponse {
+  #errorResponse({ topic: name, topicId, request }: FetchedPartition, errorCode: number): PartitionResponse {
     const topic = topicOf(this.#broker, name, topicId);
-    const leader = this.#tellsLeaders ? currentLeader(topic, request.partition, errorCode) : undefined;
+    const leader = this.#includesLeaderHints ? currentLeader(topic, request.partition, errorCode) : undefined;
     return {
       partitionIndex: request.partition,
       errorCode,
       highWatermark: -1,
       abortedTransactions: null,
-      records: nothing,
+      records: noRecords,
       ...(leader === undefined ? {} : { currentLeader: leader }),
     };
   }
 }
 
-const nothing: readonly Buffer[] = [];
+const noRecords: readonly Buffer[] = [];
 
 function isOutOfRange({ log }: Partition, { fetchOffset }: PartitionRequest): boolean {
   return fetchOffset < log.logStartOffset || fetchOffset > log.logEndOffset;
 }
 
 /** Where the client's log parts from this one; undefined when what it has is what we have (KIP-595). */
-function divergence({ log }: Partition, request: PartitionRequest): PartitionResponse['divergingEpoch'] {
+function findDivergingEpoch(
+  { log }: Partition,
+  request: PartitionRequest,
+): PartitionResponse['divergingEpoch'] {
   const { lastFetchedEpoch, fetchOffset } = request;
   if (lastFetchedEpoch < 0) return undefined;
   const { epoch, endOffset } = log.epochs.endOffsetFor(lastFetchedEpoch, log.logEndOffset);
@@ -217,22 +225,23 @@ function divergence({ log }: Partition, request: PartitionRequest): PartitionRes
  * What a follower is told without records: a newer high watermark, or a log start that it has not reached.
  * Kafka lets the latter wait for the end of the fetch; whoever deletes records would wait with it.
  */
-function hasNews({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
-  const hasAdvanced = fetched.followsHighWatermark && fetched.toldHighWatermark < highWatermark;
-  return hasAdvanced || fetched.toldLogStart < log.logStartOffset;
+function hasFollowerUpdate({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
+  const hasAdvanced = fetched.followsHighWatermark && fetched.sentHighWatermark < highWatermark;
+  return hasAdvanced || fetched.sentLogStartOffset < log.logStartOffset;
 }
 
-function isUntold({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
-  return fetched.toldHighWatermark !== highWatermark || fetched.toldLogStart !== log.logStartOffset;
+function hasUnsentOffsets({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
+  return fetched.sentHighWatermark !== highWatermark || fetched.sentLogStartOffset !== log.logStartOffset;
 }
 
 /** Notes what the client now knows. @returns whether it did not know it before */
-function tell(fetched: FetchedPartition, response: PartitionResponse, bytes: number): boolean {
+function markSent(fetched: FetchedPartition, response: PartitionResponse, bytes: number): boolean {
   const { errorCode, divergingEpoch, highWatermark, logStartOffset = -1 } = response;
-  const mustAct = errorCode !== errorCodes.NONE || divergingEpoch !== undefined;
-  const isNews = fetched.toldHighWatermark !== highWatermark || fetched.toldLogStart !== logStartOffset;
+  const hasError = errorCode !== errorCodes.NONE || divergingEpoch !== undefined;
+  const hasChanged =
+    fetched.sentHighWatermark !== highWatermark || fetched.sentLogStartOffset !== logStartOffset;
   // Once the trouble is over the partition is told anew, as in Kafka.
-  fetched.toldHighWatermark = mustAct ? -1 : highWatermark;
-  fetched.toldLogStart = logStartOffset;
-  return mustAct || bytes > 0 || isNews;
+  fetched.sentHighWatermark = hasError ? -1 : highWatermark;
+  fetched.sentLogStartOffset = logStartOffset;
+  return hasError || bytes > 0 || hasChanged;
 }

@@ -12,7 +12,7 @@ import type { Purgatory, PurgatoryListener } from '../purgatory.ts';
 export type FetchRequest = Decoded<typeof fetchApi.request>;
 export type PartitionRequest = FetchRequest['topics'][number]['partitions'][number];
 
-const largestInt32 = 0x7fffffff;
+const maxInt32 = 0x7fffffff;
 
 /** A partition of a session: what is asked of it, and what the client knows of it. */
 export class FetchedPartition implements PurgatoryListener {
@@ -20,10 +20,10 @@ export class FetchedPartition implements PurgatoryListener {
   readonly topicId: string;
   request: PartitionRequest;
   /** What the client knows, as far as it was told or tells itself; -1 for nothing. */
-  toldHighWatermark = -1;
-  toldLogStart = -1;
+  sentHighWatermark = -1;
+  sentLogStartOffset = -1;
   /** What the purgatory is listened to for, while there is nothing to tell. */
-  key: string | undefined;
+  watchKey: string | undefined;
   readonly #session: FetchSession;
 
   constructor(session: FetchSession, topic: string, topicId: string, request: PartitionRequest) {
@@ -31,7 +31,7 @@ export class FetchedPartition implements PurgatoryListener {
     this.topic = topic;
     this.topicId = topicId;
     this.request = request;
-    this.ask(request);
+    this.updateRequest(request);
   }
 
   /**
@@ -42,15 +42,15 @@ export class FetchedPartition implements PurgatoryListener {
     return this.request.highWatermark < Number.POSITIVE_INFINITY;
   }
 
-  ask(request: PartitionRequest): void {
+  updateRequest(request: PartitionRequest): void {
     this.request = request;
     // An answer may have been lost, or passed over: what a follower says counts more than what it was told.
-    if (this.followsHighWatermark) this.toldHighWatermark = request.highWatermark;
-    if (request.logStartOffset >= 0) this.toldLogStart = request.logStartOffset;
+    if (this.followsHighWatermark) this.sentHighWatermark = request.highWatermark;
+    if (request.logStartOffset >= 0) this.sentLogStartOffset = request.logStartOffset;
   }
 
   touched(): void {
-    this.#session.touched(this);
+    this.#session.markDirty(this);
   }
 }
 
@@ -63,12 +63,12 @@ export class FetchSession {
   readonly replicaEpoch: number;
   /** Of the latest request. */
   epoch = 0;
-  lastUsed = 0;
+  lastUsedMs = 0;
   isClosed = false;
   readonly #purgatory: Purgatory;
   readonly #partitions = new Map<string, FetchedPartition>();
   /** All that may have something to tell; those that were served last come last, so that nobody starves. */
-  readonly #unsettled = new Set<FetchedPartition>();
+  readonly #dirtyPartitions = new Set<FetchedPartition>();
   #usesTopicIds = false;
 
   constructor(id: number, replicaId: number, replicaEpoch: number, purgatory: Purgatory) {
@@ -79,7 +79,7 @@ export class FetchSession {
   }
 
   get nextEpoch(): number {
-    return this.epoch === largestInt32 ? 1 : this.epoch + 1;
+    return this.epoch === maxInt32 ? 1 : this.epoch + 1;
   }
 
   get isEmpty(): boolean {
@@ -91,8 +91,8 @@ export class FetchSession {
     return this.#partitions.values();
   }
 
-  get unsettled(): Iterable<FetchedPartition> {
-    return this.#unsettled;
+  get dirtyPartitions(): Iterable<FetchedPartition> {
+    return this.#dirtyPartitions;
   }
 
   /** A session begun with topic names cannot go on with ids, or the other way round. */
@@ -102,35 +102,35 @@ export class FetchSession {
 
   /** Takes over what a request names. @returns the partitions it names */
   update(request: FetchRequest, now: number): readonly FetchedPartition[] {
-    this.lastUsed = now;
-    const named: FetchedPartition[] = [];
+    this.lastUsedMs = now;
+    const updated: FetchedPartition[] = [];
     for (const { topic, topicId, partitions } of request.topics) {
       this.#usesTopicIds = topicId !== zeroUuid;
-      for (const partition of partitions) named.push(this.#ask(topic, topicId, partition));
+      for (const partition of partitions) updated.push(this.#addOrUpdate(topic, topicId, partition));
     }
     for (const { topic, topicId, partitions } of request.forgottenTopicsData) {
-      for (const partition of partitions) this.#forget(keyOf(topic, topicId, partition));
+      for (const partition of partitions) this.#remove(toSessionKey(topic, topicId, partition));
     }
-    return named;
+    return updated;
   }
 
-  /** There is nothing to tell of a partition until the purgatory says that `key` was touched. */
-  settle(fetched: FetchedPartition, key: string): void {
-    this.#unsettled.delete(fetched);
-    if (fetched.key === key) return;
+  /** There is nothing to tell of a partition until the purgatory says that `watchKey` was touched. */
+  markIdle(fetched: FetchedPartition, key: string): void {
+    this.#dirtyPartitions.delete(fetched);
+    if (fetched.watchKey === key) return;
     this.#stopListening(fetched);
-    fetched.key = key;
+    fetched.watchKey = key;
     this.#purgatory.listen(key, fetched);
   }
 
-  touched(fetched: FetchedPartition): void {
-    this.#unsettled.add(fetched);
+  markDirty(fetched: FetchedPartition): void {
+    this.#dirtyPartitions.add(fetched);
     this.#purgatory.touch(this);
   }
 
-  served(fetched: FetchedPartition): void {
-    this.#unsettled.delete(fetched);
-    this.#unsettled.add(fetched);
+  moveToEnd(fetched: FetchedPartition): void {
+    this.#dirtyPartitions.delete(fetched);
+    this.#dirtyPartitions.add(fetched);
   }
 
   /** Whoever still waits is told so. */
@@ -141,31 +141,31 @@ export class FetchSession {
     this.#purgatory.touch(this);
   }
 
-  #ask(topic: string, topicId: string, request: PartitionRequest): FetchedPartition {
-    const key = keyOf(topic, topicId, request.partition);
+  #addOrUpdate(topic: string, topicId: string, request: PartitionRequest): FetchedPartition {
+    const key = toSessionKey(topic, topicId, request.partition);
     let fetched = this.#partitions.get(key);
     if (fetched === undefined) {
       fetched = new FetchedPartition(this, topic, topicId, request);
       this.#partitions.set(key, fetched);
-    } else fetched.ask(request);
-    this.#unsettled.add(fetched);
+    } else fetched.updateRequest(request);
+    this.#dirtyPartitions.add(fetched);
     return fetched;
   }
 
-  #forget(key: string): void {
+  #remove(key: string): void {
     const fetched = this.#partitions.get(key);
     if (fetched === undefined) return;
     this.#partitions.delete(key);
-    this.#unsettled.delete(fetched);
+    this.#dirtyPartitions.delete(fetched);
     this.#stopListening(fetched);
   }
 
   #stopListening(fetched: FetchedPartition): void {
-    if (fetched.key !== undefined) this.#purgatory.unlisten(fetched.key, fetched);
-    fetched.key = undefined;
+    if (fetched.watchKey !== undefined) this.#purgatory.unlisten(fetched.watchKey, fetched);
+    fetched.watchKey = undefined;
   }
 }
 
-function keyOf(topic: string, topicId: string, partition: number): string {
+function toSessionKey(topic: string, topicId: string, partition: number): string {
   return partitionKey(topicId === zeroUuid ? topic : topicId, partition);
 }

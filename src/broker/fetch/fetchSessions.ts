@@ -9,39 +9,39 @@ import { type FetchRequest, FetchSession } from './fetchSession.ts';
  * (MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS); here each costs something whenever one of its partitions
  * changes.
  */
-const abandonedAfterMs = 120_000;
-const firstEpoch = 0;
+const idleTimeoutMs = 120_000;
+const initialEpoch = 0;
 const finalEpoch = -1;
-const largestInt32 = 0x7fffffff;
+const maxInt32 = 0x7fffffff;
 
-export type OpenedFetch = { readonly error: number } | { readonly session: FetchSession };
+export type OpenSessionResult = { readonly error: number } | { readonly session: FetchSession };
 
-export class FetchSessions {
+export class FetchSessionCache {
   readonly #purgatory: Purgatory;
   /** A consumer that finds no room fetches without a session. */
-  readonly #mostSessions: number;
+  readonly #maxSessions: number;
   readonly #random: () => number;
   /** Of consumers, the longest unused first. */
-  readonly #consumers = new Map<number, FetchSession>();
+  readonly #consumerSessions = new Map<number, FetchSession>();
   /** By node. A follower has one: whatever it asked before its latest full fetch is over. */
-  readonly #followers = new Map<number, FetchSession>();
+  readonly #followerSessions = new Map<number, FetchSession>();
 
   constructor(purgatory: Purgatory, configs: BrokerConfigs, random: () => number) {
     this.#purgatory = purgatory;
-    this.#mostSessions = configs.number('max.incremental.fetch.session.cache.slots');
+    this.#maxSessions = configs.number('max.incremental.fetch.session.cache.slots');
     this.#random = random;
   }
 
   /** The session that a request opens or goes on with, for one answer at least; or the error that ends it. */
-  open(request: FetchRequest, now: number): OpenedFetch {
+  open(request: FetchRequest, now: number): OpenSessionResult {
     const { sessionId, sessionEpoch } = request;
-    const { replicaId, replicaEpoch } = speakerOf(request);
-    this.#endAbandoned(now);
-    if (sessionEpoch === finalEpoch || sessionEpoch === firstEpoch) {
+    const { replicaId, replicaEpoch } = getReplicaState(request);
+    this.#evictIdle(now);
+    if (sessionEpoch === finalEpoch || sessionEpoch === initialEpoch) {
       this.end(this.#find(sessionId, replicaId));
-      const id = sessionEpoch === firstEpoch ? this.#newId(replicaId) : 0;
+      const id = sessionEpoch === initialEpoch ? this.#newId(replicaId) : 0;
       const session = new FetchSession(id, replicaId, replicaEpoch, this.#purgatory);
-      if (id !== 0) this.#keep(session);
+      if (id !== 0) this.#add(session);
       return { session };
     }
     const session = this.#find(sessionId, replicaId);
@@ -52,8 +52,8 @@ export class FetchSessions {
     // Whoever asks again has given up what was asked before.
     this.#purgatory.touch(session);
     if (replicaId < 0) {
-      this.#consumers.delete(sessionId);
-      this.#consumers.set(sessionId, session);
+      this.#consumerSessions.delete(sessionId);
+      this.#consumerSessions.set(sessionId, session);
     }
     return { session };
   }
@@ -61,37 +61,37 @@ export class FetchSessions {
   end(session: FetchSession | undefined): void {
     if (session === undefined) return;
     session.close();
-    if (session.replicaId < 0) this.#consumers.delete(session.id);
-    else this.#followers.delete(session.replicaId);
+    if (session.replicaId < 0) this.#consumerSessions.delete(session.id);
+    else this.#followerSessions.delete(session.replicaId);
   }
 
   #find(id: number, replicaId: number): FetchSession | undefined {
-    if (replicaId < 0) return this.#consumers.get(id);
-    const session = this.#followers.get(replicaId);
+    if (replicaId < 0) return this.#consumerSessions.get(id);
+    const session = this.#followerSessions.get(replicaId);
     return session?.id === id ? session : undefined;
   }
 
-  #keep(session: FetchSession): void {
+  #add(session: FetchSession): void {
     if (session.replicaId < 0) {
-      this.#consumers.set(session.id, session);
+      this.#consumerSessions.set(session.id, session);
       return;
     }
-    this.#followers.get(session.replicaId)?.close();
-    this.#followers.set(session.replicaId, session);
+    this.#followerSessions.get(session.replicaId)?.close();
+    this.#followerSessions.set(session.replicaId, session);
   }
 
-  #endAbandoned(now: number): void {
-    for (const session of this.#consumers.values()) {
-      if (now - session.lastUsed < abandonedAfterMs) return;
+  #evictIdle(now: number): void {
+    for (const session of this.#consumerSessions.values()) {
+      if (now - session.lastUsedMs < idleTimeoutMs) return;
       this.end(session);
     }
   }
 
   /** @returns 0 when there is no room for another one */
   #newId(replicaId: number): number {
-    if (replicaId < 0 && this.#consumers.size >= this.#mostSessions) return 0;
+    if (replicaId < 0 && this.#consumerSessions.size >= this.#maxSessions) return 0;
     let id = 0;
-    while (id === 0 || this.#consumers.has(id)) id = 1 + Math.floor(this.#random() * (largestInt32 - 1));
+    while (id === 0 || this.#consumerSessions.has(id)) id = 1 + Math.floor(this.#random() * (maxInt32 - 1));
     return id;
   }
 }
@@ -99,7 +99,7 @@ export class FetchSessions {
 /**
  * Who fetches: -1 is a consumer. Until version 14 a follower says so elsewhere, and not since when it runs.
  */
-function speakerOf({ replicaId, replicaState }: FetchRequest): {
+function getReplicaState({ replicaId, replicaState }: FetchRequest): {
   readonly replicaId: number;
   readonly replicaEpoch: number;
 } {

@@ -44,11 +44,11 @@ export const fetch = handler({
     const maxBytes = Math.min(request.maxBytes, most);
     const bounded = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
     const read = new FetchRead(broker, bounded, session, {
-      tellsLeaders: context.apiVersion >= leaderHintVersion,
+      includesLeaderHints: context.apiVersion >= leaderHintVersion,
       rights: context.rights,
     });
     const answer = (): void => {
-      const findings = read.findings();
+      const findings = read.readAll();
       const throttleTimeMs = waitMs(broker, context, findings.bytes);
       if (throttleTimeMs > 0) respond(throttled(broker, request, session, throttleTimeMs));
       else respond(read.response(findings));

@@ -22,15 +22,15 @@ export class AbortedTransactions {
 
   /** Those that overlap [fetchOffset, upperBound), in the order of their markers. */
   overlapping(fetchOffset: number, upperBound: number): readonly AbortedTransaction[] {
-    const found: AbortedTransaction[] = [];
-    for (let at = this.#firstEndingFrom(fetchOffset); at < this.#transactions.length; at++) {
-      const transaction = this.#transactions[at];
+    const overlapping: AbortedTransaction[] = [];
+    for (let index = this.#firstEndingFrom(fetchOffset); index < this.#transactions.length; index++) {
+      const transaction = this.#transactions[index];
       if (transaction === undefined) break;
-      if (transaction.firstOffset < upperBound) found.push(transaction);
+      if (transaction.firstOffset < upperBound) overlapping.push(transaction);
       // Whatever ended later began at or after this point.
       if (transaction.lastStableOffset >= upperBound) break;
     }
-    return found;
+    return overlapping;
   }
 
   /** Forgets transactions that lie wholly before the log's start. */
@@ -42,9 +42,10 @@ export class AbortedTransactions {
    * Of the transactions that ended in [from, to), keeps only those among `kept`: compaction has removed the
    * others.
    */
-  retain(from: number, to: number, kept: ReadonlySet<AbortedTransaction>): void {
+  retain(from: number, to: number, retained: ReadonlySet<AbortedTransaction>): void {
     this.#transactions = this.#transactions.filter(
-      (transaction) => transaction.lastOffset < from || transaction.lastOffset >= to || kept.has(transaction),
+      (transaction) =>
+        transaction.lastOffset < from || transaction.lastOffset >= to || retained.has(transaction),
     );
   }
 

@@ -1,14 +1,14 @@
 /** What a log answers to an append, and how a refusal and a repetition look in it. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { noTimestamp } from '../../protocol/recordBatch.ts';
-import type { RememberedBatch } from './producerEntry.ts';
-import type { RecordFault, Rejection } from './validateRecords.ts';
+import type { BatchMetadata } from './producerEntry.ts';
+import type { AppendRejection, BatchRecordError } from './validateRecords.ts';
 
 export interface AppendResult {
   /** Kafka's error number; 0 when the records are in the log, now or (a duplicate) since before. */
   readonly error: number;
   readonly errorMessage?: string;
-  readonly recordErrors?: readonly RecordFault[];
+  readonly recordErrors?: readonly BatchRecordError[];
   /** First and last offset; -1 on error. For a duplicate, those of the original. */
   readonly firstOffset: number;
   readonly lastOffset: number;
@@ -20,7 +20,7 @@ export interface AppendResult {
   readonly maxTimestamp: number;
 }
 
-export function rejected({ error, message, recordErrors }: Rejection): AppendResult {
+export function rejectedAppend({ error, message, recordErrors }: AppendRejection): AppendResult {
   return {
     error,
     errorMessage: message,
@@ -38,7 +38,7 @@ export function rejected({ error, message, recordErrors }: Rejection): AppendRes
  * A repeated batch succeeds with the original's offsets, so that the producer's retry looks like its first
  * attempt.
  */
-export function duplicateOf(original: RememberedBatch): AppendResult {
+export function duplicateAppend(original: BatchMetadata): AppendResult {
   return {
     error: errorCodes.NONE,
     firstOffset: original.firstOffset,

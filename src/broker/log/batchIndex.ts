@@ -7,13 +7,13 @@
 /** Numbers per entry: offset, place, newest timestamp before the entry. */
 const stride = 3;
 const offsetField = 0;
-const placeField = 1;
+const locationField = 1;
 const timestampField = 2;
 /** A place is one number, extent * 2^32 + position, so that places compare as numbers. */
 const extentUnit = 0x100000000;
 
 /** The segment adds an entry when this many bytes have followed the last one, and at each extent's start. */
-export const indexInterval = 4096;
+export const indexIntervalBytes = 4096;
 
 export class BatchIndex {
   #entries = new Float64Array(0);
@@ -31,10 +31,10 @@ export class BatchIndex {
   /**
    * Adds the batch that starts with `offset` at `position` of extent number `extent`; all three must not
    * decrease.
-   * @param newestBefore largest timestamp of the segment's batches before this one, -Infinity when there is
+   * @param maxTimestampBefore largest timestamp of the segment's batches before this one, -Infinity when there is
    * none.
    */
-  add(offset: number, extent: number, position: number, newestBefore: number): void {
+  add(offset: number, extent: number, position: number, maxTimestampBefore: number): void {
     const start = this.#length * stride;
     if (start === this.#entries.length) {
       const grown = new Float64Array(Math.max(stride, start * 2));
@@ -42,8 +42,8 @@ export class BatchIndex {
       this.#entries = grown;
     }
     this.#entries[start + offsetField] = offset;
-    this.#entries[start + placeField] = extent * extentUnit + position;
-    this.#entries[start + timestampField] = newestBefore;
+    this.#entries[start + locationField] = extent * extentUnit + position;
+    this.#entries[start + timestampField] = maxTimestampBefore;
     this.#length++;
   }
 
@@ -57,14 +57,14 @@ export class BatchIndex {
   }
 
   extent(entry: number): number {
-    return Math.floor(this.#field(entry, placeField) / extentUnit);
+    return Math.floor(this.#field(entry, locationField) / extentUnit);
   }
 
   position(entry: number): number {
-    return this.#field(entry, placeField) % extentUnit;
+    return this.#field(entry, locationField) % extentUnit;
   }
 
-  newestBefore(entry: number): number {
+  maxTimestampBefore(entry: number): number {
     return this.#field(entry, timestampField);
   }
 
@@ -76,10 +76,10 @@ export class BatchIndex {
   /**
    * Last entry that stands at or before `position` of `extent`, and whose batch starts at or before `offset`.
    */
-  floorPlace(extent: number, position: number, offset: number): number {
-    const place = extent * extentUnit + position;
+  floorLocation(extent: number, position: number, offset: number): number {
+    const location = extent * extentUnit + position;
     return this.#lastWhere(
-      (entry) => this.#field(entry, placeField) <= place && this.offset(entry) <= offset,
+      (entry) => this.#field(entry, locationField) <= location && this.offset(entry) <= offset,
     );
   }
 
@@ -88,7 +88,7 @@ export class BatchIndex {
    * after it.
    */
   floorTimestamp(timestamp: number): number {
-    return this.#lastWhere((entry) => this.newestBefore(entry) < timestamp);
+    return this.#lastWhere((entry) => this.maxTimestampBefore(entry) < timestamp);
   }
 
   #field(entry: number, field: number): number {
@@ -96,12 +96,12 @@ export class BatchIndex {
   }
 
   /** Binary search for the last entry that satisfies a predicate which holds for a prefix of the entries. */
-  #lastWhere(holds: (entry: number) => boolean): number {
+  #lastWhere(predicate: (entry: number) => boolean): number {
     let low = 0;
     let high = this.#length;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      if (holds(middle)) low = middle + 1;
+      if (predicate(middle)) low = middle + 1;
       else high = middle;
     }
     return Math.max(0, low - 1);

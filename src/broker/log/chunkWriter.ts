@@ -5,16 +5,16 @@
  */
 import type { LogMemory } from './logMemory.ts';
 
-const firstChunkSize = 1024;
-const largestChunkSize = 1024 * 1024;
+const firstChunkBytes = 1024;
+const maxChunkBytes = 1024 * 1024;
 /** A batch from this size on gets memory of its own: it would leave too much of a shared chunk unused. */
-const ownChunkSize = 64 * 1024;
+const dedicatedChunkMinBytes = 64 * 1024;
 
 export class ChunkWriter {
   readonly #memory: LogMemory;
   #chunk: Buffer | undefined;
   #position = 0;
-  #nextChunkSize = firstChunkSize;
+  #nextChunkSize = firstChunkBytes;
 
   constructor(memory: LogMemory) {
     this.#memory = memory;
@@ -25,7 +25,7 @@ export class ChunkWriter {
    * view until it publishes it.
    */
   copy(source: Buffer, start: number, size: number): Buffer {
-    const target = size >= ownChunkSize ? allocate(size) : this.#reserve(size);
+    const target = size >= dedicatedChunkMinBytes ? allocate(size) : this.#reserve(size);
     target.set(source.subarray(start, start + size));
     return target;
   }
@@ -33,14 +33,14 @@ export class ChunkWriter {
   /** Lets go of the current chunk, for a log that has become empty; the next copy starts small again. */
   release(): void {
     this.#replace(undefined);
-    this.#nextChunkSize = firstChunkSize;
+    this.#nextChunkSize = firstChunkBytes;
   }
 
   #reserve(size: number): Buffer {
     let chunk = this.#chunk;
     if (chunk === undefined || this.#position + size > chunk.length) {
       const chunkSize = Math.max(this.#nextChunkSize, size);
-      this.#nextChunkSize = Math.min(largestChunkSize, chunkSize * 2);
+      this.#nextChunkSize = Math.min(maxChunkBytes, chunkSize * 2);
       chunk = this.#replace(allocate(chunkSize));
     }
     this.#position += size;
@@ -48,8 +48,8 @@ export class ChunkWriter {
   }
 
   #replace<Chunk extends Buffer | undefined>(chunk: Chunk): Chunk {
-    if (this.#chunk !== undefined) this.#memory.letGo(this.#chunk.buffer);
-    if (chunk !== undefined) this.#memory.hold(chunk.buffer);
+    if (this.#chunk !== undefined) this.#memory.release(this.#chunk.buffer);
+    if (chunk !== undefined) this.#memory.retain(chunk.buffer);
     this.#chunk = chunk;
     this.#position = 0;
     return chunk;

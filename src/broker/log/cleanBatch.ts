@@ -53,32 +53,37 @@ export interface CleaningRules {
 }
 
 /** Beyond any clock, and such that the distance to a record's time is still exact. */
-const latestHorizon = 2 ** 52 - 1;
+const maxDeleteHorizonMs = 2 ** 52 - 1;
 
 /**
  * @param isDiscardable whether its transaction lets it go: aborted records, a marker without records
  * @returns the batch itself when all of it stays, a smaller one, or undefined when nothing is left
  */
 export function cleanBatch(batch: Buffer, isDiscardable: boolean, rules: CleaningRules): Buffer | undefined {
-  if (readRecordCount(batch, 0) === 0) return isNeededEmpty(batch, rules) ? batch : undefined;
+  if (readRecordCount(batch, 0) === 0) return mustKeepEmptyBatch(batch, rules) ? batch : undefined;
   const horizon = readDeleteHorizon(batch, 0);
   // A consumer that has begun to read a transaction must find its marker, within the same time as a
   // tombstone.
-  const isOver = !isControl(batch, 0) || (horizon !== undefined && horizon <= rules.now);
-  const retained = isDiscardable && isOver ? [] : retainedRecords(batch, rules);
+  const canDiscardNow = !isControl(batch, 0) || (horizon !== undefined && horizon <= rules.now);
+  const retained = isDiscardable && canDiscardNow ? [] : filterRetainedRecords(batch, rules);
   if (retained === undefined) return batch;
-  if (retained.length === 0) return isNeededEmpty(batch, rules) ? emptied(batch) : undefined;
-  const isGoing = isControl(batch, 0) ? isDiscardable : retained.some(({ value }) => value === null);
-  const newHorizon = isGoing ? Math.min(rules.now + rules.deleteRetentionMs, latestHorizon) : undefined;
+  if (retained.length === 0) return mustKeepEmptyBatch(batch, rules) ? toEmptyBatch(batch) : undefined;
+  const needsHorizon = isControl(batch, 0) ? isDiscardable : retained.some(({ value }) => value === null);
+  const newHorizon = needsHorizon
+    ? Math.min(rules.now + rules.deleteRetentionMs, maxDeleteHorizonMs)
+    : undefined;
   if (retained.length === readRecordCount(batch, 0) && (horizon ?? newHorizon) === horizon) return batch;
-  return rewritten(batch, retained, horizon ?? newHorizon, rules.compression);
+  return rewriteBatch(batch, retained, horizon ?? newHorizon, rules.compression);
 }
 
 /**
  * The keyed records of a batch, for the map of last offsets.
  * @returns undefined when it cannot be opened: no codec at hand, or a producer's garbage
  */
-export function openBatch(batch: Buffer, compression: Compression | undefined): DecodedRecord[] | undefined {
+export function tryDecodeRecords(
+  batch: Buffer,
+  compression: Compression | undefined,
+): DecodedRecord[] | undefined {
   try {
     return [...decodeRecords(batch, compression)];
   } catch (error) {
@@ -92,13 +97,13 @@ export function openBatch(batch: Buffer, compression: Compression | undefined): 
  * followers where the leader epoch began: they say so when they lead, to replicas whose logs have parted from
  * theirs there.
  */
-function isNeededEmpty(batch: Buffer, rules: CleaningRules): boolean {
+function mustKeepEmptyBatch(batch: Buffer, rules: CleaningRules): boolean {
   const isEnd = readLastOffset(batch, 0) + 1 === rules.upperBound;
   return isEnd || rules.isLastOfProducer(batch) || rules.isFirstOfEpoch(batch);
 }
 
-function retainedRecords(batch: Buffer, rules: CleaningRules): readonly DecodedRecord[] | undefined {
-  const records = openBatch(batch, rules.compression);
+function filterRetainedRecords(batch: Buffer, rules: CleaningRules): readonly DecodedRecord[] | undefined {
+  const records = tryDecodeRecords(batch, rules.compression);
   if (records === undefined || isControl(batch, 0)) return records;
   const horizon = readDeleteHorizon(batch, 0);
   const keepsTombstones = horizon === undefined || rules.now < horizon;
@@ -109,7 +114,7 @@ function retainedRecords(batch: Buffer, rules: CleaningRules): readonly DecodedR
   });
 }
 
-function rewritten(
+function rewriteBatch(
   batch: Buffer,
   records: readonly DecodedRecord[],
   deleteHorizon: number | undefined,
@@ -134,7 +139,7 @@ function rewritten(
 }
 
 /** The header alone: offsets, epochs, producer and newest time. */
-function emptied(batch: Buffer): Buffer {
+function toEmptyBatch(batch: Buffer): Buffer {
   const bytes = Buffer.from(batch.subarray(0, batchHeaderSize));
   writeBatchSize(bytes, 0, batchHeaderSize);
   writeAttributes(bytes, 0, readAttributes(batch, 0) & ~(compressionMask | deleteHorizonBit));

@@ -5,7 +5,7 @@
 import type { Log } from './log.ts';
 import type { Segment } from './segment.ts';
 
-export interface CleanablePart {
+export interface CleanableRange {
   /** From here on keys have not been compared yet. */
   readonly firstDirtyOffset: number;
   /** Where the first segment begins that must not be cleaned. */
@@ -18,17 +18,17 @@ export interface CleanablePart {
  * What to clean of a log, or undefined when there is nothing, or too little: `min.cleanable.dirty.ratio` is
  * not exceeded and no dirty record is older than `max.compaction.lag.ms`.
  */
-export function cleanablePart(log: Log, highWatermark: number, now: number): CleanablePart | undefined {
+export function findCleanableRange(log: Log, highWatermark: number, now: number): CleanableRange | undefined {
   const { configs, firstDirtyOffset, segments } = log;
   if (!configs.cleanupPolicy.includes('compact') || segments.length < 2) return undefined;
   const upperBound = firstUncleanable(log, log.lastStableOffset(highWatermark), now).baseOffset;
-  const dirty = inactiveFrom(segments, Math.min(firstDirtyOffset, upperBound));
-  const dirtyBytes = sizeOf(dirty.filter(({ baseOffset }) => baseOffset < upperBound));
-  const cleanBytes = sizeOf(segments.filter(({ baseOffset }) => baseOffset < firstDirtyOffset));
+  const dirty = inactiveSegmentsFrom(segments, Math.min(firstDirtyOffset, upperBound));
+  const dirtyBytes = totalBytes(dirty.filter(({ baseOffset }) => baseOffset < upperBound));
+  const cleanBytes = totalBytes(segments.filter(({ baseOffset }) => baseOffset < firstDirtyOffset));
   if (dirtyBytes === 0 || firstDirtyOffset >= upperBound) return undefined;
   const dirtyRatio = dirtyBytes / (dirtyBytes + cleanBytes);
-  const isWorthIt = dirtyRatio > configs.minCleanableDirtyRatio || isOverdue(log, now);
-  return isWorthIt ? { firstDirtyOffset, upperBound, dirtyRatio } : undefined;
+  const shouldClean = dirtyRatio > configs.minCleanableDirtyRatio || isOverdue(log, now);
+  return shouldClean ? { firstDirtyOffset, upperBound, dirtyRatio } : undefined;
 }
 
 /**
@@ -36,28 +36,28 @@ export function cleanablePart(log: Log, highWatermark: number, now: number): Cle
  */
 function firstUncleanable(
   { configs, segments, firstDirtyOffset }: Log,
-  stable: number,
+  lastStableOffset: number,
   now: number,
 ): Segment {
   const lagMs = configs.minCompactionLagMs;
-  const found = segments.find(({ nextOffset, maxTimestamp }, index) => {
+  const segment = segments.find(({ nextOffset, maxTimestamp }, index) => {
     const isTooNew = lagMs > 0 && nextOffset > firstDirtyOffset && maxTimestamp > now - lagMs;
-    return index === segments.length - 1 || nextOffset > stable || isTooNew;
+    return index === segments.length - 1 || nextOffset > lastStableOffset || isTooNew;
   });
-  return found as Segment;
+  return segment as Segment;
 }
 
 function isOverdue({ configs, segments, firstDirtyOffset }: Log, now: number): boolean {
-  return inactiveFrom(segments, firstDirtyOffset).some(({ firstTimestamp = 0 }) => {
+  return inactiveSegmentsFrom(segments, firstDirtyOffset).some(({ firstTimestamp = 0 }) => {
     return firstTimestamp > 0 && firstTimestamp < now - configs.maxCompactionLagMs;
   });
 }
 
 /** Those with an offset at or after this one, but for the active segment. */
-function inactiveFrom(segments: readonly Segment[], offset: number): readonly Segment[] {
+function inactiveSegmentsFrom(segments: readonly Segment[], offset: number): readonly Segment[] {
   return segments.slice(0, -1).filter(({ nextOffset }) => nextOffset > offset);
 }
 
-function sizeOf(segments: readonly Segment[]): number {
+function totalBytes(segments: readonly Segment[]): number {
   return segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 }

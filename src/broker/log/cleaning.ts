@@ -6,51 +6,51 @@
  */
 import { isControl, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';
-import type { CleanablePart } from './cleanable.ts';
-import { type CleaningRules, cleanBatch, openBatch } from './cleanBatch.ts';
+import type { CleanableRange } from './cleanable.ts';
+import { type CleaningRules, cleanBatch, tryDecodeRecords } from './cleanBatch.ts';
 import type { Log } from './log.ts';
 import { LogMemory } from './logMemory.ts';
 import { OffsetMap } from './offsetMap.ts';
 import { Segment } from './segment.ts';
-import { TransactionFates } from './transactionFates.ts';
+import { CleanedTransactionMetadata } from './transactionFates.ts';
 
 /** Read in one step: some milliseconds of work, and not much more than a produce request would be. */
 const stepBytes = 256 * 1024;
 /** Some 100 MB while a round lasts, like Kafka's map; a dirty part with more keys takes several rounds. */
-const mostKeys = 1_000_000;
+const defaultMaxKeys = 1_000_000;
 /** Offsets of a segment are stored relative to its first, in 32 bits. */
-const widestSegment = 0x7fffffff;
+const maxRelativeOffset = 0x7fffffff;
 
-export class Cleaning {
+export class CleaningRound {
   readonly #log: Log;
-  readonly #part: CleanablePart;
+  readonly #range: CleanableRange;
   readonly #now: number;
   readonly #truncations: number;
   readonly #work: Generator<void, void, void>;
-  readonly #mostKeys: number;
+  readonly #maxKeys: number;
   #bytesLeft = stepBytes;
 
-  constructor(log: Log, part: CleanablePart, now: number, limits = { mostKeys }) {
+  constructor(log: Log, range: CleanableRange, now: number, limits = { mostKeys: defaultMaxKeys }) {
     this.#log = log;
-    this.#part = part;
+    this.#range = range;
     this.#now = now;
-    this.#mostKeys = limits.mostKeys;
-    this.#truncations = log.truncations;
+    this.#maxKeys = limits.mostKeys;
+    this.#truncations = log.truncationCount;
     this.#work = this.#clean();
   }
 
   /** Does some of the work. @returns whether there is more */
   step(): boolean {
-    const { configs, truncations } = this.#log;
-    if (!configs.cleanupPolicy.includes('compact') || truncations !== this.#truncations) return false;
+    const { configs, truncationCount } = this.#log;
+    if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#truncations) return false;
     return this.#work.next().done !== true;
   }
 
   *#clean(): Generator<void, void, void> {
     const log = this.#log;
-    const lastOffsets = yield* this.#lastOffsets();
+    const lastOffsets = yield* this.#buildOffsetMap();
     const endOffset = lastOffsets.latestOffset + 1;
-    const { upperBound } = this.#part;
+    const { upperBound } = this.#range;
     const rules: CleaningRules = {
       lastOffsets,
       now: this.#now,
@@ -60,35 +60,41 @@ export class Cleaning {
       isLastOfProducer: (batch) => log.producers.isLastOfProducer(batch, 0, upperBound),
       isFirstOfEpoch: (batch) => log.epochs.changesAt(readBaseOffset(batch, 0)),
     };
-    const fates = new TransactionFates(log.producers.abortedTransactions(0, upperBound));
+    const transactions = new CleanedTransactionMetadata(log.producers.abortedTransactions(0, upperBound));
     const segments = log.segments.filter(({ baseOffset }) => baseOffset < Math.min(endOffset, upperBound));
     for (const group of groupSegments(segments, log.configs.segmentBytes)) {
-      const cleaned = yield* this.#cleanGroup(group, fates, rules);
-      if (cleaned !== undefined && !log.replaceSegments(group, cleaned, fates.keptAborts)) return;
+      const cleaned = yield* this.#cleanGroup(group, transactions, rules);
+      if (cleaned !== undefined && !log.replaceSegments(group, cleaned, transactions.retainedAborts)) return;
     }
     log.advanceFirstDirtyOffset(endOffset);
   }
 
   /** Reads the dirty part, or as much of it as the map has room for. */
-  *#lastOffsets(): Generator<void, OffsetMap, void> {
-    const { firstDirtyOffset, upperBound } = this.#part;
+  *#buildOffsetMap(): Generator<void, OffsetMap, void> {
+    const { firstDirtyOffset, upperBound } = this.#range;
     const { host, producers } = this.#log;
-    const map = new OffsetMap(this.#mostKeys);
-    const fates = new TransactionFates(producers.abortedTransactions(firstDirtyOffset, upperBound));
+    const map = new OffsetMap(this.#maxKeys);
+    const transactions = new CleanedTransactionMetadata(
+      producers.abortedTransactions(firstDirtyOffset, upperBound),
+    );
     const dirty = this.#log.segments.filter(
       ({ baseOffset, nextOffset }) => nextOffset > firstDirtyOffset && baseOffset < upperBound,
     );
     for (const [index, segment] of dirty.entries()) {
-      for (let at = segment.find(firstDirtyOffset); !segment.isEnd(at); at = segment.next(at)) {
-        const batch = segment.batch(at);
-        const isAborted = fates.follow(batch);
+      for (
+        let location = segment.find(firstDirtyOffset);
+        !segment.isEnd(location);
+        location = segment.next(location)
+      ) {
+        const batch = segment.batch(location);
+        const isAborted = transactions.onBatchRead(batch);
         if (!isAborted && !isControl(batch, 0)) {
-          for (const { key, offset } of openBatch(batch, host.compression) ?? []) {
+          for (const { key, offset } of tryDecodeRecords(batch, host.compression) ?? []) {
             if (key !== null && offset >= firstDirtyOffset && !map.put(key, offset)) return map;
           }
         }
         map.latestOffset = readLastOffset(batch, 0);
-        if (this.#isStepOver(batch.length)) yield;
+        if (this.#consumeStepBudget(batch.length)) yield;
       }
       map.latestOffset = (dirty[index + 1]?.baseOffset ?? upperBound) - 1;
     }
@@ -98,33 +104,33 @@ export class Cleaning {
   /** @returns undefined when a single segment would stay as it is: replicas then go on sharing its bytes */
   *#cleanGroup(
     group: readonly Segment[],
-    fates: TransactionFates,
+    transactions: CleanedTransactionMetadata,
     rules: CleaningRules,
   ): Generator<void, Segment | undefined, void> {
     const [first] = group;
     const last = group.at(-1);
     if (first === undefined || last === undefined) return undefined;
     // Counted by the log once it takes the segment: a round may end at any step.
-    const uncounted = new LogMemory();
-    const chunks = new ChunkWriter(uncounted);
-    const cleaned = new Segment(first.baseOffset, first.created, uncounted);
+    const scratchMemory = new LogMemory();
+    const chunks = new ChunkWriter(scratchMemory);
+    const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
     let isChanged = group.length > 1;
     for (const segment of group) {
-      for (let at = segment.first(); !segment.isEnd(at); at = segment.next(at)) {
-        const batch = segment.batch(at);
-        const left = cleanBatch(batch, fates.follow(batch), rules);
-        if (left !== batch) isChanged = true;
+      for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+        const batch = segment.batch(location);
+        const cleanedBatch = cleanBatch(batch, transactions.onBatchRead(batch), rules);
+        if (cleanedBatch !== batch) isChanged = true;
         // Copied in any case: a view would keep the whole old chunk alive.
-        if (left !== undefined) cleaned.append(chunks.copy(left, 0, left.length), 0);
-        if (this.#isStepOver(batch.length)) yield;
+        if (cleanedBatch !== undefined) cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length), 0);
+        if (this.#consumeStepBudget(batch.length)) yield;
       }
     }
     cleaned.nextOffset = last.nextOffset;
-    cleaned.lastModified = last.lastModified;
+    cleaned.lastModifiedMs = last.lastModifiedMs;
     return isChanged ? cleaned : undefined;
   }
 
-  #isStepOver(bytes: number): boolean {
+  #consumeStepBudget(bytes: number): boolean {
     this.#bytesLeft -= bytes;
     if (this.#bytesLeft > 0) return false;
     this.#bytesLeft = stepBytes;
@@ -138,8 +144,8 @@ function groupSegments(segments: readonly Segment[], segmentBytes: number): read
   let bytes = 0;
   for (const segment of segments) {
     const group = groups.at(-1);
-    const isWithin = segment.nextOffset - 1 - (group?.[0]?.baseOffset ?? 0) <= widestSegment;
-    if (group !== undefined && bytes + segment.sizeBytes <= segmentBytes && isWithin) {
+    const offsetsFit = segment.nextOffset - 1 - (group?.[0]?.baseOffset ?? 0) <= maxRelativeOffset;
+    if (group !== undefined && bytes + segment.sizeBytes <= segmentBytes && offsetsFit) {
       group.push(segment);
       bytes += segment.sizeBytes;
     } else {

@@ -24,12 +24,12 @@ export class LeaderEpochCache {
    * one.
    */
   #entries: readonly EpochEntry[];
-  readonly #changed: (() => void) | undefined;
+  readonly #onChange: (() => void) | undefined;
 
-  /** @param changed is called after each change of the entries */
-  constructor(entries: readonly EpochEntry[] = noEntries, changed?: () => void) {
+  /** @param onChange is called after each change of the entries */
+  constructor(entries: readonly EpochEntry[] = noEntries, onChange?: () => void) {
     this.#entries = entries;
-    this.#changed = changed;
+    this.#onChange = onChange;
   }
 
   get entries(): readonly EpochEntry[] {
@@ -51,10 +51,10 @@ export class LeaderEpochCache {
     const conflict = this.#entries.findIndex(
       (entry) => entry.epoch >= epoch || entry.startOffset >= startOffset,
     );
-    const kept = conflict === -1 ? this.#entries : this.#entries.slice(0, conflict);
+    const retained = conflict === -1 ? this.#entries : this.#entries.slice(0, conflict);
     // Most logs know one epoch for ever, and a list that is pushed or spread takes room for many.
-    this.#entries = kept.concat({ epoch, startOffset });
-    this.#changed?.();
+    this.#entries = retained.concat({ epoch, startOffset });
+    this.#onChange?.();
   }
 
   /**
@@ -87,7 +87,7 @@ export class LeaderEpochCache {
     const first = this.#entries.findIndex((entry) => entry.startOffset >= endOffset);
     if (first === -1) return;
     this.#entries = this.#entries.slice(0, first);
-    this.#changed?.();
+    this.#onChange?.();
   }
 
   /** Forgets epochs that ended before `startOffset`; the one it falls into starts there from now on. */
@@ -95,15 +95,15 @@ export class LeaderEpochCache {
     const current = this.#entries.findLast((entry) => entry.startOffset <= startOffset);
     if (current === undefined || (current === this.#entries[0] && current.startOffset === startOffset))
       return;
-    const kept = this.#entries.filter((entry) => entry.startOffset > startOffset);
-    this.#entries = [{ epoch: current.epoch, startOffset }, ...kept];
-    this.#changed?.();
+    const retained = this.#entries.filter((entry) => entry.startOffset > startOffset);
+    this.#entries = [{ epoch: current.epoch, startOffset }, ...retained];
+    this.#onChange?.();
   }
 
   clear(): void {
     if (this.#entries.length === 0) return;
     this.#entries = noEntries;
-    this.#changed?.();
+    this.#onChange?.();
   }
 }
 

@@ -16,7 +16,7 @@ import {
 } from '../../protocol/recordBatch.ts';
 import { assert } from '../assert.ts';
 import type { AbortedTransaction } from './abortedTransactions.ts';
-import { type AppendResult, duplicateOf, rejected } from './appendResult.ts';
+import { type AppendResult, duplicateAppend, rejectedAppend } from './appendResult.ts';
 import { ChunkWriter } from './chunkWriter.ts';
 import { LeaderEpochCache } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
@@ -25,13 +25,13 @@ import { LogHost } from './logHost.ts';
 import type { LogOptions } from './logOptions.ts';
 import { findMaxTimestamp, findTimestamp, type TimestampedOffset } from './offsetSearch.ts';
 import { ProducerState } from './producerState.ts';
-import { expiredSegments } from './retention.ts';
-import { isFull, rollJitterMs } from './rolling.ts';
+import { countExpiredSegments } from './retention.ts';
+import { rollJitterMs, shouldRoll } from './rolling.ts';
 import { Segment } from './segment.ts';
 import { stampBatch } from './stampBatch.ts';
 import { type AppendOrigin, validateRecords } from './validateRecords.ts';
 
-interface LogRead {
+interface LogReadResult {
   /**
    * Views of the log's memory, adjacent batches in one piece. They stay valid whatever happens to the log.
    */
@@ -58,7 +58,7 @@ export class Log {
   #logEndOffset: number;
   #sizeBytes = 0;
   #firstDirtyOffset: number;
-  #truncations = 0;
+  #truncationCount = 0;
 
   constructor(options: LogOptions) {
     const { configs, startOffset = 0, host = new LogHost(), files, recovered } = options;
@@ -68,8 +68,8 @@ export class Log {
     this.#logEndOffset = recovered?.logEndOffset ?? startOffset;
     this.#firstDirtyOffset = startOffset;
     this.#files = files;
-    const tellFiles = files && (() => this.#files?.epochsChanged(this.epochs.entries));
-    this.epochs = new LeaderEpochCache(recovered?.epochs, tellFiles);
+    const onEpochsChanged = files && (() => this.#files?.epochsChanged(this.epochs.entries));
+    this.epochs = new LeaderEpochCache(recovered?.epochs, onEpochsChanged);
     this.#segments = recovered?.segments ?? noSegments;
     this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
     if (this.#segments.length > 0) this.producers.rebuild(this.#segments, this.#logStartOffset);
@@ -100,8 +100,8 @@ export class Log {
   }
 
   /** How often offsets were taken back: what was found out about the log before may not hold any more. */
-  get truncations(): number {
-    return this.#truncations;
+  get truncationCount(): number {
+    return this.#truncationCount;
   }
 
   get configs(): LogConfig {
@@ -124,14 +124,14 @@ export class Log {
    * @param now milliseconds
    */
   appendAsLeader(records: Buffer, leaderEpoch: number, now: number, origin: AppendOrigin): AppendResult {
-    this.host.tell(now);
+    this.host.advanceTime(now);
     const context = { config: this.#configs, origin, now, compression: this.host.compression };
     const rejection = validateRecords(records, context);
-    if (rejection !== undefined) return rejected(rejection);
+    if (rejection !== undefined) return rejectedAppend(rejection);
     for (let position = 0; hasBatchAt(records, position); position += readBatchSize(records, position)) {
-      const verdict = this.producers.check(records, position, origin);
-      if (verdict?.kind === 'reject') return rejected(verdict.rejection);
-      if (verdict?.kind === 'duplicate') return duplicateOf(verdict.original);
+      const checkResult = this.producers.check(records, position, origin);
+      if (checkResult?.kind === 'reject') return rejectedAppend(checkResult.rejection);
+      if (checkResult?.kind === 'duplicate') return duplicateAppend(checkResult.original);
     }
     const { messageTimestampType: timestampType } = this.#configs;
     const firstOffset = this.#logEndOffset;
@@ -174,7 +174,7 @@ export class Log {
    * or log end. Outside [logStartOffset, logEndOffset] there is nothing to read; the caller answers
    * OFFSET_OUT_OF_RANGE.
    */
-  read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogRead {
+  read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogReadResult {
     const records: Buffer[] = [];
     let bytes = 0;
     let nextOffset = offset;
@@ -216,25 +216,25 @@ export class Log {
     const index = this.#segmentIndex(offset);
     const last = this.#segments[index];
     last?.truncateTo(offset);
-    this.#removeNewest(last?.sizeBytes === 0 ? index : index + 1);
+    this.#removeSegmentsFrom(last?.sizeBytes === 0 ? index : index + 1);
     if (last !== undefined && last.sizeBytes > 0) this.#files?.truncated(last);
     else this.#files?.emptied(offset);
     this.#logEndOffset = offset;
     this.#sizeBytes = this.#segments.reduce((sum, segment) => sum + segment.sizeBytes, 0);
     this.#firstDirtyOffset = Math.min(this.#firstDirtyOffset, offset);
-    this.#truncations += 1;
+    this.#truncationCount += 1;
     this.epochs.truncateFromEnd(offset);
     this.producers.rebuild(this.#segments, this.#logStartOffset);
   }
 
   /** Empties the log; it begins anew at `offset`. */
   truncateFullyAndStartAt(offset: number): void {
-    this.#removeNewest(0);
+    this.#removeSegmentsFrom(0);
     this.#sizeBytes = 0;
     this.#logStartOffset = offset;
     this.#logEndOffset = offset;
     this.#firstDirtyOffset = offset;
-    this.#truncations += 1;
+    this.#truncationCount += 1;
     this.#chunks?.release();
     this.epochs.clear();
     this.#producers?.clear();
@@ -260,10 +260,10 @@ export class Log {
     }
     this.#logStartOffset = offset;
     this.#firstDirtyOffset = Math.max(this.#firstDirtyOffset, offset);
-    let before = 0;
-    while ((this.#segments[before]?.nextOffset ?? Number.POSITIVE_INFINITY) <= offset) before++;
-    const dropped = this.#segments.slice(0, before);
-    this.#segments = this.#segments.slice(before);
+    let droppedCount = 0;
+    while ((this.#segments[droppedCount]?.nextOffset ?? Number.POSITIVE_INFINITY) <= offset) droppedCount++;
+    const dropped = this.#segments.slice(0, droppedCount);
+    this.#segments = this.#segments.slice(droppedCount);
     if (this.#segments.length === 0) {
       this.#chunks?.release();
       if (dropped.length > 0) this.#files?.emptied(this.#logEndOffset);
@@ -291,12 +291,12 @@ export class Log {
     aborted: ReadonlySet<AbortedTransaction>,
   ): boolean {
     const first = replaced[0] === undefined ? -1 : this.#segments.indexOf(replaced[0]);
-    const areThere = replaced.every((segment, index) => this.#segments[first + index] === segment);
-    if (first < 0 || !areThere) return false;
+    const areAllPresent = replaced.every((segment, index) => this.#segments[first + index] === segment);
+    if (first < 0 || !areAllPresent) return false;
     const next = this.#segments[first + replaced.length];
     assert(next !== undefined, 'The active segment is never replaced');
     this.#segments = this.#segments.toSpliced(first, replaced.length, cleaned);
-    cleaned.countIn(this.host.memory);
+    cleaned.transferTo(this.host.memory);
     for (const segment of replaced) segment.release();
     this.#files?.replaced(replaced, cleaned);
     this.#sizeBytes += replaced.reduce((sum, segment) => sum - segment.sizeBytes, cleaned.sizeBytes);
@@ -315,12 +315,12 @@ export class Log {
    * @returns bytes freed
    */
   enforceRetention(now: number, highWatermark: number): number {
-    this.host.tell(now);
+    this.host.advanceTime(now);
     const sizeBefore = this.#sizeBytes;
-    const expired = expiredSegments(this.#segments, this.#configs, now, highWatermark);
-    const last = this.#segments[expired - 1];
+    const expiredCount = countExpiredSegments(this.#segments, this.#configs, now, highWatermark);
+    const last = this.#segments[expiredCount - 1];
     if (last !== undefined) this.advanceLogStartOffset(last.nextOffset);
-    this.#producers?.forgetReplicated(highWatermark);
+    this.#producers?.removeReplicated(highWatermark);
     this.#producers?.removeExpired(now, this.#configs.producerIdExpirationMs);
     return sizeBefore - this.#sizeBytes;
   }
@@ -330,8 +330,8 @@ export class Log {
    * `upperBound`.
    */
   offsetForTimestamp(timestamp: number, upperBound: number): TimestampedOffset | undefined {
-    const found = findTimestamp(this.#segments, timestamp, this.#logStartOffset, this.host.compression);
-    return found !== undefined && found.offset < upperBound ? found : undefined;
+    const match = findTimestamp(this.#segments, timestamp, this.#logStartOffset, this.host.compression);
+    return match !== undefined && match.offset < upperBound ? match : undefined;
   }
 
   /**
@@ -339,8 +339,8 @@ export class Log {
    * `upperBound`.
    */
   maxTimestampOffset(upperBound: number): TimestampedOffset | undefined {
-    const found = findMaxTimestamp(this.#segments, this.#logStartOffset, this.host.compression);
-    return found !== undefined && found.offset < upperBound ? found : undefined;
+    const match = findMaxTimestamp(this.#segments, this.#logStartOffset, this.host.compression);
+    return match !== undefined && match.offset < upperBound ? match : undefined;
   }
 
   /**
@@ -374,20 +374,20 @@ export class Log {
   #activeSegment(view: Buffer, position: number, baseOffset: number): Segment {
     const { now, memory, random } = this.host;
     const active = this.#segments.at(-1);
-    if (active !== undefined && !isFull(active, view, position, this.#configs, now)) {
-      active.lastModified = now;
+    if (active !== undefined && !shouldRoll(active, view, position, this.#configs, now)) {
+      active.lastModifiedMs = now;
       return active;
     }
     if (active !== undefined) this.#files?.closed(active);
     // The first one begins where the empty log stands, also when compaction has left nothing there.
-    const begin = active === undefined ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
-    const segment = new Segment(begin, now, memory, rollJitterMs(this.#configs, random));
+    const segmentBaseOffset = active === undefined ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
+    const segment = new Segment(segmentBaseOffset, now, memory, rollJitterMs(this.#configs, random));
     this.#segments = this.#segments.concat(segment);
     return segment;
   }
 
   /** From the last segment back to number `first`, so that at no time there is a gap. */
-  #removeNewest(first: number): void {
+  #removeSegmentsFrom(first: number): void {
     const removed = this.#segments.slice(first).toReversed();
     this.#segments = this.#segments.slice(0, first);
     for (const segment of removed) {

@@ -62,6 +62,6 @@ export const defaultLogConfig: LogConfig = {
  * How much newer than a segment's first record the last one may be. A compacted log closes its segments in
  * time for max.compaction.lag.ms, since the active one is never cleaned.
  */
-export function longestSegmentMs({ cleanupPolicy, segmentMs, maxCompactionLagMs }: LogConfig): number {
+export function maxSegmentMs({ cleanupPolicy, segmentMs, maxCompactionLagMs }: LogConfig): number {
   return cleanupPolicy.includes('compact') ? Math.min(maxCompactionLagMs, segmentMs) : segmentMs;
 }

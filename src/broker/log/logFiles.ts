@@ -15,7 +15,7 @@ export interface LogFiles {
   truncated(segment: Segment): void;
   removed(segment: Segment): void;
   /** Compaction: one segment, of the same base offset, stands in the place of adjacent ones. */
-  replaced(instead: readonly Segment[], cleaned: Segment): void;
+  replaced(oldSegments: readonly Segment[], cleaned: Segment): void;
   /**
    * The log holds nothing from `offset` on, where the last segment does not end by itself; its next record
    * gets it.

@@ -30,7 +30,7 @@ export class LogHost {
     return this.#now;
   }
 
-  tell(now: number): void {
+  advanceTime(now: number): void {
     this.#now = Math.max(this.#now, now);
   }
 }

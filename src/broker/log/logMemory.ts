@@ -7,7 +7,7 @@ import { assert } from '../assert.ts';
 
 export class LogMemory {
   /** How many extents and writers hold each piece. */
-  readonly #holders = new Map<ArrayBufferLike, number>();
+  readonly #refCounts = new Map<ArrayBufferLike, number>();
   #heldBytes = 0;
 
   /** Bytes of all pieces that somebody holds: whole pieces, also where only a part of one is in use. */
@@ -16,21 +16,21 @@ export class LogMemory {
   }
 
   /** One more holder of `piece`; every holder lets go once. */
-  hold(piece: ArrayBufferLike): void {
-    const holders = this.#holders.get(piece) ?? 0;
-    if (holders === 0) this.#heldBytes += piece.byteLength;
-    this.#holders.set(piece, holders + 1);
+  retain(buffer: ArrayBufferLike): void {
+    const refCount = this.#refCounts.get(buffer) ?? 0;
+    if (refCount === 0) this.#heldBytes += buffer.byteLength;
+    this.#refCounts.set(buffer, refCount + 1);
   }
 
   /** One holder less; the last one frees the piece. */
-  letGo(piece: ArrayBufferLike): void {
-    const holders = this.#holders.get(piece);
-    assert(holders !== undefined, 'Only a retained buffer can be released');
-    if (holders > 1) {
-      this.#holders.set(piece, holders - 1);
+  release(buffer: ArrayBufferLike): void {
+    const refCount = this.#refCounts.get(buffer);
+    assert(refCount !== undefined, 'Only a retained buffer can be released');
+    if (refCount > 1) {
+      this.#refCounts.set(buffer, refCount - 1);
       return;
     }
-    this.#holders.delete(piece);
-    this.#heldBytes -= piece.byteLength;
+    this.#refCounts.delete(buffer);
+    this.#heldBytes -= buffer.byteLength;
   }
 }

@@ -9,18 +9,18 @@ export class OffsetMap {
    * first.
    */
   latestOffset = -1;
-  readonly #mostKeys: number;
+  readonly #maxKeys: number;
   readonly #offsets = new Map<string, number>();
 
-  constructor(mostKeys: number) {
-    this.#mostKeys = mostKeys;
+  constructor(maxKeys: number) {
+    this.#maxKeys = maxKeys;
   }
 
   /** @returns false when there is no room for another key: cleaning then goes on from here another time */
   put(key: Buffer, offset: number): boolean {
-    const name = key.toString('latin1');
-    if (this.#offsets.size >= this.#mostKeys && !this.#offsets.has(name)) return false;
-    this.#offsets.set(name, offset);
+    const keyText = key.toString('latin1');
+    if (this.#offsets.size >= this.#maxKeys && !this.#offsets.has(keyText)) return false;
+    this.#offsets.set(keyText, offset);
     return true;
   }
 

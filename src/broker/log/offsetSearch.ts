@@ -27,11 +27,11 @@ export function findTimestamp(
   compression: Compression | undefined,
 ): TimestampedOffset | undefined {
   for (const segment of segments) {
-    let place = segment.findTimestamp(timestamp, logStartOffset);
-    for (; !segment.isEnd(place); place = segment.next(place)) {
-      if (readMaxTimestamp(segment.bytes(place), place.position) < timestamp) continue;
-      const found = findInBatch(segment.batch(place), timestamp, logStartOffset, compression);
-      if (found !== undefined) return found;
+    let location = segment.findTimestamp(timestamp, logStartOffset);
+    for (; !segment.isEnd(location); location = segment.next(location)) {
+      if (readMaxTimestamp(segment.bytes(location), location.position) < timestamp) continue;
+      const match = findInBatch(segment.batch(location), timestamp, logStartOffset, compression);
+      if (match !== undefined) return match;
     }
   }
   return undefined;
@@ -43,8 +43,8 @@ export function findMaxTimestamp(
   logStartOffset: number,
   compression: Compression | undefined,
 ): TimestampedOffset | undefined {
-  const newest = segments.reduce((max, segment) => Math.max(max, segment.maxTimestamp), -1);
-  return newest < 0 ? undefined : findTimestamp(segments, newest, logStartOffset, compression);
+  const maxTimestamp = segments.reduce((max, segment) => Math.max(max, segment.maxTimestamp), -1);
+  return maxTimestamp < 0 ? undefined : findTimestamp(segments, maxTimestamp, logStartOffset, compression);
 }
 
 function findInBatch(

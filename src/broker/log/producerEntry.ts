@@ -4,10 +4,10 @@
  */
 
 /** How many batches a producer may have in flight and still be recognised when it repeats one. */
-const rememberedBatches = 5;
-const fields = 4;
+const maxCachedBatches = 5;
+const fieldsPerBatch = 4;
 
-export interface RememberedBatch {
+export interface BatchMetadata {
   readonly firstOffset: number;
   readonly lastOffset: number;
   readonly timestamp: number;
@@ -21,18 +21,18 @@ export class ProducerEntry {
   /** First offset of the open transaction, -1 when there is none. */
   transactionFirstOffset = -1;
   /** Ring of (last sequence, last offset, offset delta, timestamp): numbers in place, no object per batch. */
-  readonly #batches = new Float64Array(rememberedBatches * fields);
+  readonly #batches = new Float64Array(maxCachedBatches * fieldsPerBatch);
   #count = 0;
-  #newest = -1;
+  #newestSlot = -1;
 
   /** Sequence number of the last record, -1 when no batch is remembered. */
   get lastSequence(): number {
-    return this.#count === 0 ? -1 : this.#field(this.#newest, 0);
+    return this.#count === 0 ? -1 : this.#field(this.#newestSlot, 0);
   }
 
   /** Offset of the last record, -1 when no batch is remembered. */
   get lastOffset(): number {
-    return this.#count === 0 ? -1 : this.#field(this.#newest, 1);
+    return this.#count === 0 ? -1 : this.#field(this.#newestSlot, 1);
   }
 
   /**
@@ -53,18 +53,18 @@ export class ProducerEntry {
     if (epoch === this.epoch) return;
     this.epoch = epoch;
     this.#count = 0;
-    this.#newest = -1;
+    this.#newestSlot = -1;
   }
 
   add(lastSequence: number, lastOffset: number, offsetDelta: number, timestamp: number): void {
-    this.#newest = (this.#newest + 1) % rememberedBatches;
-    this.#count = Math.min(rememberedBatches, this.#count + 1);
-    this.#batches.set([lastSequence, lastOffset, offsetDelta, timestamp], this.#newest * fields);
+    this.#newestSlot = (this.#newestSlot + 1) % maxCachedBatches;
+    this.#count = Math.min(maxCachedBatches, this.#count + 1);
+    this.#batches.set([lastSequence, lastOffset, offsetDelta, timestamp], this.#newestSlot * fieldsPerBatch);
     this.lastTimestamp = timestamp;
   }
 
   /** The remembered batch of exactly these sequences: a repetition of it was already written. */
-  find(lastSequence: number, offsetDelta: number): RememberedBatch | undefined {
+  find(lastSequence: number, offsetDelta: number): BatchMetadata | undefined {
     for (let slot = 0; slot < this.#count; slot++) {
       if (this.#field(slot, 0) !== lastSequence || this.#field(slot, 2) !== offsetDelta) continue;
       const lastOffset = this.#field(slot, 1);
@@ -74,6 +74,6 @@ export class ProducerEntry {
   }
 
   #field(slot: number, field: number): number {
-    return this.#batches[slot * fields + field] ?? 0;
+    return this.#batches[slot * fieldsPerBatch + field] ?? 0;
   }
 }

@@ -18,14 +18,14 @@ import {
   readProducerId,
 } from '../../protocol/recordBatch.ts';
 import { type AbortedTransaction, AbortedTransactions } from './abortedTransactions.ts';
-import { ProducerEntry, type RememberedBatch } from './producerEntry.ts';
+import { type BatchMetadata, ProducerEntry } from './producerEntry.ts';
 import type { Segment } from './segment.ts';
-import type { AppendOrigin, Rejection } from './validateRecords.ts';
+import type { AppendOrigin, AppendRejection } from './validateRecords.ts';
 
 /** What the log should do with a batch; undefined means append it. */
-type ProducerVerdict =
-  | { readonly kind: 'duplicate'; readonly original: RememberedBatch }
-  | { readonly kind: 'reject'; readonly rejection: Rejection };
+type ProducerCheckResult =
+  | { readonly kind: 'duplicate'; readonly original: BatchMetadata }
+  | { readonly kind: 'reject'; readonly rejection: AppendRejection };
 
 /** One row of DescribeProducers (KIP-664); -1 where there is nothing to say. */
 interface ActiveProducer {
@@ -41,8 +41,8 @@ interface ActiveProducer {
  * More than this many producers of one partition, and the one silent for longest is forgotten, as if it had
  * expired.
  */
-const producerLimit = 10_000;
-const lastSequenceNumber = 0x7fffffff;
+const maxProducers = 10_000;
+const maxSequence = 0x7fffffff;
 
 export class ProducerState {
   /** The least recently active first. */
@@ -62,7 +62,7 @@ export class ProducerState {
    * client's batch must follow the producer's last one, or repeat one of its last five; coordinators' batches
    * only need a current epoch.
    */
-  check(records: Buffer, position: number, origin: AppendOrigin): ProducerVerdict | undefined {
+  check(records: Buffer, position: number, origin: AppendOrigin): ProducerCheckResult | undefined {
     const producerId = readProducerId(records, position);
     if (producerId < 0 || origin === 'raft') return undefined;
     const entry = this.#producers.get(producerId);
@@ -126,14 +126,14 @@ export class ProducerState {
    */
   firstUnstableOffset(highWatermark: number): number | undefined {
     if (this.#ongoing.size === 0 && this.#unreplicated.length === 0) return undefined;
-    this.forgetReplicated(highWatermark);
+    this.removeReplicated(highWatermark);
     let first: number | undefined = this.#ongoing.keys().next().value;
     for (const { firstOffset } of this.#unreplicated) first = Math.min(first ?? firstOffset, firstOffset);
     return first;
   }
 
   /** Ended transactions count as stable once their markers are below the high watermark. */
-  forgetReplicated(highWatermark: number): void {
+  removeReplicated(highWatermark: number): void {
     const first = this.#unreplicated.findIndex(({ lastOffset }) => lastOffset >= highWatermark);
     if (first !== 0) this.#unreplicated.splice(0, first === -1 ? this.#unreplicated.length : first);
   }
@@ -150,8 +150,8 @@ export class ProducerState {
    * Aborted transactions that ended in [from, to) and are not among `kept` have lost all their records to
    * compaction, and perhaps their markers: whoever was told of one could wait in vain for its end.
    */
-  retainAborted(from: number, to: number, kept: ReadonlySet<AbortedTransaction>): void {
-    this.#aborted.retain(from, to, kept);
+  retainAborted(from: number, to: number, retained: ReadonlySet<AbortedTransaction>): void {
+    this.#aborted.retain(from, to, retained);
   }
 
   /**
@@ -194,15 +194,15 @@ export class ProducerState {
   /** Producers stay known when their records go: only what points into the log is forgotten. */
   onLogStartOffset(logStartOffset: number): void {
     this.#aborted.removeBefore(logStartOffset);
-    this.forgetReplicated(logStartOffset);
+    this.removeReplicated(logStartOffset);
   }
 
   /** From nothing but the batches: after a truncation or a restart. */
   rebuild(segments: readonly Segment[], logStartOffset: number): void {
     this.clear();
     for (const segment of segments) {
-      for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place)) {
-        this.update(segment.bytes(place), place.position);
+      for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+        this.update(segment.bytes(location), location.position);
       }
     }
     this.onLogStartOffset(logStartOffset);
@@ -218,17 +218,17 @@ export class ProducerState {
 
   /** The producer's entry, moved to the end of the map as the most recently active. */
   #touch(producerId: number): ProducerEntry {
-    const known = this.#producers.get(producerId);
-    if (known !== undefined && producerId === this.#newestProducer) return known;
-    const entry = known ?? new ProducerEntry();
+    const existing = this.#producers.get(producerId);
+    if (existing !== undefined && producerId === this.#newestProducer) return existing;
+    const entry = existing ?? new ProducerEntry();
     this.#producers.delete(producerId);
     this.#producers.set(producerId, entry);
     this.#newestProducer = producerId;
-    if (this.#producers.size > producerLimit) this.#forgetOldest();
+    if (this.#producers.size > maxProducers) this.#evictOldest();
     return entry;
   }
 
-  #forgetOldest(): void {
+  #evictOldest(): void {
     for (const [producerId, entry] of this.#producers) {
       if (entry.transactionFirstOffset >= 0) continue;
       this.#producers.delete(producerId);
@@ -261,11 +261,11 @@ function checkSequence(
   position: number,
   producerId: number,
   entry: ProducerEntry,
-): ProducerVerdict | undefined {
+): ProducerCheckResult | undefined {
   const first = readBaseSequence(records, position);
   const epoch = readProducerEpoch(records, position);
   const last = epoch === entry.epoch ? entry.lastSequence : -1;
-  if (first === last + 1 || (first === 0 && last === lastSequenceNumber)) return undefined;
+  if (first === last + 1 || (first === 0 && last === maxSequence)) return undefined;
   const message = `Producer ${producerId} with epoch ${epoch} sends sequence ${first} after ${last}`;
   return reject(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER, message);
 }
@@ -275,13 +275,13 @@ function checkCoordinatorEpoch(
   position: number,
   producerId: number,
   entry: ProducerEntry,
-): ProducerVerdict | undefined {
+): ProducerCheckResult | undefined {
   const epoch = readEndTransactionMarker(records, position)?.coordinatorEpoch;
   if (epoch === undefined || epoch >= entry.coordinatorEpoch) return undefined;
   const message = `Marker for producer ${producerId} has coordinator epoch ${epoch}, after ${entry.coordinatorEpoch}`;
   return reject(errorCodes.TRANSACTION_COORDINATOR_FENCED, message);
 }
 
-function reject(error: number, message: string): ProducerVerdict {
+function reject(error: number, message: string): ProducerCheckResult {
   return { kind: 'reject', rejection: { error, message } };
 }

@@ -9,7 +9,7 @@ import type { Segment } from './segment.ts';
  * How many of `segments`, counted from the oldest, may go. Never one with an offset at or beyond the high
  * watermark: a consumer could not have read it yet. The active segment may be among them.
  */
-export function expiredSegments(
+export function countExpiredSegments(
   segments: readonly Segment[],
   config: LogConfig,
   now: number,
@@ -20,8 +20,8 @@ export function expiredSegments(
   let expired = 0;
   for (const segment of segments) {
     if (segment.nextOffset > highWatermark) break;
-    const isSurplus = config.retentionBytes >= 0 && size - segment.sizeBytes >= config.retentionBytes;
-    if (!isSurplus && !isTooOld(segment, config, now)) break;
+    const exceedsSize = config.retentionBytes >= 0 && size - segment.sizeBytes >= config.retentionBytes;
+    if (!exceedsSize && !isTooOld(segment, config, now)) break;
     size -= segment.sizeBytes;
     expired++;
   }
@@ -29,5 +29,5 @@ export function expiredSegments(
 }
 
 function isTooOld(segment: Segment, config: LogConfig, now: number): boolean {
-  return config.retentionMs >= 0 && now - segment.newestTime > config.retentionMs;
+  return config.retentionMs >= 0 && now - segment.largestTimestamp > config.retentionMs;
 }

@@ -10,7 +10,7 @@ import {
   readMaxTimestamp,
 } from '../../protocol/recordBatch.ts';
 import { assert } from '../assert.ts';
-import { BatchIndex, indexInterval } from './batchIndex.ts';
+import { BatchIndex, indexIntervalBytes } from './batchIndex.ts';
 import type { LogMemory } from './logMemory.ts';
 
 /**
@@ -24,12 +24,12 @@ interface Extent {
 }
 
 /** Where a batch starts. `extent === extents.length` is the segment's end. */
-export interface Place {
+export interface BatchLocation {
   readonly extent: number;
   readonly position: number;
 }
 
-interface SegmentRead {
+interface SegmentReadResult {
   readonly bytes: number;
   /** Offset of the batch after the last one taken. */
   readonly nextOffset: number;
@@ -47,11 +47,11 @@ export class Segment {
   /** Max timestamp of the first batch, from which `segment.ms` counts. */
   firstTimestamp: number | undefined;
   /** When it was begun, by the clock handed to the log: `segment.ms` of records that carry no timestamp. */
-  readonly created: number;
+  readonly createdMs: number;
   /** By how much earlier than `segment.ms` it is closed. */
   readonly rollJitterMs: number;
   /** When it last changed, by the clock handed to the log; for records that carry no timestamp. */
-  lastModified: number;
+  lastModifiedMs: number;
   readonly #extents: Extent[] = [];
   readonly #index = new BatchIndex();
   #memory: LogMemory;
@@ -62,14 +62,14 @@ export class Segment {
     this.#memory = memory;
     this.baseOffset = baseOffset;
     this.nextOffset = baseOffset;
-    this.created = now;
+    this.createdMs = now;
     this.rollJitterMs = rollJitterMs;
-    this.lastModified = now;
+    this.lastModifiedMs = now;
   }
 
   /** When its newest record was made, or, where records carry no timestamp, when the last one came. */
-  get newestTime(): number {
-    return this.maxTimestamp >= 0 ? this.maxTimestamp : this.lastModified;
+  get largestTimestamp(): number {
+    return this.maxTimestamp >= 0 ? this.maxTimestamp : this.lastModifiedMs;
   }
 
   /** What the index takes in memory, in bytes. */
@@ -91,7 +91,7 @@ export class Segment {
     assert(baseOffset >= this.nextOffset, 'Batches must be appended in offset order');
     const start = view.byteOffset + position;
     const isNewExtent = this.#extend(view, start, size);
-    if (isNewExtent || this.#unindexedBytes >= indexInterval) {
+    if (isNewExtent || this.#unindexedBytes >= indexIntervalBytes) {
       this.#index.add(baseOffset, this.#extents.length - 1, start, this.maxTimestamp);
       this.#unindexedBytes = 0;
     }
@@ -104,52 +104,55 @@ export class Segment {
   }
 
   /** Place of the first batch that ends at or after `offset`. */
-  find(offset: number): Place {
-    if (offset >= this.nextOffset) return this.#endPlace();
-    let place = this.#entryPlace(this.#index.floorOffset(offset));
-    while (!this.isEnd(place) && this.#lastOffset(place) < offset) place = this.next(place);
-    return place;
+  find(offset: number): BatchLocation {
+    if (offset >= this.nextOffset) return this.#endLocation();
+    let location = this.#entryLocation(this.#index.floorOffset(offset));
+    while (!this.isEnd(location) && this.#lastOffset(location) < offset) location = this.next(location);
+    return location;
   }
 
   /**
    * Place of the first batch at or after that of `offset` whose newest record is at least as new as
    * `timestamp`.
    */
-  findTimestamp(timestamp: number, offset: number): Place {
-    if (this.maxTimestamp < timestamp) return this.#endPlace();
+  findTimestamp(timestamp: number, offset: number): BatchLocation {
+    if (this.maxTimestamp < timestamp) return this.#endLocation();
     const byTime = this.#index.floorTimestamp(timestamp);
-    let place = this.#entryPlace(Math.max(byTime, this.#index.floorOffset(offset)));
-    while (!this.isEnd(place) && (this.#lastOffset(place) < offset || this.#timestamp(place) < timestamp)) {
-      place = this.next(place);
+    let location = this.#entryLocation(Math.max(byTime, this.#index.floorOffset(offset)));
+    while (
+      !this.isEnd(location) &&
+      (this.#lastOffset(location) < offset || this.#timestamp(location) < timestamp)
+    ) {
+      location = this.next(location);
     }
-    return place;
+    return location;
   }
 
-  isEnd(place: Place): boolean {
-    return place.extent >= this.#extents.length;
+  isEnd(location: BatchLocation): boolean {
+    return location.extent >= this.#extents.length;
   }
 
-  first(): Place {
+  first(): BatchLocation {
     return { extent: 0, position: this.#extents[0]?.start ?? 0 };
   }
 
   /** The batch after the one at `place`. */
-  next(place: Place): Place {
-    const extent = this.#extent(place.extent);
-    const position = place.position + readBatchSize(extent.bytes, place.position);
-    if (position < extent.end) return { extent: place.extent, position };
-    return { extent: place.extent + 1, position: this.#extents[place.extent + 1]?.start ?? 0 };
+  next(location: BatchLocation): BatchLocation {
+    const extent = this.#extent(location.extent);
+    const position = location.position + readBatchSize(extent.bytes, location.position);
+    if (position < extent.end) return { extent: location.extent, position };
+    return { extent: location.extent + 1, position: this.#extents[location.extent + 1]?.start ?? 0 };
   }
 
   /** The batch at `place`, as a view. */
-  batch(place: Place): Buffer {
-    const { bytes } = this.#extent(place.extent);
-    return bytes.subarray(place.position, place.position + readBatchSize(bytes, place.position));
+  batch(location: BatchLocation): Buffer {
+    const { bytes } = this.#extent(location.extent);
+    return bytes.subarray(location.position, location.position + readBatchSize(bytes, location.position));
   }
 
   /** Memory and position of the batch at `place`, without a view. */
-  bytes(place: Place): Buffer {
-    return this.#extent(place.extent).bytes;
+  bytes(location: BatchLocation): Buffer {
+    return this.#extent(location.extent).bytes;
   }
 
   /**
@@ -161,18 +164,18 @@ export class Segment {
     maxBytes: number,
     upperBound: number,
     minOneBatch: boolean,
-    into: Buffer[],
-  ): SegmentRead {
+    output: Buffer[],
+  ): SegmentReadResult {
     const start = this.find(offset);
     let bytes = 0;
-    let { extent: number, position } = start;
-    for (; number < this.#extents.length; number++) {
-      const extent = this.#extent(number);
-      if (number > start.extent) position = extent.start;
-      let end = this.#endWithin(number, position, maxBytes - bytes, upperBound);
+    let { extent: extentIndex, position } = start;
+    for (; extentIndex < this.#extents.length; extentIndex++) {
+      const extent = this.#extent(extentIndex);
+      if (extentIndex > start.extent) position = extent.start;
+      let end = this.#endWithin(extentIndex, position, maxBytes - bytes, upperBound);
       if (end === position && bytes === 0 && minOneBatch)
-        end = this.#endOfFirst({ extent: number, position }, upperBound);
-      if (end > position) into.push(extent.bytes.subarray(position, end));
+        end = this.#endOfFirstBatch({ extent: extentIndex, position }, upperBound);
+      if (end > position) output.push(extent.bytes.subarray(position, end));
       bytes += end - position;
       if (end < extent.end)
         return { bytes, nextOffset: readBaseOffset(extent.bytes, end), reachedEnd: false };
@@ -185,21 +188,21 @@ export class Segment {
    * them.
    */
   truncateTo(offset: number): void {
-    const place = this.find(offset);
-    const extent = this.#extents[place.extent];
+    const location = this.find(offset);
+    const extent = this.#extents[location.extent];
     if (extent !== undefined) {
-      const isEmpty = place.position === extent.start;
-      this.#dropExtents(place.extent + (isEmpty ? 0 : 1));
-      extent.end = place.position;
-      this.#truncateIndex(place);
+      const isEmpty = location.position === extent.start;
+      this.#dropExtents(location.extent + (isEmpty ? 0 : 1));
+      extent.end = location.position;
+      this.#truncateIndex(location);
     }
     this.nextOffset = Math.min(this.nextOffset, offset);
     this.sizeBytes = this.#extents.reduce((sum, { start, end }) => sum + end - start, 0);
   }
 
   /** From now on `memory` is told of what the segment holds, which nobody has counted before. */
-  countIn(memory: LogMemory): void {
-    for (const { bytes } of this.#extents) memory.hold(bytes.buffer);
+  transferTo(memory: LogMemory): void {
+    for (const { bytes } of this.#extents) memory.retain(bytes.buffer);
     this.#memory = memory;
   }
 
@@ -208,12 +211,12 @@ export class Segment {
    * here.
    */
   release(): void {
-    for (const { bytes } of this.#extents) this.#memory.letGo(bytes.buffer);
+    for (const { bytes } of this.#extents) this.#memory.release(bytes.buffer);
   }
 
   /** Removes the extents from number `from` on. */
   #dropExtents(from: number): void {
-    for (const { bytes } of this.#extents.splice(from)) this.#memory.letGo(bytes.buffer);
+    for (const { bytes } of this.#extents.splice(from)) this.#memory.release(bytes.buffer);
   }
 
   /** Grows the last extent when the batch stands right behind it; otherwise starts one and returns true. */
@@ -225,7 +228,7 @@ export class Segment {
       return false;
     }
     const bytes = isSameMemory ? last.bytes : Buffer.from(view.buffer);
-    this.#memory.hold(bytes.buffer);
+    this.#memory.retain(bytes.buffer);
     this.#extents.push({ bytes, start, end: start + size });
     return true;
   }
@@ -234,16 +237,16 @@ export class Segment {
    * Where the batches end that start at `position` of an extent, fit into `budget` and stay below
    * `upperBound`.
    */
-  #endWithin(number: number, position: number, budget: number, upperBound: number): number {
-    const extent = this.#extent(number);
-    const limit = Math.min(extent.end, position + budget);
-    const following = this.#extents[number + 1];
+  #endWithin(extentIndex: number, position: number, maxBytes: number, upperBound: number): number {
+    const extent = this.#extent(extentIndex);
+    const limit = Math.min(extent.end, position + maxBytes);
+    const following = this.#extents[extentIndex + 1];
     const nextOffset =
       following === undefined ? this.nextOffset : readBaseOffset(following.bytes, following.start);
     if (limit === extent.end && nextOffset <= upperBound) return limit;
-    const entry = this.#index.floorPlace(number, limit, upperBound);
+    const entry = this.#index.floorLocation(extentIndex, limit, upperBound);
     let end =
-      this.#index.extent(entry) === number ? Math.max(position, this.#index.position(entry)) : position;
+      this.#index.extent(entry) === extentIndex ? Math.max(position, this.#index.position(entry)) : position;
     while (end < limit) {
       const size = readBatchSize(extent.bytes, end);
       if (end + size > limit || readLastOffset(extent.bytes, end) >= upperBound) break;
@@ -252,14 +255,15 @@ export class Segment {
     return end;
   }
 
-  #endOfFirst(place: Place, upperBound: number): number {
-    const size = this.#lastOffset(place) < upperBound ? readBatchSize(this.bytes(place), place.position) : 0;
-    return place.position + size;
+  #endOfFirstBatch(location: BatchLocation, upperBound: number): number {
+    const size =
+      this.#lastOffset(location) < upperBound ? readBatchSize(this.bytes(location), location.position) : 0;
+    return location.position + size;
   }
 
-  #truncateIndex(place: Place): void {
+  #truncateIndex(location: BatchLocation): void {
     let length = this.#index.length;
-    while (length > 0 && !isBefore(this.#entryPlace(length - 1), place)) length--;
+    while (length > 0 && !isBefore(this.#entryLocation(length - 1), location)) length--;
     this.#index.truncate(length);
     this.maxTimestamp = Number.NEGATIVE_INFINITY;
     this.#unindexedBytes = 0;
@@ -267,38 +271,42 @@ export class Segment {
       this.firstTimestamp = undefined;
       return;
     }
-    this.maxTimestamp = this.#index.newestBefore(length - 1);
-    for (let at = this.#entryPlace(length - 1); !this.isEnd(at); at = this.next(at)) {
-      this.maxTimestamp = Math.max(this.maxTimestamp, this.#timestamp(at));
-      this.#unindexedBytes += readBatchSize(this.bytes(at), at.position);
+    this.maxTimestamp = this.#index.maxTimestampBefore(length - 1);
+    for (
+      let location = this.#entryLocation(length - 1);
+      !this.isEnd(location);
+      location = this.next(location)
+    ) {
+      this.maxTimestamp = Math.max(this.maxTimestamp, this.#timestamp(location));
+      this.#unindexedBytes += readBatchSize(this.bytes(location), location.position);
     }
   }
 
-  #entryPlace(entry: number): Place {
+  #entryLocation(entry: number): BatchLocation {
     return entry < this.#index.length
       ? { extent: this.#index.extent(entry), position: this.#index.position(entry) }
-      : this.#endPlace();
+      : this.#endLocation();
   }
 
-  #endPlace(): Place {
+  #endLocation(): BatchLocation {
     return { extent: this.#extents.length, position: 0 };
   }
 
-  #lastOffset(place: Place): number {
-    return readLastOffset(this.bytes(place), place.position);
+  #lastOffset(location: BatchLocation): number {
+    return readLastOffset(this.bytes(location), location.position);
   }
 
-  #timestamp(place: Place): number {
-    return readMaxTimestamp(this.bytes(place), place.position);
+  #timestamp(location: BatchLocation): number {
+    return readMaxTimestamp(this.bytes(location), location.position);
   }
 
-  #extent(number: number): Extent {
-    const extent = this.#extents[number];
+  #extent(extentIndex: number): Extent {
+    const extent = this.#extents[extentIndex];
     assert(extent !== undefined, 'A batch location must refer to an extent of its segment');
     return extent;
   }
 }
 
-function isBefore(a: Place, b: Place): boolean {
+function isBefore(a: BatchLocation, b: BatchLocation): boolean {
   return a.extent < b.extent || (a.extent === b.extent && a.position < b.position);
 }

@@ -15,7 +15,7 @@ import {
 } from '../../protocol/recordBatch.ts';
 import type { LogConfig } from './logConfig.ts';
 
-interface Stamp {
+interface BatchStamp {
   readonly baseOffset: number;
   readonly leaderEpoch: number;
   /** Milliseconds; written with LogAppendTime only. */
@@ -27,13 +27,13 @@ interface Stamp {
  * Changes `batch`, already a copy of ours. The checksum covers neither offset nor epoch: it changes with the
  * time alone.
  */
-export function stampBatch(batch: Buffer, { baseOffset, leaderEpoch, now, timestampType }: Stamp): void {
+export function stampBatch(batch: Buffer, { baseOffset, leaderEpoch, now, timestampType }: BatchStamp): void {
   writeBaseOffset(batch, 0, baseOffset);
   writeLeaderEpoch(batch, 0, leaderEpoch);
   const attributes = readAttributes(batch, 0);
-  const wantsAppendTime = timestampType === 'LogAppendTime';
-  if (!wantsAppendTime && (attributes & logAppendTimeBit) === 0) return;
-  if (wantsAppendTime) writeMaxTimestamp(batch, 0, now);
-  writeAttributes(batch, 0, wantsAppendTime ? attributes | logAppendTimeBit : attributes & ~logAppendTimeBit);
+  const usesAppendTime = timestampType === 'LogAppendTime';
+  if (!usesAppendTime && (attributes & logAppendTimeBit) === 0) return;
+  if (usesAppendTime) writeMaxTimestamp(batch, 0, now);
+  writeAttributes(batch, 0, usesAppendTime ? attributes | logAppendTimeBit : attributes & ~logAppendTimeBit);
   writeCrc(batch, 0, crc32c(batch, crcStart));
 }

@@ -5,26 +5,26 @@ import { defaultLogConfig, type LogConfig } from './logConfig.ts';
 
 /** @param overrides what is set on the topic itself */
 export function topicLogConfig(configs: BrokerConfigs, overrides: ReadonlyMap<string, string>): LogConfig {
-  const number = (name: string): number => configs.topicNumber(overrides, name);
+  const getNumber = (name: string): number => configs.topicNumber(overrides, name);
   const policies = splitList(configs.topicString(overrides, 'cleanup.policy'));
   const timestampType = configs.topicString(overrides, 'message.timestamp.type');
   return {
     ...defaultLogConfig,
     cleanupPolicy: (['delete', 'compact'] as const).filter((policy) => policies.includes(policy)),
-    segmentBytes: number('segment.bytes'),
-    segmentMs: number('segment.ms'),
-    segmentJitterMs: number('segment.jitter.ms'),
-    retentionMs: number('retention.ms'),
-    retentionBytes: number('retention.bytes'),
-    maxMessageBytes: number('max.message.bytes'),
+    segmentBytes: getNumber('segment.bytes'),
+    segmentMs: getNumber('segment.ms'),
+    segmentJitterMs: getNumber('segment.jitter.ms'),
+    retentionMs: getNumber('retention.ms'),
+    retentionBytes: getNumber('retention.bytes'),
+    maxMessageBytes: getNumber('max.message.bytes'),
     messageTimestampType: timestampType === 'LogAppendTime' ? 'LogAppendTime' : 'CreateTime',
-    minInsyncReplicas: number('min.insync.replicas'),
-    messageTimestampBeforeMaxMs: number('message.timestamp.before.max.ms'),
-    messageTimestampAfterMaxMs: number('message.timestamp.after.max.ms'),
-    minCleanableDirtyRatio: number('min.cleanable.dirty.ratio'),
-    minCompactionLagMs: number('min.compaction.lag.ms'),
-    maxCompactionLagMs: number('max.compaction.lag.ms'),
-    deleteRetentionMs: number('delete.retention.ms'),
+    minInsyncReplicas: getNumber('min.insync.replicas'),
+    messageTimestampBeforeMaxMs: getNumber('message.timestamp.before.max.ms'),
+    messageTimestampAfterMaxMs: getNumber('message.timestamp.after.max.ms'),
+    minCleanableDirtyRatio: getNumber('min.cleanable.dirty.ratio'),
+    minCompactionLagMs: getNumber('min.compaction.lag.ms'),
+    maxCompactionLagMs: getNumber('max.compaction.lag.ms'),
+    deleteRetentionMs: getNumber('delete.retention.ms'),
     producerIdExpirationMs: configs.number('producer.id.expiration.ms'),
   };
 }

@@ -18,9 +18,9 @@ interface OpenAbort {
   hasBatches: boolean;
 }
 
-export class TransactionFates {
+export class CleanedTransactionMetadata {
   /** Aborted transactions of which batches were seen before the marker: the log must remember these. */
-  readonly keptAborts = new Set<AbortedTransaction>();
+  readonly retainedAborts = new Set<AbortedTransaction>();
   /** By first offset. */
   readonly #aborts: readonly AbortedTransaction[];
   #nextAbort = 0;
@@ -37,10 +37,10 @@ export class TransactionFates {
    * Takes in the next batch.
    * @returns whether it may go: aborted records, or a marker that ends nothing any more
    */
-  follow(batch: Buffer): boolean {
+  onBatchRead(batch: Buffer): boolean {
     this.#openUpTo(readLastOffset(batch, 0));
     const producerId = readProducerId(batch, 0);
-    if (isControl(batch, 0)) return this.#followMarker(batch, producerId);
+    if (isControl(batch, 0)) return this.#onMarkerRead(batch, producerId);
     if (!isTransactional(batch, 0)) return false;
     const abort = this.#openAborts.get(producerId);
     if (abort !== undefined) abort.hasBatches = true;
@@ -48,14 +48,14 @@ export class TransactionFates {
     return abort !== undefined;
   }
 
-  #followMarker(batch: Buffer, producerId: number): boolean {
+  #onMarkerRead(batch: Buffer, producerId: number): boolean {
     if (readRecordCount(batch, 0) === 0) return true;
     switch (readEndTransactionMarker(batch, 0)?.type) {
       case 'abort': {
         const abort = this.#openAborts.get(producerId);
         this.#openAborts.delete(producerId);
         if (abort?.hasBatches !== true) return true;
-        this.keptAborts.add(abort.transaction);
+        this.retainedAborts.add(abort.transaction);
         return false;
       }
       case 'commit':

@@ -33,16 +33,16 @@ import type { LogConfig } from './logConfig.ts';
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 
 /** One record that breaks a rule, as Produce responses report it (KIP-467). */
-export interface RecordFault {
+export interface BatchRecordError {
   readonly batchIndex: number;
   readonly message: string;
 }
 
-export interface Rejection {
+export interface AppendRejection {
   /** Kafka's error number, never 0. */
   readonly error: number;
   readonly message: string;
-  readonly recordErrors?: readonly RecordFault[];
+  readonly recordErrors?: readonly BatchRecordError[];
 }
 
 interface ValidationContext {
@@ -56,7 +56,7 @@ interface ValidationContext {
  * Why `records` cannot be appended, or undefined when every whole batch in it can. A partial batch at the end
  * is ignored, as in Kafka. Clients must send exactly one batch of magic 2 (Produce 3 and later).
  */
-export function validateRecords(records: Buffer, context: ValidationContext): Rejection | undefined {
+export function validateRecords(records: Buffer, context: ValidationContext): AppendRejection | undefined {
   try {
     let position = 0;
     for (;;) {
@@ -66,10 +66,10 @@ export function validateRecords(records: Buffer, context: ValidationContext): Re
       if (rejection !== undefined) return rejection;
       position += size;
       if (context.origin === 'client' && batchSizeAt(records, position) > 0) {
-        return invalid('A Produce request carries exactly one record batch per partition');
+        return invalidRecord('A Produce request carries exactly one record batch per partition');
       }
     }
-    return position === 0 ? invalid('No record batch to append') : undefined;
+    return position === 0 ? invalidRecord('No record batch to append') : undefined;
   } catch (error) {
     if (error instanceof RecordError) return { error: error.code, message: error.message };
     throw error;
@@ -81,12 +81,14 @@ function validateBatch(
   position: number,
   size: number,
   context: ValidationContext,
-): Rejection | undefined {
+): AppendRejection | undefined {
   const { config, origin } = context;
   const magic = readMagic(records, position);
-  if (magic !== 2) return invalid(`Record batches must have magic 2, not ${magic}`);
+  if (magic !== 2) return invalidRecord(`Record batches must have magic 2, not ${magic}`);
   if (origin === 'client' && readBaseOffset(records, position) !== 0) {
-    return invalid(`The base offset of a produced batch must be 0, not ${readBaseOffset(records, position)}`);
+    return invalidRecord(
+      `The base offset of a produced batch must be 0, not ${readBaseOffset(records, position)}`,
+    );
   }
   if (origin !== 'raft' && size > config.maxMessageBytes) {
     const message = `Record batch of ${size} bytes exceeds max.message.bytes, ${config.maxMessageBytes}`;
@@ -113,15 +115,17 @@ function validateBatch(
   );
 }
 
-function validateClientBatch(records: Buffer, position: number): Rejection | undefined {
+function validateClientBatch(records: Buffer, position: number): AppendRejection | undefined {
   const count = readRecordCount(records, position);
   const lastOffsetDelta = readLastOffsetDelta(records, position);
   if (count <= 0 || count !== lastOffsetDelta + 1) {
-    return invalid(`Record batch announces ${count} records, the last with offset delta ${lastOffsetDelta}`);
+    return invalidRecord(
+      `Record batch announces ${count} records, the last with offset delta ${lastOffsetDelta}`,
+    );
   }
-  if (isControl(records, position)) return invalid('Clients are not allowed to write control records');
+  if (isControl(records, position)) return invalidRecord('Clients are not allowed to write control records');
   if (readProducerId(records, position) >= 0 && readBaseSequence(records, position) < 0) {
-    return invalid('A batch with a producer id must have a sequence number');
+    return invalidRecord('A batch with a producer id must have a sequence number');
   }
   const codec = readCompressionCodec(records, position);
   if (codec !== 0 && compressionCodec(codec) === undefined) {
@@ -130,10 +134,10 @@ function validateClientBatch(records: Buffer, position: number): Rejection | und
   return undefined;
 }
 
-function validateOffsets(records: Buffer, position: number): Rejection | undefined {
+function validateOffsets(records: Buffer, position: number): AppendRejection | undefined {
   const lastOffsetDelta = readLastOffsetDelta(records, position);
   return lastOffsetDelta < 0
-    ? invalid(`Record batch has a last offset delta of ${lastOffsetDelta}`)
+    ? invalidRecord(`Record batch has a last offset delta of ${lastOffsetDelta}`)
     : undefined;
 }
 
@@ -145,15 +149,15 @@ function validateTimestamps(
   records: Buffer,
   position: number,
   { config, now }: ValidationContext,
-): Rejection | undefined {
+): AppendRejection | undefined {
   const newest = readMaxTimestamp(records, position);
   const first = readBaseTimestamp(records, position);
   if (config.messageTimestampType === 'CreateTime' && newest !== noTimestamp) {
     const oldestAllowed = now - config.messageTimestampBeforeMaxMs;
     const newestAllowed = now + config.messageTimestampAfterMaxMs;
     if (first >= oldestAllowed && newest <= newestAllowed) return undefined;
-    const wrong = newest > newestAllowed ? newest : first;
-    const message = `Timestamp ${wrong} is out of range [${oldestAllowed}, ${newestAllowed}]`;
+    const invalidTimestamp = newest > newestAllowed ? newest : first;
+    const message = `Timestamp ${invalidTimestamp} is out of range [${oldestAllowed}, ${newestAllowed}]`;
     return { error: errorCodes.INVALID_TIMESTAMP, message };
   }
   if (!isLogAppendTime(records, position)) return undefined;
@@ -166,11 +170,11 @@ function validateKeys(
   records: Buffer,
   position: number,
   { config, compression }: ValidationContext,
-): Rejection | undefined {
+): AppendRejection | undefined {
   if (!config.cleanupPolicy.includes('compact') || isControl(records, position)) return undefined;
   // Without codecs at hand a compressed batch passes through, as on every other topic.
   if (readCompressionCodec(records, position) !== 0 && compression === undefined) return undefined;
-  const recordErrors: RecordFault[] = [];
+  const recordErrors: BatchRecordError[] = [];
   let batchIndex = 0;
   for (const record of decodeRecords(batchView(records, position), compression)) {
     if (record.key === null)
@@ -182,6 +186,6 @@ function validateKeys(
   return { error: errorCodes.INVALID_RECORD, message, recordErrors };
 }
 
-function invalid(message: string): Rejection {
+function invalidRecord(message: string): AppendRejection {
   return { error: errorCodes.INVALID_RECORD, message };
 }

@@ -4,8 +4,8 @@
  * `log/cleaning.ts`.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
-import { type CleanablePart, cleanablePart } from '../log/cleanable.ts';
-import { Cleaning } from '../log/cleaning.ts';
+import { type CleanableRange, findCleanableRange } from '../log/cleanable.ts';
+import { CleaningRound } from '../log/cleaning.ts';
 import type { Timers } from '../timers.ts';
 import type { Partition } from './partition.ts';
 
@@ -34,9 +34,9 @@ export class LogCleaner {
 
   #cleanDirtiest(): void {
     const { timers } = this.#host;
-    let dirtiest: { readonly partition: Partition; readonly part: CleanablePart } | undefined;
+    let dirtiest: { readonly partition: Partition; readonly part: CleanableRange } | undefined;
     for (const partition of this.#host.partitions()) {
-      const part = cleanablePart(partition.log, partition.highWatermark, timers.now);
+      const part = findCleanableRange(partition.log, partition.highWatermark, timers.now);
       if (part !== undefined && part.dirtyRatio > (dirtiest?.part.dirtyRatio ?? -1))
         dirtiest = { partition, part };
     }
@@ -45,10 +45,10 @@ export class LogCleaner {
       return;
     }
     const { partition, part } = dirtiest;
-    this.#work(partition, part, new Cleaning(partition.log, part, timers.now));
+    this.#work(partition, part, new CleaningRound(partition.log, part, timers.now));
   }
 
-  #work(partition: Partition, part: CleanablePart, cleaning: Cleaning): void {
+  #work(partition: Partition, part: CleanableRange, cleaning: CleaningRound): void {
     if (this.#host.holds(partition) && cleaning.step()) {
       this.#after(stepPauseMs, () => this.#work(partition, part, cleaning));
       return;

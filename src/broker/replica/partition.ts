@@ -4,10 +4,10 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
-import { type AppendResult, rejected } from '../log/appendResult.ts';
+import { type AppendResult, rejectedAppend } from '../log/appendResult.ts';
 import type { Log } from '../log/log.ts';
 import type { LogConfig } from '../log/logConfig.ts';
-import type { Rejection } from '../log/validateRecords.ts';
+import type { AppendRejection } from '../log/validateRecords.ts';
 import { partitionKey } from '../partitionKey.ts';
 import { FollowerState } from './followerState.ts';
 
@@ -28,7 +28,7 @@ export interface PartitionHost {
    */
   lastFetchOf(brokerId: number): number;
   /** Makes room in memory for records, or says why there is none. */
-  admit(bytes: number, origin: 'client' | 'coordinator'): Rejection | undefined;
+  admit(bytes: number, origin: 'client' | 'coordinator'): AppendRejection | undefined;
   /** Whether a broker is registered and not fenced. */
   isAlive(brokerId: number): boolean;
   /** The high watermark moved, records came, or the role changed: whoever waits is tried again. */
@@ -157,7 +157,7 @@ export class Partition {
     // The log refuses larger ones by itself: no room is made for them.
     const bytes = Math.min(records.length, this.log.configs.maxMessageBytes);
     const refusal = this.#host.admit(bytes, origin);
-    if (refusal !== undefined) return rejected(refusal);
+    if (refusal !== undefined) return rejectedAppend(refusal);
     const endBefore = this.log.logEndOffset;
     const result = this.log.appendAsLeader(records, this.leaderEpoch, this.#host.now(), origin);
     if (result.error === 0 && !result.duplicate) {

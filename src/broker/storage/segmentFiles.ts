@@ -4,7 +4,7 @@
  * made again from the batches.
  */
 import { readBatchSize, readLastOffset, readMaxTimestamp } from '../../protocol/recordBatch.ts';
-import { indexInterval } from '../log/batchIndex.ts';
+import { indexIntervalBytes } from '../log/batchIndex.ts';
 import type { Segment } from '../log/segment.ts';
 import type { StoredFiles } from './storage.ts';
 
@@ -72,7 +72,7 @@ export function segmentIndexes(segment: Segment): {
     if (timestamp > newest.timestamp) newest = { timestamp, offset };
     const size = readBatchSize(bytes, place.position);
     const isLast = segment.isEnd(segment.next(place));
-    if (unindexed > indexInterval || isLast) {
+    if (unindexed > indexIntervalBytes || isLast) {
       offsets.push(offsetEntry(offset - segment.baseOffset, position));
       addTime();
       unindexed = 0;

@@ -1,6 +1,6 @@
 /** What of a compacted log may be cleaned, and when it is worth the work. */
 import assert from 'node:assert/strict';
-import { cleanablePart } from '../../../../src/broker/log/cleanable.ts';
+import { findCleanableRange } from '../../../../src/broker/log/cleanable.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import type { LogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { noon } from './batches.ts';
@@ -18,7 +18,7 @@ function hourly(configs: Partial<LogConfig> = {}): Log {
 }
 
 const upperBound = (log: Log, now = noon, stable = 4): number | undefined =>
-  cleanablePart(log, stable, now)?.upperBound;
+  findCleanableRange(log, stable, now)?.upperBound;
 
 describe('the cleanable part of a log', () => {
   it('ends where the active segment begins, or the last stable offset is', () => {
@@ -44,24 +44,24 @@ describe('the cleanable part of a log', () => {
   it('begins where the last cleaning ended, at the log start, or where the log was truncated', () => {
     const log = hourly();
     clean(log, noon, 2);
-    assert.equal(cleanablePart(log, 4, noon)?.firstDirtyOffset, 2);
+    assert.equal(findCleanableRange(log, 4, noon)?.firstDirtyOffset, 2);
     log.truncateTo(1);
     assert.equal(log.firstDirtyOffset, 1);
     const advanced = hourly();
     advanced.advanceLogStartOffset(1);
-    assert.equal(cleanablePart(advanced, 4, noon)?.firstDirtyOffset, 1);
+    assert.equal(findCleanableRange(advanced, 4, noon)?.firstDirtyOffset, 1);
   });
 
   it('is worth the work when more than min.cleanable.dirty.ratio of the bytes are dirty', () => {
     const log = compactedLog();
     const batches = ['a:1', 'b:1', 'c:1', 'd:1'].map((pair) => keyedBatch(pair));
     appendKeyed(log, ...batches);
-    assert.equal(cleanablePart(log, 4, noon)?.dirtyRatio, 1);
+    assert.equal(findCleanableRange(log, 4, noon)?.dirtyRatio, 1);
     clean(log);
     appendKeyed(log, keyedBatch('e:1'));
-    assert.equal(cleanablePart(log, 5, noon)?.dirtyRatio, 0.25);
+    assert.equal(findCleanableRange(log, 5, noon)?.dirtyRatio, 0.25);
     log.updateConfigs({ ...log.configs, minCleanableDirtyRatio: 0.25 });
-    assert.equal(cleanablePart(log, 5, noon), undefined);
+    assert.equal(findCleanableRange(log, 5, noon), undefined);
   });
 
   it('is worth it in any case once a dirty record is older than max.compaction.lag.ms', () => {

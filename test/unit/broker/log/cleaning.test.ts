@@ -1,6 +1,6 @@
 /** Compaction, rule by rule: what Kafka's LogCleaner keeps, and what it takes. */
 import assert from 'node:assert/strict';
-import { Cleaning } from '../../../../src/broker/log/cleaning.ts';
+import { CleaningRound } from '../../../../src/broker/log/cleaning.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
 import { encodeEndTransactionMarker } from '../../../../src/protocol/controlRecords.ts';
@@ -83,7 +83,7 @@ describe('compaction', () => {
       keyedBatch('b:2 a:3'),
       keyedBatch('x:1'),
     );
-    const cleaning = new Cleaning(log, { firstDirtyOffset: 0, upperBound: 5, dirtyRatio: 1 }, noon, {
+    const cleaning = new CleaningRound(log, { firstDirtyOffset: 0, upperBound: 5, dirtyRatio: 1 }, noon, {
       mostKeys: 1,
     });
     while (cleaning.step());
@@ -367,7 +367,7 @@ describe('a round of cleaning', () => {
     const log = large();
     const held = log.read(0, 1000, 100, true).records[0];
     const said = Buffer.from(held ?? []);
-    const cleaning = new Cleaning(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
+    const cleaning = new CleaningRound(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
     let steps = 1;
     while (cleaning.step()) {
       steps += 1;
@@ -390,7 +390,7 @@ describe('a round of cleaning', () => {
     ];
     for (const change of changes) {
       const log = large();
-      const cleaning = new Cleaning(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
+      const cleaning = new CleaningRound(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
       assert.ok(cleaning.step());
       change(log);
       const left = keyed(log);
@@ -401,7 +401,7 @@ describe('a round of cleaning', () => {
 
   it('ends when DeleteRecords has taken what it was about to replace', () => {
     const log = large();
-    const cleaning = new Cleaning(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
+    const cleaning = new CleaningRound(log, { firstDirtyOffset: 0, upperBound: 20, dirtyRatio: 1 }, noon);
     assert.ok(cleaning.step());
     log.advanceLogStartOffset(39);
     while (cleaning.step());

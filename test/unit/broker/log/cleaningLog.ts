@@ -2,8 +2,8 @@
  * What the tests of compaction share: keyed batches, a round of cleaning from beginning to end, a reading of
  * what is left.
  */
-import { type CleanablePart, cleanablePart } from '../../../../src/broker/log/cleanable.ts';
-import { Cleaning } from '../../../../src/broker/log/cleaning.ts';
+import { type CleanableRange, findCleanableRange } from '../../../../src/broker/log/cleanable.ts';
+import { CleaningRound } from '../../../../src/broker/log/cleaning.ts';
 import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig, type LogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { LogHost } from '../../../../src/broker/log/logHost.ts';
@@ -67,10 +67,10 @@ export function appendKeyedIn(epoch: number, log: Log, ...batches: readonly Buff
 }
 
 /** One whole round, if there is anything to clean. @returns what was cleaned */
-export function clean(log: Log, now = noon, stable = log.logEndOffset): CleanablePart | undefined {
-  const part = cleanablePart(log, stable, now);
+export function clean(log: Log, now = noon, stable = log.logEndOffset): CleanableRange | undefined {
+  const part = findCleanableRange(log, stable, now);
   if (part === undefined) return undefined;
-  const cleaning = new Cleaning(log, part, now);
+  const cleaning = new CleaningRound(log, part, now);
   while (cleaning.step());
   return part;
 }
