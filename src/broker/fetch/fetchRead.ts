@@ -1,7 +1,7 @@
 /**
- * One fetch as the leader of the partitions sees it: what a follower says with it, whether its answer is due,
- * and what there is to read. Consumers read below the high watermark, followers up to the log's end. What has
- * nothing to tell is looked at once, and then not before it changes.
+ * Serves one Fetch request on the partition leader: records a follower's progress, decides when to respond,
+ * and reads the records. Consumers read up to the high watermark, followers up to the log end offset. An idle
+ * partition is not checked again until it changes.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -18,7 +18,7 @@ export type FetchResponse = Encodable<typeof fetchApi.response>;
 type TopicResponse = FetchResponse['responses'][number];
 type PartitionResponse = TopicResponse['partitions'][number];
 
-/** What a fetch has found, partition by partition. */
+/** The data that a fetch has read, by partition. */
 export interface FetchReadResult {
   readonly bytes: number;
   readonly parts: readonly {
@@ -34,10 +34,13 @@ export class FetchRead {
   readonly #session: FetchSession;
   readonly #includesLeaderHints: boolean;
   readonly #permissions: Rights;
-  /** The answer names every partition; else only those of which there is news. */
+  /**
+   * True for a full fetch, whose response lists every partition. An incremental response lists only changed
+   * partitions.
+   */
   readonly #isFull: boolean;
 
-  /** @param tellsLeaders whether the client understands whom to turn to instead */
+  /** @param includesLeaderHints whether the client supports the current leader in error responses */
   constructor(
     broker: Broker,
     request: FetchRequest,
@@ -58,11 +61,11 @@ export class FetchRead {
     });
   }
 
-  /** Whether the answer should go out now: enough bytes, an error, or news for a follower. */
+  /** Returns true if the response is due: there are enough bytes, an error, or new offsets for a follower. */
   isSatisfied(): boolean {
     const { maxWaitMs, minBytes } = this.#request;
     if (maxWaitMs <= 0 || this.#session.isEmpty) return true;
-    // Until it knows its session, a follower cannot say what else it follows by now.
+    // Respond immediately. A follower needs its session ID before it can add more partitions.
     if (this.#isFollower && this.#isFull && this.#session.id !== 0) return true;
     let bytes = 0;
     for (const fetched of this.#session.dirtyPartitions) {
@@ -84,7 +87,10 @@ export class FetchRead {
     return bytes >= minBytes;
   }
 
-  /** Reads everything that is there now, within the limits. Nobody has been told of it before `response`. */
+  /**
+   * Reads the available records within the size limits. The session is not updated until `response` is
+   * called.
+   */
   readAll(): FetchReadResult {
     let remainingBytes = Math.min(this.#request.maxBytes, this.#broker.configs.number('fetch.max.bytes'));
     let bytes = 0;
@@ -120,7 +126,7 @@ export class FetchRead {
     return this.#session.replicaId >= 0;
   }
 
-  /** What a session goes on fetching is looked at each time: rights may have been taken away since. */
+  /** Looks up the partition. Authorizes on every fetch, because ACLs can change during a session. */
   #findPartition({ topic: name, topicId, request }: FetchedPartition): Found {
     const topic = topicOf(this.#broker, name, topicId);
     const mayRead = this.#isFollower || this.#permissions.may('read', 'topic', topic?.name ?? name);
@@ -131,8 +137,8 @@ export class FetchRead {
   }
 
   /**
-   * A follower's fetch from an offset says that it has everything before it, unless its log has parted from
-   * ours.
+   * Records the follower's progress. The fetch offset acknowledges all earlier records, unless the logs have
+   * diverged.
    */
   #acknowledge(fetched: FetchedPartition): void {
     const { partition } = this.#findPartition(fetched);
@@ -173,8 +179,8 @@ export class FetchRead {
     }
     if (isOutOfRange(partition, fetched.request)) {
       const failed = this.#errorResponse(fetched, errorCodes.OFFSET_OUT_OF_RANGE);
-      // A follower begins anew where the leader begins; Kafka's would ask with ListOffsets, which consumers
-      // have to.
+      // Followers get the leader's offsets so that they can reset their log. Consumers, like Kafka's
+      // followers, must use ListOffsets.
       return { response: this.#isFollower ? { ...failed, ...positions } : failed, bytes: 0 };
     }
     const limit = Math.max(0, Math.min(maxBytes, partitionMaxBytes));
@@ -209,7 +215,7 @@ function isOutOfRange({ log }: Partition, { fetchOffset }: PartitionRequest): bo
   return fetchOffset < log.logStartOffset || fetchOffset > log.logEndOffset;
 }
 
-/** Where the client's log parts from this one; undefined when what it has is what we have (KIP-595). */
+/** Returns the point where the client's log diverges from this log, or undefined if they match (KIP-595). */
 function findDivergingEpoch(
   { log }: Partition,
   request: PartitionRequest,
@@ -222,8 +228,8 @@ function findDivergingEpoch(
 }
 
 /**
- * What a follower is told without records: a newer high watermark, or a log start that it has not reached.
- * Kafka lets the latter wait for the end of the fetch; whoever deletes records would wait with it.
+ * Checks for a new high watermark or log start offset that the follower has not received. Kafka holds back a
+ * new log start offset until the fetch expires, which would delay DeleteRecords.
  */
 function hasFollowerUpdate({ highWatermark, log }: Partition, fetched: FetchedPartition): boolean {
   const hasAdvanced = fetched.followsHighWatermark && fetched.sentHighWatermark < highWatermark;
@@ -234,13 +240,16 @@ function hasUnsentOffsets({ highWatermark, log }: Partition, fetched: FetchedPar
   return fetched.sentHighWatermark !== highWatermark || fetched.sentLogStartOffset !== log.logStartOffset;
 }
 
-/** Notes what the client now knows. @returns whether it did not know it before */
+/**
+ * Records the offsets that are sent to the client. Returns true if the partition belongs in an incremental
+ * response.
+ */
 function markSent(fetched: FetchedPartition, response: PartitionResponse, bytes: number): boolean {
   const { errorCode, divergingEpoch, highWatermark, logStartOffset = -1 } = response;
   const hasError = errorCode !== errorCodes.NONE || divergingEpoch !== undefined;
   const hasChanged =
     fetched.sentHighWatermark !== highWatermark || fetched.sentLogStartOffset !== logStartOffset;
-  // Once the trouble is over the partition is told anew, as in Kafka.
+  // As in Kafka, the partition is included again in the first response after an error.
   fetched.sentHighWatermark = hasError ? -1 : highWatermark;
   fetched.sentLogStartOffset = logStartOffset;
   return hasError || bytes > 0 || hasChanged;

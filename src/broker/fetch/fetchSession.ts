@@ -1,7 +1,7 @@
 /**
- * What one client fetches, from request to request (KIP-227): requests name only what changed, answers tell
- * only what is new. It knows which of its partitions may have something to tell, so that a fetch over
- * thousands of quiet ones costs what the few others cost. It reads no log.
+ * One client's incremental fetch session (KIP-227). Requests and responses list only the partitions that
+ * changed. The session tracks which partitions may have new data, so idle partitions add no cost to a fetch.
+ * It does not read logs.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import type { fetchApi } from '../../protocol/messages/fetch.ts';
@@ -14,15 +14,15 @@ export type PartitionRequest = FetchRequest['topics'][number]['partitions'][numb
 
 const maxInt32 = 0x7fffffff;
 
-/** A partition of a session: what is asked of it, and what the client knows of it. */
+/** A partition in a session, with its latest request and the offsets that the client knows. */
 export class FetchedPartition implements PurgatoryListener {
   readonly topic: string;
   readonly topicId: string;
   request: PartitionRequest;
-  /** What the client knows, as far as it was told or tells itself; -1 for nothing. */
+  /** The high watermark that was last sent to or reported by the client, or -1. */
   sentHighWatermark = -1;
   sentLogStartOffset = -1;
-  /** What the purgatory is listened to for, while there is nothing to tell. */
+  /** The purgatory key that is watched while the partition is idle. */
   watchKey: string | undefined;
   readonly #session: FetchSession;
 
@@ -35,7 +35,7 @@ export class FetchedPartition implements PurgatoryListener {
   }
 
   /**
-   * Whether an answer is due when the high watermark moves: a follower that tells its own asks for that
+   * True if a change of the high watermark completes the fetch. Followers opt in by sending their own
    * (KIP-1166).
    */
   get followsHighWatermark(): boolean {
@@ -44,7 +44,7 @@ export class FetchedPartition implements PurgatoryListener {
 
   updateRequest(request: PartitionRequest): void {
     this.request = request;
-    // An answer may have been lost, or passed over: what a follower says counts more than what it was told.
+    // A response may have been lost or ignored, so the offsets that the follower reports take precedence.
     if (this.followsHighWatermark) this.sentHighWatermark = request.highWatermark;
     if (request.logStartOffset >= 0) this.sentLogStartOffset = request.logStartOffset;
   }
@@ -55,19 +55,19 @@ export class FetchedPartition implements PurgatoryListener {
 }
 
 export class FetchSession {
-  /** 0: it ends with its answer. */
+  /** 0 for a sessionless fetch, which ends with its response. */
   readonly id: number;
   /** -1 for consumers. */
   readonly replicaId: number;
-  /** The start of the follower that speaks (KIP-903). */
+  /** The follower's broker epoch (KIP-903). */
   readonly replicaEpoch: number;
-  /** Of the latest request. */
+  /** The session epoch of the latest request. */
   epoch = 0;
   lastUsedMs = 0;
   isClosed = false;
   readonly #purgatory: Purgatory;
   readonly #partitions = new Map<string, FetchedPartition>();
-  /** All that may have something to tell; those that were served last come last, so that nobody starves. */
+  /** The partitions that may have new data. Recently served partitions come last, so that none starves. */
   readonly #dirtyPartitions = new Set<FetchedPartition>();
   #usesTopicIds = false;
 
@@ -86,7 +86,7 @@ export class FetchSession {
     return this.#partitions.size === 0;
   }
 
-  /** In the order in which they were first asked for. */
+  /** All partitions, in the order in which they were added. */
   get partitions(): Iterable<FetchedPartition> {
     return this.#partitions.values();
   }
@@ -95,12 +95,14 @@ export class FetchSession {
     return this.#dirtyPartitions;
   }
 
-  /** A session begun with topic names cannot go on with ids, or the other way round. */
+  /**
+   * Returns false if the request switches between topic names and topic IDs, which a session does not allow.
+   */
   accepts(request: FetchRequest): boolean {
     return request.topics.every(({ topicId }) => (topicId !== zeroUuid) === this.#usesTopicIds);
   }
 
-  /** Takes over what a request names. @returns the partitions it names */
+  /** Adds, updates and removes the partitions listed in the request. Returns the added and updated ones. */
   update(request: FetchRequest, now: number): readonly FetchedPartition[] {
     this.lastUsedMs = now;
     const updated: FetchedPartition[] = [];
@@ -114,7 +116,7 @@ export class FetchSession {
     return updated;
   }
 
-  /** There is nothing to tell of a partition until the purgatory says that `watchKey` was touched. */
+  /** Skips the partition in later fetches until the purgatory reports a change for `key`. */
   markIdle(fetched: FetchedPartition, key: string): void {
     this.#dirtyPartitions.delete(fetched);
     if (fetched.watchKey === key) return;
@@ -133,7 +135,7 @@ export class FetchSession {
     this.#dirtyPartitions.add(fetched);
   }
 
-  /** Whoever still waits is told so. */
+  /** Closes the session and wakes any fetch that is still waiting. */
   close(): void {
     if (this.isClosed) return;
     this.isClosed = true;

@@ -1,13 +1,13 @@
-/** The fetch sessions of a broker (KIP-227): which there are, who may open one, and which of them end. */
+/** Creates, looks up and evicts the fetch sessions of a broker (KIP-227). */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { Purgatory } from '../purgatory.ts';
 import { type FetchRequest, FetchSession } from './fetchSession.ts';
 
 /**
- * A consumer's session unused for so long ends. Kafka's gives way only when there is no room for another one
- * (MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS); here each costs something whenever one of its partitions
- * changes.
+ * A consumer session is evicted after this idle time. Kafka evicts only when the cache is full
+ * (MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS), but here every session adds work whenever one of its
+ * partitions changes.
  */
 const idleTimeoutMs = 120_000;
 const initialEpoch = 0;
@@ -18,12 +18,12 @@ export type OpenSessionResult = { readonly error: number } | { readonly session:
 
 export class FetchSessionCache {
   readonly #purgatory: Purgatory;
-  /** A consumer that finds no room fetches without a session. */
+  /** When the cache is full, new consumers fetch without a session. */
   readonly #maxSessions: number;
   readonly #random: () => number;
-  /** Of consumers, the longest unused first. */
+  /** By session ID, least recently used first. */
   readonly #consumerSessions = new Map<number, FetchSession>();
-  /** By node. A follower has one: whatever it asked before its latest full fetch is over. */
+  /** By broker ID. Each follower has one session, which its next full fetch replaces. */
   readonly #followerSessions = new Map<number, FetchSession>();
 
   constructor(purgatory: Purgatory, configs: BrokerConfigs, random: () => number) {
@@ -32,7 +32,10 @@ export class FetchSessionCache {
     this.#random = random;
   }
 
-  /** The session that a request opens or goes on with, for one answer at least; or the error that ends it. */
+  /**
+   * Creates or continues the session of a request, or returns a session error. A sessionless fetch gets a
+   * temporary session.
+   */
   open(request: FetchRequest, now: number): OpenSessionResult {
     const { sessionId, sessionEpoch } = request;
     const { replicaId, replicaEpoch } = getReplicaState(request);
@@ -49,7 +52,7 @@ export class FetchSessionCache {
     if (session.nextEpoch !== sessionEpoch) return { error: errorCodes.INVALID_FETCH_SESSION_EPOCH };
     if (!session.accepts(request)) return { error: errorCodes.FETCH_SESSION_TOPIC_ID_ERROR };
     session.epoch = sessionEpoch;
-    // Whoever asks again has given up what was asked before.
+    // A new request supersedes the session's waiting fetch.
     this.#purgatory.touch(session);
     if (replicaId < 0) {
       this.#consumerSessions.delete(sessionId);
@@ -87,7 +90,7 @@ export class FetchSessionCache {
     }
   }
 
-  /** @returns 0 when there is no room for another one */
+  /** Returns an unused session ID, or 0 if the cache is full. */
   #newId(replicaId: number): number {
     if (replicaId < 0 && this.#consumerSessions.size >= this.#maxSessions) return 0;
     let id = 0;
@@ -97,7 +100,8 @@ export class FetchSessionCache {
 }
 
 /**
- * Who fetches: -1 is a consumer. Until version 14 a follower says so elsewhere, and not since when it runs.
+ * Returns the fetching replica, whose ID is -1 for a consumer. Up to version 14, the ID is a top-level field
+ * and there is no broker epoch.
  */
 function getReplicaState({ replicaId, replicaState }: FetchRequest): {
   readonly replicaId: number;

@@ -1,6 +1,6 @@
 /**
- * The aborted transactions of one log, from which a read_committed consumer learns what to skip (Kafka's
- * TransactionIndex). Holds ended transactions only; open ones are in `producerState.ts`.
+ * The index of a log's aborted transactions, which read_committed consumers must skip (Kafka's
+ * TransactionIndex). Open transactions are tracked in `producerState.ts`.
  */
 
 export interface AbortedTransaction {
@@ -8,40 +8,37 @@ export interface AbortedTransaction {
   readonly firstOffset: number;
   /** Offset of the abort marker. */
   readonly lastOffset: number;
-  /** Where the last stable offset stood once this transaction was over. */
+  /** The last stable offset immediately after the abort. */
   readonly lastStableOffset: number;
 }
 
 export class AbortedTransactions {
-  /** Ascending by the marker's offset. */
+  /** Sorted by the offset of the abort marker. */
   #transactions: AbortedTransaction[] = [];
 
   add(transaction: AbortedTransaction): void {
     this.#transactions.push(transaction);
   }
 
-  /** Those that overlap [fetchOffset, upperBound), in the order of their markers. */
+  /** Returns the transactions that overlap [fetchOffset, upperBound), in marker order. */
   overlapping(fetchOffset: number, upperBound: number): readonly AbortedTransaction[] {
     const overlapping: AbortedTransaction[] = [];
     for (let index = this.#firstEndingFrom(fetchOffset); index < this.#transactions.length; index++) {
       const transaction = this.#transactions[index];
       if (transaction === undefined) break;
       if (transaction.firstOffset < upperBound) overlapping.push(transaction);
-      // Whatever ended later began at or after this point.
+      // All later transactions started at or after `upperBound`.
       if (transaction.lastStableOffset >= upperBound) break;
     }
     return overlapping;
   }
 
-  /** Forgets transactions that lie wholly before the log's start. */
+  /** Removes the transactions that ended before the log start offset. */
   removeBefore(logStartOffset: number): void {
     this.#transactions.splice(0, this.#firstEndingFrom(logStartOffset));
   }
 
-  /**
-   * Of the transactions that ended in [from, to), keeps only those among `kept`: compaction has removed the
-   * others.
-   */
+  /** Removes the transactions that ended in [from, to), except for `retained`. Called after compaction. */
   retain(from: number, to: number, retained: ReadonlySet<AbortedTransaction>): void {
     this.#transactions = this.#transactions.filter(
       (transaction) =>

@@ -1,18 +1,18 @@
-/** What a log answers to an append, and how a refusal and a repetition look in it. */
+/** The result of appending to a log, with factories for rejected and duplicate batches. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { noTimestamp } from '../../protocol/recordBatch.ts';
 import type { BatchMetadata } from './producerEntry.ts';
 import type { AppendRejection, BatchRecordError } from './validateRecords.ts';
 
 export interface AppendResult {
-  /** Kafka's error number; 0 when the records are in the log, now or (a duplicate) since before. */
+  /** A Kafka error code. 0 if the records were appended, or are a duplicate of an earlier batch. */
   readonly error: number;
   readonly errorMessage?: string;
   readonly recordErrors?: readonly BatchRecordError[];
-  /** First and last offset; -1 on error. For a duplicate, those of the original. */
+  /** -1 on error. For a duplicate, both offsets are those of the original batch. */
   readonly firstOffset: number;
   readonly lastOffset: number;
-  /** With LogAppendTime the leader's time, for a duplicate the original's timestamp, else -1. */
+  /** The leader's time with LogAppendTime, the original's timestamp for a duplicate, and otherwise -1. */
   readonly logAppendTime: number;
   readonly duplicate: boolean;
   /** Bytes added to the log. */
@@ -35,8 +35,7 @@ export function rejectedAppend({ error, message, recordErrors }: AppendRejection
 }
 
 /**
- * A repeated batch succeeds with the original's offsets, so that the producer's retry looks like its first
- * attempt.
+ * Returns a success with the offsets of the original batch, so that the retry is transparent to the producer.
  */
 export function duplicateAppend(original: BatchMetadata): AppendResult {
   return {

@@ -1,18 +1,18 @@
 /**
- * A sparse index over the batches of one segment: one entry for every 4 KB, in one growable typed array, so
- * that a log of millions of batches costs the garbage collector nothing. Finds a place at or shortly before
- * what is asked for; the segment walks the batch headers from there. Knows nothing of bytes.
+ * A sparse index of a segment's batches, with one entry per 4 KB. A lookup returns an entry at or shortly
+ * before the target, and the segment scans batch headers from there. Entries live in one typed array, so
+ * millions of batches add no garbage collection work.
  */
 
-/** Numbers per entry: offset, place, newest timestamp before the entry. */
+/** The numbers per entry: offset, location, and the largest timestamp before the entry. */
 const stride = 3;
 const offsetField = 0;
 const locationField = 1;
 const timestampField = 2;
-/** A place is one number, extent * 2^32 + position, so that places compare as numbers. */
+/** A location is encoded as extent * 2^32 + position, so that locations compare as numbers. */
 const extentUnit = 0x100000000;
 
-/** The segment adds an entry when this many bytes have followed the last one, and at each extent's start. */
+/** The distance between two entries. The first batch of each extent is also indexed. */
 export const indexIntervalBytes = 4096;
 
 export class BatchIndex {
@@ -23,16 +23,16 @@ export class BatchIndex {
     return this.#length;
   }
 
-  /** Bytes taken by the entries, used or reserved. */
+  /** The allocated size, including unused capacity. */
   get byteLength(): number {
     return this.#entries.byteLength;
   }
 
   /**
-   * Adds the batch that starts with `offset` at `position` of extent number `extent`; all three must not
-   * decrease.
-   * @param maxTimestampBefore largest timestamp of the segment's batches before this one, -Infinity when there is
-   * none.
+   * Adds the batch with base offset `offset` at `position` in extent number `extent`. Batches must be added
+   * in order.
+   * @param maxTimestampBefore the largest timestamp of the segment's earlier batches, or -Infinity if there
+   * are none
    */
   add(offset: number, extent: number, position: number, maxTimestampBefore: number): void {
     const start = this.#length * stride;
@@ -47,7 +47,7 @@ export class BatchIndex {
     this.#length++;
   }
 
-  /** Removes the entries from number `length` on. */
+  /** Keeps only the first `length` entries. */
   truncate(length: number): void {
     this.#length = Math.min(this.#length, length);
   }
@@ -68,14 +68,12 @@ export class BatchIndex {
     return this.#field(entry, timestampField);
   }
 
-  /** Last entry whose batch starts at or before `offset`; 0 when all start later. */
+  /** Returns the last entry whose batch starts at or before `offset`, or 0 if there is none. */
   floorOffset(offset: number): number {
     return this.#lastWhere((entry) => this.offset(entry) <= offset);
   }
 
-  /**
-   * Last entry that stands at or before `position` of `extent`, and whose batch starts at or before `offset`.
-   */
+  /** Returns the last entry that is at or before both the given location and `offset`. */
   floorLocation(extent: number, position: number, offset: number): number {
     const location = extent * extentUnit + position;
     return this.#lastWhere(
@@ -83,10 +81,7 @@ export class BatchIndex {
     );
   }
 
-  /**
-   * Last entry before which no batch is as new as `timestamp`: the first such batch stands at the entry or
-   * after it.
-   */
+  /** Returns the last entry with only older timestamps before it. The search for `timestamp` starts there. */
   floorTimestamp(timestamp: number): number {
     return this.#lastWhere((entry) => this.maxTimestampBefore(entry) < timestamp);
   }

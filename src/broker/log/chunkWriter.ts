@@ -1,13 +1,12 @@
 /**
- * The memory a leader copies batches into: chunks that double from 1 KB to 1 MB and are written once, front
- * to back, never rewound. Bytes once written must never be written again: responses in socket queues and
- * followers' logs view them.
+ * Copies a leader's batches into append-only chunks, whose size doubles from 1 KB to 1 MB. Written bytes must
+ * never be overwritten, because queued responses and follower logs hold views of them.
  */
 import type { LogMemory } from './logMemory.ts';
 
 const firstChunkBytes = 1024;
 const maxChunkBytes = 1024 * 1024;
-/** A batch from this size on gets memory of its own: it would leave too much of a shared chunk unused. */
+/** A batch of at least this size gets its own chunk, because it would waste too much of a shared one. */
 const dedicatedChunkMinBytes = 64 * 1024;
 
 export class ChunkWriter {
@@ -21,8 +20,8 @@ export class ChunkWriter {
   }
 
   /**
-   * Copies `source[start, start + size)` and returns the view of the copy. The caller may still write to the
-   * view until it publishes it.
+   * Copies `source[start, start + size)` and returns a view of the copy. The caller may modify the view until
+   * it is published.
    */
   copy(source: Buffer, start: number, size: number): Buffer {
     const target = size >= dedicatedChunkMinBytes ? allocate(size) : this.#reserve(size);
@@ -30,7 +29,7 @@ export class ChunkWriter {
     return target;
   }
 
-  /** Lets go of the current chunk, for a log that has become empty; the next copy starts small again. */
+  /** Releases the current chunk when the log becomes empty. The next chunk has the initial size again. */
   release(): void {
     this.#replace(undefined);
     this.#nextChunkSize = firstChunkBytes;
@@ -57,8 +56,9 @@ export class ChunkWriter {
 }
 
 /**
- * Shared memory, though nobody shares it: V8 counts all other, and marks its whole heap each time that 64 MB
- * have come. A chunk is never from Node's pool either: it must not keep strangers' memory alive.
+ * Allocates a SharedArrayBuffer, although no other thread uses it. V8 tracks ordinary buffers and marks its
+ * whole heap after every 64 MB. Node's buffer pool is avoided too, because a chunk would keep unrelated
+ * memory alive.
  */
 function allocate(size: number): Buffer {
   return Buffer.from(new SharedArrayBuffer(size));

@@ -1,7 +1,6 @@
 /**
- * What compaction leaves of one batch (the rules of Kafka's Cleaner and KIP-534). A batch that loses records
- * keeps its offsets, producer, sequence and epochs: gaps appear inside it, and nothing moves. Knows nothing
- * of segments.
+ * Compacts one batch by the rules of Kafka's Cleaner and KIP-534. A batch that loses records keeps its
+ * offsets, producer, sequence and epochs, so the remaining records keep their offsets.
  */
 import { type Compression, compressionCodec } from '../../protocol/compression.ts';
 import { crc32c } from '../../protocol/crc32c.ts';
@@ -38,32 +37,32 @@ import type { OffsetMap } from './offsetMap.ts';
 
 export interface CleaningRules {
   readonly lastOffsets: OffsetMap;
-  /** When this round began, in milliseconds. */
+  /** The start time of this round, in milliseconds. */
   readonly now: number;
   /** `delete.retention.ms` */
   readonly deleteRetentionMs: number;
-  /** Opens compressed batches; without it they stay whole. */
+  /** Decompresses batches. If undefined, compressed batches are not compacted. */
   readonly compression: Compression | undefined;
-  /** The offset after the last that this round may clean. */
+  /** The first offset that this round must not clean. */
   readonly upperBound: number;
-  /** Whether a batch holds the last that its producer has before that offset. */
+  /** Returns true for a producer's last batch before `upperBound`. */
   isLastOfProducer(batch: Buffer): boolean;
-  /** Whether a leader epoch began with the batch, and another before it. */
+  /** Returns true if the leader epoch changes at this batch. */
   isFirstOfEpoch(batch: Buffer): boolean;
 }
 
-/** Beyond any clock, and such that the distance to a record's time is still exact. */
+/** Far in the future, but small enough that the delta to a record's timestamp is an exact integer. */
 const maxDeleteHorizonMs = 2 ** 52 - 1;
 
 /**
- * @param isDiscardable whether its transaction lets it go: aborted records, a marker without records
- * @returns the batch itself when all of it stays, a smaller one, or undefined when nothing is left
+ * Returns the same batch if nothing changes, a rewritten batch, or undefined if the batch can be removed.
+ * @param isDiscardable true for aborted records, and for a marker whose transaction has no records left
  */
 export function cleanBatch(batch: Buffer, isDiscardable: boolean, rules: CleaningRules): Buffer | undefined {
   if (readRecordCount(batch, 0) === 0) return mustKeepEmptyBatch(batch, rules) ? batch : undefined;
   const horizon = readDeleteHorizon(batch, 0);
-  // A consumer that has begun to read a transaction must find its marker, within the same time as a
-  // tombstone.
+  // Markers are retained as long as tombstones, so that a consumer in the middle of a transaction still finds
+  // its end.
   const canDiscardNow = !isControl(batch, 0) || (horizon !== undefined && horizon <= rules.now);
   const retained = isDiscardable && canDiscardNow ? [] : filterRetainedRecords(batch, rules);
   if (retained === undefined) return batch;
@@ -76,10 +75,7 @@ export function cleanBatch(batch: Buffer, isDiscardable: boolean, rules: Cleanin
   return rewriteBatch(batch, retained, horizon ?? newHorizon, rules.compression);
 }
 
-/**
- * The keyed records of a batch, for the map of last offsets.
- * @returns undefined when it cannot be opened: no codec at hand, or a producer's garbage
- */
+/** Decodes the records of a batch. Returns undefined if the batch is malformed or no codec is available. */
 export function tryDecodeRecords(
   batch: Buffer,
   compression: Compression | undefined,
@@ -93,9 +89,9 @@ export function tryDecodeRecords(
 }
 
 /**
- * An empty batch tells a new leader the producer's last sequence, readers how far a cleaned log goes, and
- * followers where the leader epoch began: they say so when they lead, to replicas whose logs have parted from
- * theirs there.
+ * Returns true if a batch without records is still needed. It can preserve a producer's last sequence for a
+ * new leader, the end of the cleaned range for consumers, or the start of a leader epoch. A follower that
+ * later becomes leader needs the epoch to detect diverging replicas.
  */
 function mustKeepEmptyBatch(batch: Buffer, rules: CleaningRules): boolean {
   const isEnd = readLastOffset(batch, 0) + 1 === rules.upperBound;
@@ -138,7 +134,7 @@ function rewriteBatch(
   });
 }
 
-/** The header alone: offsets, epochs, producer and newest time. */
+/** Returns only the header, which preserves the offsets, epochs, producer and largest timestamp. */
 function toEmptyBatch(batch: Buffer): Buffer {
   const bytes = Buffer.from(batch.subarray(0, batchHeaderSize));
   writeBatchSize(bytes, 0, batchHeaderSize);

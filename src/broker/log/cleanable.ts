@@ -1,22 +1,22 @@
 /**
- * Which part of a compacted log may be cleaned now, and whether that is worth the work (Kafka's
- * LogCleanerManager and LogToClean). Decides only.
+ * Decides which range of a compacted log can be cleaned, and whether cleaning is due (Kafka's
+ * LogCleanerManager and LogToClean).
  */
 import type { Log } from './log.ts';
 import type { Segment } from './segment.ts';
 
 export interface CleanableRange {
-  /** From here on keys have not been compared yet. */
+  /** The first offset that has not been compacted. */
   readonly firstDirtyOffset: number;
-  /** Where the first segment begins that must not be cleaned. */
+  /** The base offset of the first uncleanable segment. */
   readonly upperBound: number;
-  /** Dirty bytes in proportion to all that would be read. */
+  /** Dirty bytes divided by the sum of clean and dirty bytes. */
   readonly dirtyRatio: number;
 }
 
 /**
- * What to clean of a log, or undefined when there is nothing, or too little: `min.cleanable.dirty.ratio` is
- * not exceeded and no dirty record is older than `max.compaction.lag.ms`.
+ * Returns the range to clean. Returns undefined unless `min.cleanable.dirty.ratio` is exceeded or a dirty
+ * record is older than `max.compaction.lag.ms`.
  */
 export function findCleanableRange(log: Log, highWatermark: number, now: number): CleanableRange | undefined {
   const { configs, firstDirtyOffset, segments } = log;
@@ -32,7 +32,8 @@ export function findCleanableRange(log: Log, highWatermark: number, now: number)
 }
 
 /**
- * The active segment, one whose records may not be decided yet, or one too new for `min.compaction.lag.ms`.
+ * Returns the first segment that is active, extends past the last stable offset, or is newer than
+ * `min.compaction.lag.ms`.
  */
 function firstUncleanable(
   { configs, segments, firstDirtyOffset }: Log,
@@ -53,7 +54,7 @@ function isOverdue({ configs, segments, firstDirtyOffset }: Log, now: number): b
   });
 }
 
-/** Those with an offset at or after this one, but for the active segment. */
+/** Returns the inactive segments that contain `offset` or later offsets. */
 function inactiveSegmentsFrom(segments: readonly Segment[], offset: number): readonly Segment[] {
   return segments.slice(0, -1).filter(({ nextOffset }) => nextOffset > offset);
 }

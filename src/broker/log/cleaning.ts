@@ -1,8 +1,9 @@
 /**
- * One round of compaction over one log (Kafka's Cleaner): learns the last offset of each dirty key, then
- * rewrites the inactive segments without the records that a later one has replaced. Works in small steps, so
- * that a large log does not hold up the node; between two steps the log is whole and may be used, appended
- * to, or truncated, which ends the round.
+ * One round of compaction of one log (Kafka's Cleaner). It finds the last offset of each dirty key, then
+ * rewrites the inactive segments without superseded records.
+ *
+ * The work is split into small steps so that a large log does not block the broker. Between steps, the log is
+ * consistent and can be read and appended to. A truncation ends the round.
  */
 import { isControl, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';
@@ -14,11 +15,11 @@ import { OffsetMap } from './offsetMap.ts';
 import { Segment } from './segment.ts';
 import { CleanedTransactionMetadata } from './transactionFates.ts';
 
-/** Read in one step: some milliseconds of work, and not much more than a produce request would be. */
+/** The bytes read per step. This takes a few milliseconds, similar to a produce request. */
 const stepBytes = 256 * 1024;
-/** Some 100 MB while a round lasts, like Kafka's map; a dirty part with more keys takes several rounds. */
+/** Limits the offset map to about 100 MB, like Kafka's. A dirty range with more keys takes several rounds. */
 const defaultMaxKeys = 1_000_000;
-/** Offsets of a segment are stored relative to its first, in 32 bits. */
+/** Offsets in a segment are stored as 32-bit values relative to its base offset. */
 const maxRelativeOffset = 0x7fffffff;
 
 export class CleaningRound {
@@ -39,7 +40,7 @@ export class CleaningRound {
     this.#work = this.#clean();
   }
 
-  /** Does some of the work. @returns whether there is more */
+  /** Runs one step. Returns true if more work remains. */
   step(): boolean {
     const { configs, truncationCount } = this.#log;
     if (!configs.cleanupPolicy.includes('compact') || truncationCount !== this.#truncations) return false;
@@ -69,7 +70,7 @@ export class CleaningRound {
     log.advanceFirstDirtyOffset(endOffset);
   }
 
-  /** Reads the dirty part, or as much of it as the map has room for. */
+  /** Maps each key in the dirty range to its last offset. Stops early if the map is full. */
   *#buildOffsetMap(): Generator<void, OffsetMap, void> {
     const { firstDirtyOffset, upperBound } = this.#range;
     const { host, producers } = this.#log;
@@ -101,7 +102,10 @@ export class CleaningRound {
     return map;
   }
 
-  /** @returns undefined when a single segment would stay as it is: replicas then go on sharing its bytes */
+  /**
+   * Merges the group into one cleaned segment. Returns undefined if a single segment is unchanged, so that
+   * replicas keep sharing its bytes.
+   */
   *#cleanGroup(
     group: readonly Segment[],
     transactions: CleanedTransactionMetadata,
@@ -110,7 +114,7 @@ export class CleaningRound {
     const [first] = group;
     const last = group.at(-1);
     if (first === undefined || last === undefined) return undefined;
-    // Counted by the log once it takes the segment: a round may end at any step.
+    // The memory is counted only when the log adopts the segment, because the round can end at any step.
     const scratchMemory = new LogMemory();
     const chunks = new ChunkWriter(scratchMemory);
     const cleaned = new Segment(first.baseOffset, first.createdMs, scratchMemory);
@@ -120,7 +124,7 @@ export class CleaningRound {
         const batch = segment.batch(location);
         const cleanedBatch = cleanBatch(batch, transactions.onBatchRead(batch), rules);
         if (cleanedBatch !== batch) isChanged = true;
-        // Copied in any case: a view would keep the whole old chunk alive.
+        // Always copy, because a view would keep the whole old chunk alive.
         if (cleanedBatch !== undefined) cleaned.append(chunks.copy(cleanedBatch, 0, cleanedBatch.length), 0);
         if (this.#consumeStepBudget(batch.length)) yield;
       }
@@ -138,7 +142,7 @@ export class CleaningRound {
   }
 }
 
-/** Adjacent segments that fit into one, so that those which have shrunk do not stay many. */
+/** Groups adjacent segments that fit into one, so that small segments do not accumulate. */
 function groupSegments(segments: readonly Segment[], segmentBytes: number): readonly (readonly Segment[])[] {
   const groups: Segment[][] = [];
   let bytes = 0;

@@ -1,6 +1,6 @@
 /**
- * Which leader epoch began at which offset in one replica's log (KIP-101): how followers and consumers find
- * where two histories part. Must hold only epochs whose records, or whose start, this log has seen.
+ * Maps each leader epoch to its start offset in one replica's log (KIP-101). Followers and consumers use it
+ * to detect divergence. It must contain only epochs whose records or start this log has seen.
  */
 import { assert } from '../assert.ts';
 
@@ -19,14 +19,11 @@ interface EpochEndOffset {
 const undefinedEnd: EpochEndOffset = { epoch: -1, endOffset: -1 };
 
 export class LeaderEpochCache {
-  /**
-   * Ascending in both fields; never changed in place, so that the thousands of logs without an epoch share
-   * one.
-   */
+  /** Sorted by epoch and by offset. The array is never mutated, so all empty caches can share one. */
   #entries: readonly EpochEntry[];
   readonly #onChange: (() => void) | undefined;
 
-  /** @param onChange is called after each change of the entries */
+  /** @param onChange called after every change to the entries */
   constructor(entries: readonly EpochEntry[] = noEntries, onChange?: () => void) {
     this.#entries = entries;
     this.#onChange = onChange;
@@ -36,13 +33,14 @@ export class LeaderEpochCache {
     return this.#entries;
   }
 
-  /** The newest epoch known, or undefined in a log that has seen none. */
+  /** The latest epoch, or undefined if the cache is empty. */
   get latestEpoch(): number | undefined {
     return this.#entries.at(-1)?.epoch;
   }
 
   /**
-   * Records that `epoch` starts at `startOffset`; entries that contradict it (later or equal ones) give way.
+   * Records that `epoch` starts at `startOffset`. Removes conflicting entries, whose epoch or offset is not
+   * lower.
    */
   assign(epoch: number, startOffset: number): void {
     assert(epoch >= 0 && startOffset >= 0, `Leader epoch ${epoch} at offset ${startOffset}`);
@@ -52,15 +50,15 @@ export class LeaderEpochCache {
       (entry) => entry.epoch >= epoch || entry.startOffset >= startOffset,
     );
     const retained = conflict === -1 ? this.#entries : this.#entries.slice(0, conflict);
-    // Most logs know one epoch for ever, and a list that is pushed or spread takes room for many.
+    // `concat` allocates the exact size, unlike push or spread. Most logs only ever have one epoch.
     this.#entries = retained.concat({ epoch, startOffset });
     this.#onChange?.();
   }
 
   /**
-   * Where `epoch` ends in this log (KIP-279): the largest epoch not above it, and the offset at which the
-   * next one starts, or `logEndOffset` for the latest. An epoch older than any known ends where the first
-   * known one starts; a newer one is undefined (-1, -1).
+   * Returns the largest epoch that is not above `epoch`, with its end offset (KIP-279). The end offset is the
+   * start of the next epoch, or `logEndOffset` for the latest. An epoch older than all entries ends where the
+   * first entry starts. A newer epoch returns (-1, -1).
    */
   endOffsetFor(epoch: number, logEndOffset: number): EpochEndOffset {
     if (epoch === -1) return undefinedEnd;
@@ -72,17 +70,17 @@ export class LeaderEpochCache {
     return { epoch: floor?.epoch ?? epoch, endOffset: higher.startOffset };
   }
 
-  /** Whether one epoch ends and another begins at `offset`. */
+  /** Returns true if one epoch ends and another starts at `offset`. */
   changesAt(offset: number): boolean {
     return this.#entries.findIndex(({ startOffset }) => startOffset === offset) > 0;
   }
 
-  /** The epoch whose range holds `offset`; undefined before the first. */
+  /** Returns the epoch that contains `offset`, or undefined before the first entry. */
   epochForOffset(offset: number): number | undefined {
     return this.#entries.findLast((entry) => entry.startOffset <= offset)?.epoch;
   }
 
-  /** Forgets epochs that start at `endOffset` or later. */
+  /** Removes the epochs that start at or after `endOffset`. */
   truncateFromEnd(endOffset: number): void {
     const first = this.#entries.findIndex((entry) => entry.startOffset >= endOffset);
     if (first === -1) return;
@@ -90,7 +88,10 @@ export class LeaderEpochCache {
     this.#onChange?.();
   }
 
-  /** Forgets epochs that ended before `startOffset`; the one it falls into starts there from now on. */
+  /**
+   * Removes the epochs that ended before `startOffset`, and moves the start of the first remaining epoch to
+   * it.
+   */
   truncateFromStart(startOffset: number): void {
     const current = this.#entries.findLast((entry) => entry.startOffset <= startOffset);
     if (current === undefined || (current === this.#entries[0] && current.startOffset === startOffset))

@@ -1,7 +1,7 @@
 /**
- * One partition's log on one replica: appends, reads, truncation, retention. Batches stay as the producer
- * sent them but for baseOffset and leaderEpoch. Knows no high watermark of its own and no other replica: that
- * is the partition's business.
+ * One replica's log of a partition: append, read, truncation and retention. Batches are stored as the
+ * producer sent them, except for baseOffset and leaderEpoch. The high watermark and replication belong to
+ * `Partition`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -32,12 +32,10 @@ import { stampBatch } from './stampBatch.ts';
 import { type AppendOrigin, validateRecords } from './validateRecords.ts';
 
 interface LogReadResult {
-  /**
-   * Views of the log's memory, adjacent batches in one piece. They stay valid whatever happens to the log.
-   */
+  /** Views of the log's memory, with adjacent batches merged. They stay valid after any change to the log. */
   readonly records: readonly Buffer[];
   readonly bytes: number;
-  /** Where the next read goes on. */
+  /** The offset at which the next read continues. */
   readonly nextOffset: number;
 }
 
@@ -46,13 +44,10 @@ export class Log {
   readonly host: LogHost;
   #configs: LogConfig;
   #files: LogFiles | undefined;
-  /** These two are made when they are first needed: of thousands of partitions most stay empty. */
+  /** This and `#chunks` are created lazily, because most of a large number of partitions stay empty. */
   #producers: ProducerState | undefined;
   #chunks: ChunkWriter | undefined;
-  /**
-   * Oldest first; the last one is active. Never changed in place, so that the thousands of empty logs share
-   * one list.
-   */
+  /** Oldest first; the last one is active. The array is never mutated, so all empty logs can share one. */
   #segments: readonly Segment[];
   #logStartOffset: number;
   #logEndOffset: number;
@@ -80,12 +75,12 @@ export class Log {
     return this.#producers;
   }
 
-  /** First offset that may be read. It may lie inside a batch (DeleteRecords). */
+  /** The first readable offset. After DeleteRecords, it can be inside a batch. */
   get logStartOffset(): number {
     return this.#logStartOffset;
   }
 
-  /** Offset that the next record gets. */
+  /** The offset of the next appended record. */
   get logEndOffset(): number {
     return this.#logEndOffset;
   }
@@ -94,12 +89,12 @@ export class Log {
     return this.#sizeBytes;
   }
 
-  /** Where compaction goes on: everything before it has been compared (Kafka's cleaner-offset-checkpoint). */
+  /** The offset at which compaction resumes (Kafka's cleaner-offset-checkpoint). */
   get firstDirtyOffset(): number {
     return this.#firstDirtyOffset;
   }
 
-  /** How often offsets were taken back: what was found out about the log before may not hold any more. */
+  /** Increases with every truncation, so that callers can detect that their view of the log is stale. */
   get truncationCount(): number {
     return this.#truncationCount;
   }
@@ -108,20 +103,20 @@ export class Log {
     return this.#configs;
   }
 
-  /** Oldest first. For views of the log's inside, and for tests. */
+  /** The segments, oldest first. */
   get segments(): readonly Segment[] {
     return this.#segments;
   }
 
-  /** Settings that hold from the next operation on. */
+  /** Applies new configs, starting with the next operation. */
   updateConfigs(configs: LogConfig): void {
     this.#configs = configs;
   }
 
   /**
-   * As leader: validates the batches in `records`, gives them offsets and appends copies of them; all or
-   * none. The caller's bytes are neither kept nor changed.
-   * @param now milliseconds
+   * Validates the batches in `records`, assigns offsets and appends copies. Either all batches are appended
+   * or none. The caller's buffer is neither retained nor modified.
+   * @param now the current time in milliseconds
    */
   appendAsLeader(records: Buffer, leaderEpoch: number, now: number, origin: AppendOrigin): AppendResult {
     this.host.advanceTime(now);
@@ -156,9 +151,9 @@ export class Log {
   }
 
   /**
-   * As follower: takes whole batches exactly as the leader has them, offsets and epochs included, and keeps
-   * the views, so that replicas in one process share the bytes. They must follow this log's end; only an
-   * empty log may begin inside the first one, where DeleteRecords has moved the leader's start there.
+   * Appends the leader's batches unchanged and without copying, so that replicas in one process share the
+   * bytes. The batches must follow the log end offset. The exception is an empty log, which may start inside
+   * the first batch after DeleteRecords.
    */
   appendAsFollower(batches: readonly Buffer[]): void {
     for (const view of batches) {
@@ -169,10 +164,10 @@ export class Log {
   }
 
   /**
-   * Whole batches from the one that contains `offset`, at most `maxBytes` of them (the first one in any case
-   * when `minOneBatch`, KIP-74) and only such as lie below `upperBound`: high watermark, last stable offset
-   * or log end. Outside [logStartOffset, logEndOffset] there is nothing to read; the caller answers
-   * OFFSET_OUT_OF_RANGE.
+   * Reads whole batches, starting with the one that contains `offset`. Returns no records outside
+   * [logStartOffset, logEndOffset); the caller is responsible for OFFSET_OUT_OF_RANGE.
+   * @param upperBound exclusive: the high watermark, last stable offset or log end offset
+   * @param minOneBatch returns the first batch even if it exceeds `maxBytes` (KIP-74)
    */
   read(offset: number, maxBytes: number, upperBound: number, minOneBatch: boolean): LogReadResult {
     const records: Buffer[] = [];
@@ -193,19 +188,18 @@ export class Log {
       if (read.bytes > 0) nextOffset = read.nextOffset;
       if (!read.reachedEnd) return { records, bytes, nextOffset };
     }
-    // Compaction may have left nothing between here and the end.
+    // Compaction may have removed all records up to the log end.
     return { records, bytes, nextOffset: this.#logEndOffset };
   }
 
   /**
-   * Removes the batch that contains `offset` and all after it, and what they taught about epochs and
-   * producers. Written bytes stay as they are for those who still view them; the next append is written
-   * elsewhere.
+   * Removes the batch that contains `offset` and all later ones, and rolls back the epoch cache and producer
+   * state. Existing views stay valid, because the removed bytes are never overwritten.
    */
   truncateTo(offset: number): void {
     if (offset >= this.#logEndOffset) {
-      // A leader that wrote nothing has still noted where its epoch would begin: the next leader does not
-      // know that epoch.
+      // A leader that wrote no records still has an entry for its epoch. The next leader does not know that
+      // epoch, so remove it.
       this.epochs.truncateFromEnd(this.#logEndOffset);
       return;
     }
@@ -227,7 +221,7 @@ export class Log {
     this.producers.rebuild(this.#segments, this.#logStartOffset);
   }
 
-  /** Empties the log; it begins anew at `offset`. */
+  /** Empties the log and restarts it at `offset`. */
   truncateFullyAndStartAt(offset: number): void {
     this.#removeSegmentsFrom(0);
     this.#sizeBytes = 0;
@@ -242,15 +236,15 @@ export class Log {
     this.#files?.emptied(offset);
   }
 
-  /** The log is deleted: it lets go of its memory, and its files are somebody else's matter. */
+  /** Releases the memory of a deleted log. The caller removes the files. */
   delete(): void {
     this.#files = undefined;
     this.truncateFullyAndStartAt(this.#logEndOffset);
   }
 
   /**
-   * Moves the start of the log forward (DeleteRecords, retention, a leader that has moved its own) and drops
-   * the segments that lie wholly before it. Never moves it back.
+   * Advances the log start offset and removes the segments before it. Used by DeleteRecords, retention and
+   * followers. Never moves the offset back.
    */
   advanceLogStartOffset(offset: number): void {
     if (offset <= this.#logStartOffset) return;
@@ -279,11 +273,11 @@ export class Log {
   }
 
   /**
-   * Puts one cleaned segment, of the same base offset, in the place of adjacent ones (compaction). Offsets,
-   * log start and epochs stay as they are, and so do the old bytes for those who still view them.
-   * @param aborted which aborted transactions still have records; of those that ended here the others are
-   * forgotten
-   * @returns false, with nothing changed, when those segments are not in the log any more
+   * Replaces adjacent segments with one compacted segment that has the same base offset. Offsets, epochs and
+   * existing views are not affected.
+   * @param aborted the aborted transactions that still have records; others that ended in these segments are
+   * removed from the index
+   * @returns false, without changing anything, if the segments are no longer in the log
    */
   replaceSegments(
     replaced: readonly Segment[],
@@ -304,15 +298,14 @@ export class Log {
     return true;
   }
 
-  /** Compaction has compared everything before `offset`. */
+  /** Records that the log is compacted up to `offset`. */
   advanceFirstDirtyOffset(offset: number): void {
     this.#firstDirtyOffset = Math.max(this.#firstDirtyOffset, offset);
   }
 
   /**
-   * Drops whole segments that retention.ms or retention.bytes no longer keep, none of them at or beyond the
-   * high watermark; also forgets producers silent for too long.
-   * @returns bytes freed
+   * Removes the segments below the high watermark that exceed retention.ms or retention.bytes, and expires
+   * idle producers. Returns the number of bytes freed.
    */
   enforceRetention(now: number, highWatermark: number): number {
     this.host.advanceTime(now);
@@ -326,8 +319,8 @@ export class Log {
   }
 
   /**
-   * First record at least as new as `timestamp`, as ListOffsets asks; undefined when there is none below
-   * `upperBound`.
+   * Returns the first record at or after `timestamp`, for ListOffsets. Returns undefined if there is none
+   * below `upperBound`.
    */
   offsetForTimestamp(timestamp: number, upperBound: number): TimestampedOffset | undefined {
     const match = findTimestamp(this.#segments, timestamp, this.#logStartOffset, this.host.compression);
@@ -335,7 +328,7 @@ export class Log {
   }
 
   /**
-   * The record with the newest timestamp (KIP-734), the first of several; undefined when it is not below
+   * Returns the first record with the largest timestamp (KIP-734), or undefined if it is not below
    * `upperBound`.
    */
   maxTimestampOffset(upperBound: number): TimestampedOffset | undefined {
@@ -344,8 +337,8 @@ export class Log {
   }
 
   /**
-   * Up to where read_committed consumers may read: the high watermark, or the first offset that is not
-   * decided yet.
+   * Returns the limit for read_committed consumers: the high watermark or the first unstable offset,
+   * whichever is lower.
    */
   lastStableOffset(highWatermark: number): number {
     const unstable = this.#producers?.firstUnstableOffset(highWatermark) ?? highWatermark;
@@ -379,14 +372,16 @@ export class Log {
       return active;
     }
     if (active !== undefined) this.#files?.closed(active);
-    // The first one begins where the empty log stands, also when compaction has left nothing there.
+    // The first segment starts at the end offset of the empty log, even if compaction left a gap there.
     const segmentBaseOffset = active === undefined ? Math.min(baseOffset, this.#logEndOffset) : baseOffset;
     const segment = new Segment(segmentBaseOffset, now, memory, rollJitterMs(this.#configs, random));
     this.#segments = this.#segments.concat(segment);
     return segment;
   }
 
-  /** From the last segment back to number `first`, so that at no time there is a gap. */
+  /**
+   * Removes the segments from index `first` on. The newest goes first, so that the files never have a gap.
+   */
   #removeSegmentsFrom(first: number): void {
     const removed = this.#segments.slice(first).toReversed();
     this.#segments = this.#segments.slice(0, first);
@@ -396,7 +391,7 @@ export class Log {
     }
   }
 
-  /** The segment that contains `offset`, or would: the last that begins at or before it. */
+  /** Returns the index of the last segment that starts at or before `offset`. */
   #segmentIndex(offset: number): number {
     let low = 0;
     let high = this.#segments.length;

@@ -1,26 +1,24 @@
-/**
- * The settings that one partition's log obeys: numbers of a topic's configs, already parsed. Knows no config
- * names' syntax.
- */
+/** The parsed topic configs that apply to a partition's log. */
 
 export interface LogConfig {
-  /** `cleanup.policy`: delete old segments, keep the newest record per key, both, or neither. */
+  /** `cleanup.policy`: delete old segments, keep the latest record per key, both, or neither. */
   readonly cleanupPolicy: readonly ('delete' | 'compact')[];
-  /** `segment.bytes`: a segment is closed before it would grow beyond this. */
+  /** `segment.bytes`: a segment is rolled before it exceeds this size. */
   readonly segmentBytes: number;
-  /** `segment.ms`: a segment is closed when records this much newer than its first arrive. */
+  /** `segment.ms`: a segment is rolled when a record is this much newer than its first record. */
   readonly segmentMs: number;
-  /** `segment.jitter.ms`: a segment is closed up to this much earlier, by chance. */
+  /** `segment.jitter.ms`: the maximum random time that is subtracted from `segment.ms`. */
   readonly segmentJitterMs: number;
   /** `retention.ms`, -1 for no limit. */
   readonly retentionMs: number;
   /** `retention.bytes`, -1 for no limit. */
   readonly retentionBytes: number;
-  /** `max.message.bytes`: limit on one batch as it arrives, compressed or not. */
+  /** `max.message.bytes`: the maximum size of a batch as it is received, compressed or not. */
   readonly maxMessageBytes: number;
   readonly messageTimestampType: 'CreateTime' | 'LogAppendTime';
   /**
-   * `message.timestamp.before.max.ms` and `.after.max.ms` (KIP-937): how far from now a record's time may be.
+   * `message.timestamp.before.max.ms` and `.after.max.ms` (KIP-937): how far a record's timestamp may differ
+   * from the broker's time.
    */
   readonly messageTimestampBeforeMaxMs: number;
   readonly messageTimestampAfterMaxMs: number;
@@ -28,13 +26,16 @@ export interface LogConfig {
   readonly minCleanableDirtyRatio: number;
   /** `min.compaction.lag.ms`: records newer than this are not cleaned. */
   readonly minCompactionLagMs: number;
-  /** `max.compaction.lag.ms`: records older than this are cleaned whatever the ratio. */
+  /** `max.compaction.lag.ms`: older records are cleaned regardless of the dirty ratio. */
   readonly maxCompactionLagMs: number;
   /** `delete.retention.ms`: how long a tombstone stays after it was first cleaned. */
   readonly deleteRetentionMs: number;
-  /** `min.insync.replicas`: below it, a produce with acks=all is refused and nothing more is committed. */
+  /**
+   * `min.insync.replicas`: with a smaller ISR, acks=all requests are rejected and the high watermark stops
+   * advancing.
+   */
   readonly minInsyncReplicas: number;
-  /** `producer.id.expiration.ms`: an idempotent producer silent for this long is forgotten. */
+  /** `producer.id.expiration.ms`: the idle time after which a producer's state is removed. */
   readonly producerIdExpirationMs: number;
 }
 
@@ -59,8 +60,8 @@ export const defaultLogConfig: LogConfig = {
 };
 
 /**
- * How much newer than a segment's first record the last one may be. A compacted log closes its segments in
- * time for max.compaction.lag.ms, since the active one is never cleaned.
+ * Returns the maximum time span of a segment. The active segment is never cleaned, so a compacted log must
+ * also roll within max.compaction.lag.ms.
  */
 export function maxSegmentMs({ cleanupPolicy, segmentMs, maxCompactionLagMs }: LogConfig): number {
   return cleanupPolicy.includes('compact') ? Math.min(maxCompactionLagMs, segmentMs) : segmentMs;

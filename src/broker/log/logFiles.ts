@@ -1,27 +1,26 @@
 /**
- * What a log tells about every change of its segments, so that files can follow it. Called in the order in
- * which the files are to change: stopped between any two calls, they still hold a log that this one has been,
- * or will be on its way.
+ * Receives every change to a log, in order to persist it. The calls are ordered so that the files hold a
+ * valid earlier or intermediate state of the log after a crash between any two of them.
  */
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { Segment } from './segment.ts';
 
 export interface LogFiles {
-  /** A batch was added to the end of a segment, which may be new. */
+  /** A batch was appended to a segment, which may be new. */
   appended(segment: Segment, batch: Buffer): void;
-  /** A segment will not grow any more: another one follows it. */
+  /** A segment was rolled and will not grow any more. */
   closed(segment: Segment): void;
-  /** A segment lost its end; `sizeBytes` of it, more than none, are left. */
+  /** A segment was truncated to its current `sizeBytes`, which is greater than 0. */
   truncated(segment: Segment): void;
   removed(segment: Segment): void;
-  /** Compaction: one segment, of the same base offset, stands in the place of adjacent ones. */
+  /** Compaction replaced adjacent segments with one that has the same base offset. */
   replaced(oldSegments: readonly Segment[], cleaned: Segment): void;
   /**
-   * The log holds nothing from `offset` on, where the last segment does not end by itself; its next record
-   * gets it.
+   * The log now ends at `offset`, which cannot be derived from its last segment. The next record gets this
+   * offset.
    */
   emptied(offset: number): void;
-  /** The first offset that may be read is another one. */
+  /** The log start offset changed. */
   startMoved(logStartOffset: number, segments: readonly Segment[]): void;
   epochsChanged(entries: readonly EpochEntry[]): void;
 }

@@ -1,4 +1,4 @@
-/** What the logs of one node have in common: one object for thousands of them. */
+/** The services that all logs of a broker share. */
 import type { Compression } from '../../protocol/compression.ts';
 import { LogMemory } from './logMemory.ts';
 
@@ -9,11 +9,14 @@ interface LogHostOptions {
 }
 
 export class LogHost {
-  /** Opens compressed batches where a rule asks for it; without it they pass unopened. */
+  /**
+   * Decompresses batches for validation, compaction and timestamp search. If undefined, compressed batches
+   * are not inspected.
+   */
   readonly compression: Compression | undefined;
-  /** Is told what the logs hold; one for all logs of a process. */
+  /** Tracks the memory of all logs in the process. */
   readonly memory: LogMemory;
-  /** From 0 to 1, exclusive; without it segments are closed without jitter. */
+  /** Returns a number in [0, 1). The default disables segment jitter. */
   readonly random: () => number;
   #now = 0;
 
@@ -24,7 +27,8 @@ export class LogHost {
   }
 
   /**
-   * The latest time that any of the logs was told, in milliseconds: for segments whose records carry none.
+   * The latest time passed to any of the logs, in milliseconds. Used for segments whose records have no
+   * timestamps.
    */
   get now(): number {
     return this.#now;

@@ -1,28 +1,27 @@
 /**
- * How much memory all logs of one process keep alive: each piece is counted once, however many replicas view
- * it. Segments and chunk writers say what they hold and what they let go; the rest is the garbage
- * collector's. Decides nothing.
+ * Counts the memory that all logs of a process retain. Each buffer is counted once, even if several replicas
+ * share it. This is accounting only; the garbage collector frees the buffers.
  */
 import { assert } from '../assert.ts';
 
 export class LogMemory {
-  /** How many extents and writers hold each piece. */
+  /** The number of extents and chunk writers that reference each buffer. */
   readonly #refCounts = new Map<ArrayBufferLike, number>();
   #heldBytes = 0;
 
-  /** Bytes of all pieces that somebody holds: whole pieces, also where only a part of one is in use. */
+  /** The total size of all retained buffers, including their unused parts. */
   get heldBytes(): number {
     return this.#heldBytes;
   }
 
-  /** One more holder of `piece`; every holder lets go once. */
+  /** Adds a reference to the buffer. Each call needs one matching `release`. */
   retain(buffer: ArrayBufferLike): void {
     const refCount = this.#refCounts.get(buffer) ?? 0;
     if (refCount === 0) this.#heldBytes += buffer.byteLength;
     this.#refCounts.set(buffer, refCount + 1);
   }
 
-  /** One holder less; the last one frees the piece. */
+  /** Removes a reference. The buffer is no longer counted after the last one. */
   release(buffer: ArrayBufferLike): void {
     const refCount = this.#refCounts.get(buffer);
     assert(refCount !== undefined, 'Only a retained buffer can be released');

@@ -1,6 +1,4 @@
-/**
- * What a log is made with: its settings, what it shares with other logs, and what files hold of it already.
- */
+/** The options for creating a log. */
 import type { EpochEntry } from './leaderEpochCache.ts';
 import type { LogConfig } from './logConfig.ts';
 import type { LogFiles } from './logFiles.ts';
@@ -9,12 +7,12 @@ import type { Segment } from './segment.ts';
 
 export interface LogOptions {
   readonly configs: LogConfig;
-  /** Where an empty log begins; 0 unless it replaces one that is gone. */
+  /** The log start offset. Defaults to 0. */
   readonly startOffset?: number;
   readonly host?: LogHost;
-  /** Told of every change; a log without lives in memory only. */
+  /** Persists every change. If omitted, the log exists only in memory. */
   readonly files?: LogFiles;
-  /** What files held; together with `startOffset`, where it may be read from. */
+  /** The contents recovered from disk, readable from `startOffset`. */
   readonly recovered?: RecoveredLog;
 }
 

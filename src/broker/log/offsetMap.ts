@@ -1,13 +1,10 @@
 /**
- * The last offset of each key in the part of a log that compaction is about to clean. Kafka's holds hashes of
- * keys; here the keys themselves, as strings of one byte a character, so that no two can be taken for one.
+ * Maps each key in the dirty range of a log to its last offset. Kafka stores hashes of the keys. This map
+ * stores the keys as Latin-1 strings, so there are no collisions.
  */
 
 export class OffsetMap {
-  /**
-   * Up to where the log was compared: a record beyond it may still be the last of its key. -1 before the
-   * first.
-   */
+  /** The last offset that was scanned, or -1. Records after it must be retained. */
   latestOffset = -1;
   readonly #maxKeys: number;
   readonly #offsets = new Map<string, number>();
@@ -16,7 +13,7 @@ export class OffsetMap {
     this.#maxKeys = maxKeys;
   }
 
-  /** @returns false when there is no room for another key: cleaning then goes on from here another time */
+  /** Returns false if the map is full. A later round then continues from this offset. */
   put(key: Buffer, offset: number): boolean {
     const keyText = key.toString('latin1');
     if (this.#offsets.size >= this.#maxKeys && !this.#offsets.has(keyText)) return false;
@@ -24,7 +21,7 @@ export class OffsetMap {
     return true;
   }
 
-  /** -1 for a key that the dirty part does not have. */
+  /** Returns the last offset of the key, or -1 if it is not in the dirty range. */
   get(key: Buffer): number {
     return this.#offsets.get(key.toString('latin1')) ?? -1;
   }

@@ -1,6 +1,6 @@
 /**
- * Finds records by time, for ListOffsets: the segment by its newest timestamp, the batch by its header, and
- * only then the record, the one place on a read path where a batch is opened.
+ * Finds records by timestamp, for ListOffsets. The search narrows from segment to batch header to record.
+ * This is the only read path that decodes a batch.
  */
 import type { Compression } from '../../protocol/compression.ts';
 import {
@@ -15,11 +15,11 @@ import type { Segment } from './segment.ts';
 export interface TimestampedOffset {
   readonly offset: number;
   readonly timestamp: number;
-  /** Of the batch; -1 when unknown. */
+  /** The leader epoch of the batch, or -1 if unknown. */
   readonly leaderEpoch: number;
 }
 
-/** First record from `logStartOffset` on whose timestamp is at least `timestamp`. */
+/** Returns the first record at or after `logStartOffset` whose timestamp is at least `timestamp`. */
 export function findTimestamp(
   segments: readonly Segment[],
   timestamp: number,
@@ -37,7 +37,7 @@ export function findTimestamp(
   return undefined;
 }
 
-/** First of the records that carry the newest timestamp of the log. */
+/** Returns the first record with the largest timestamp in the log. */
 export function findMaxTimestamp(
   segments: readonly Segment[],
   logStartOffset: number,
@@ -62,8 +62,8 @@ function findInBatch(
     return undefined;
   } catch (error) {
     if (!(error instanceof RecordError)) throw error;
-    // A batch that cannot be opened (no codec at hand, or a producer's garbage) is answered by its header:
-    // the consumer starts at most one batch early.
+    // The batch is malformed or no codec is available, so use its header. The consumer starts at most one
+    // batch early.
     return {
       offset: Math.max(readBaseOffset(batch, 0), logStartOffset),
       timestamp: readMaxTimestamp(batch, 0),

@@ -1,9 +1,9 @@
 /**
- * What a partition remembers of one producer id: epoch, open transaction and the sequences of its last five
- * batches (Kafka's ProducerStateEntry). Decides nothing: the rules are in `producerState.ts`.
+ * A partition's state for one producer ID: its epoch, its open transaction and its last five batches (Kafka's
+ * ProducerStateEntry). The validation rules are in `producerState.ts`.
  */
 
-/** How many batches a producer may have in flight and still be recognised when it repeats one. */
+/** The number of in-flight batches for which duplicates can be detected. */
 const maxCachedBatches = 5;
 const fieldsPerBatch = 4;
 
@@ -14,31 +14,30 @@ export interface BatchMetadata {
 }
 
 export class ProducerEntry {
-  /** -1 while only markers are known. */
+  /** The producer epoch, or -1 before the first batch or marker. */
   epoch = -1;
   coordinatorEpoch = -1;
   lastTimestamp = -1;
-  /** First offset of the open transaction, -1 when there is none. */
+  /** The first offset of the open transaction, or -1. */
   transactionFirstOffset = -1;
-  /** Ring of (last sequence, last offset, offset delta, timestamp): numbers in place, no object per batch. */
+  /**
+   * A ring buffer of (last sequence, last offset, offset delta, timestamp). It avoids one object per batch.
+   */
   readonly #batches = new Float64Array(maxCachedBatches * fieldsPerBatch);
   #count = 0;
   #newestSlot = -1;
 
-  /** Sequence number of the last record, -1 when no batch is remembered. */
+  /** The sequence number of the last record, or -1 if no batch is cached. */
   get lastSequence(): number {
     return this.#count === 0 ? -1 : this.#field(this.#newestSlot, 0);
   }
 
-  /** Offset of the last record, -1 when no batch is remembered. */
+  /** The offset of the last record, or -1 if no batch is cached. */
   get lastOffset(): number {
     return this.#count === 0 ? -1 : this.#field(this.#newestSlot, 1);
   }
 
-  /**
-   * Offset of the last record of the newest batch remembered that lies before `offset`; -1 when there is
-   * none.
-   */
+  /** Returns the last offset of the newest cached batch that ends before `offset`, or -1. */
   lastOffsetBefore(offset: number): number {
     let last = -1;
     for (let slot = 0; slot < this.#count; slot++) {
@@ -48,7 +47,7 @@ export class ProducerEntry {
     return last;
   }
 
-  /** A new epoch starts its sequences anew. */
+  /** Sets the epoch. A new epoch resets the sequence numbers. */
   moveToEpoch(epoch: number): void {
     if (epoch === this.epoch) return;
     this.epoch = epoch;
@@ -63,7 +62,7 @@ export class ProducerEntry {
     this.lastTimestamp = timestamp;
   }
 
-  /** The remembered batch of exactly these sequences: a repetition of it was already written. */
+  /** Returns the cached batch with exactly this sequence range, which identifies a duplicate. */
   find(lastSequence: number, offsetDelta: number): BatchMetadata | undefined {
     for (let slot = 0; slot < this.#count; slot++) {
       if (this.#field(slot, 0) !== lastSequence || this.#field(slot, 2) !== offsetDelta) continue;

@@ -1,7 +1,6 @@
 /**
- * Idempotence and transactions of one log (KIP-98): which batches of which producers were written, which
- * transactions are open, and from where on offsets are not yet stable. Follows the log: it can be rebuilt
- * from the batches alone.
+ * Tracks idempotent producers and transactions in one log (KIP-98): recent batches, open transactions and the
+ * first unstable offset. The state can be rebuilt from the batches alone.
  */
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -22,12 +21,12 @@ import { type BatchMetadata, ProducerEntry } from './producerEntry.ts';
 import type { Segment } from './segment.ts';
 import type { AppendOrigin, AppendRejection } from './validateRecords.ts';
 
-/** What the log should do with a batch; undefined means append it. */
+/** The reason not to append a batch. */
 type ProducerCheckResult =
   | { readonly kind: 'duplicate'; readonly original: BatchMetadata }
   | { readonly kind: 'reject'; readonly rejection: AppendRejection };
 
-/** One row of DescribeProducers (KIP-664); -1 where there is nothing to say. */
+/** One producer in a DescribeProducers response (KIP-664). Unknown values are -1. */
 interface ActiveProducer {
   readonly producerId: number;
   readonly producerEpoch: number;
@@ -37,20 +36,17 @@ interface ActiveProducer {
   readonly currentTransactionFirstOffset: number;
 }
 
-/**
- * More than this many producers of one partition, and the one silent for longest is forgotten, as if it had
- * expired.
- */
+/** The limit per partition. Beyond it, the least recently active producer is evicted as if it had expired. */
 const maxProducers = 10_000;
 const maxSequence = 0x7fffffff;
 
 export class ProducerState {
-  /** The least recently active first. */
+  /** By producer ID, least recently active first. */
   readonly #producers = new Map<number, ProducerEntry>();
   #newestProducer = -1;
-  /** Producer ids of open transactions by first offset, which is also the order they began in. */
+  /** Maps the first offset of each open transaction to its producer ID, in offset order. */
   readonly #ongoing = new Map<number, number>();
-  /** Ended transactions whose marker may not be replicated yet, in the order of their markers. */
+  /** Completed transactions whose marker may not be replicated yet, in marker order. */
   #unreplicated: {
     readonly firstOffset: number;
     readonly lastOffset: number;
@@ -58,9 +54,9 @@ export class ProducerState {
   readonly #aborted = new AbortedTransactions();
 
   /**
-   * Whether the batch at `position`, whose producer epoch and sequence are the sender's, may be appended. A
-   * client's batch must follow the producer's last one, or repeat one of its last five; coordinators' batches
-   * only need a current epoch.
+   * Validates the producer epoch and sequence of the batch at `position`. Returns undefined if it can be
+   * appended. A client's batch must follow the producer's last batch or repeat one of the last five. A
+   * coordinator's batch only needs a current epoch.
    */
   check(records: Buffer, position: number, origin: AppendOrigin): ProducerCheckResult | undefined {
     const producerId = readProducerId(records, position);
@@ -91,7 +87,7 @@ export class ProducerState {
     return undefined;
   }
 
-  /** Takes in a batch that was appended, its offsets final. */
+  /** Updates the state with an appended batch, whose offsets are assigned. */
   update(records: Buffer, position: number): void {
     const producerId = readProducerId(records, position);
     if (producerId < 0) return;
@@ -103,7 +99,7 @@ export class ProducerState {
     const lastOffset = readLastOffset(records, position);
     entry.moveToEpoch(readProducerEpoch(records, position));
     const timestamp = readMaxTimestamp(records, position);
-    // Coordinators write without sequences, as transactional offset commits are.
+    // Batches from coordinators, such as transactional offset commits, have no sequence.
     const hasSequence = readBaseSequence(records, position) >= 0;
     if (hasSequence) {
       entry.add(
@@ -121,8 +117,8 @@ export class ProducerState {
   }
 
   /**
-   * First offset whose fate a read_committed consumer cannot know yet: of the earliest transaction that is
-   * open, or whose marker is not below the high watermark. Undefined when there is none.
+   * Returns the first offset of the earliest transaction that is open or whose marker is not yet below the
+   * high watermark. Returns undefined if there is none.
    */
   firstUnstableOffset(highWatermark: number): number | undefined {
     if (this.#ongoing.size === 0 && this.#unreplicated.length === 0) return undefined;
@@ -132,31 +128,31 @@ export class ProducerState {
     return first;
   }
 
-  /** Ended transactions count as stable once their markers are below the high watermark. */
+  /** Marks completed transactions as stable once their markers are below the high watermark. */
   removeReplicated(highWatermark: number): void {
     const first = this.#unreplicated.findIndex(({ lastOffset }) => lastOffset >= highWatermark);
     if (first !== 0) this.#unreplicated.splice(0, first === -1 ? this.#unreplicated.length : first);
   }
 
   /**
-   * The aborted transactions that overlap [fetchOffset, upperBound): what a Fetch response lists for
-   * read_committed.
+   * Returns the aborted transactions that overlap [fetchOffset, upperBound), for a read_committed Fetch
+   * response.
    */
   abortedTransactions(fetchOffset: number, upperBound: number): readonly AbortedTransaction[] {
     return this.#aborted.overlapping(fetchOffset, upperBound);
   }
 
   /**
-   * Aborted transactions that ended in [from, to) and are not among `kept` have lost all their records to
-   * compaction, and perhaps their markers: whoever was told of one could wait in vain for its end.
+   * Removes the aborted transactions that ended in [from, to), except for `retained`. Compaction has removed
+   * their records and possibly their markers, so a consumer would never see them end.
    */
   retainAborted(from: number, to: number, retained: ReadonlySet<AbortedTransaction>): void {
     this.#aborted.retain(from, to, retained);
   }
 
   /**
-   * Whether the batch at `position` holds the last that its producer has before `offset`: its sequence, or
-   * its epoch. Kafka looks at the very last, and may find neither once a truncation has taken that one back.
+   * Returns true if the batch at `position` holds the producer's last sequence or epoch before `offset`.
+   * Kafka retains only the very last batch, and can lose the producer's state if that batch is truncated.
    */
   isLastOfProducer(records: Buffer, position: number, offset: number): boolean {
     const entry = this.#producers.get(readProducerId(records, position));
@@ -165,13 +161,16 @@ export class ProducerState {
     return isControl(records, position) && readProducerEpoch(records, position) === entry.epoch;
   }
 
-  /** Whether this producer epoch has a transaction open here (KIP-890 asks the coordinator otherwise). */
+  /**
+   * Returns true if this producer epoch has an open transaction here. If not, the coordinator must verify the
+   * write (KIP-890).
+   */
   hasOngoingTransaction(producerId: number, producerEpoch: number): boolean {
     const entry = this.#producers.get(producerId);
     return entry !== undefined && entry.epoch === producerEpoch && entry.transactionFirstOffset >= 0;
   }
 
-  /** Everyone who is remembered, for DescribeProducers. */
+  /** Returns all known producers, for DescribeProducers. */
   activeProducers(): readonly ActiveProducer[] {
     return Array.from(this.#producers, ([producerId, entry]) => ({
       producerId,
@@ -183,7 +182,7 @@ export class ProducerState {
     }));
   }
 
-  /** Forgets producers without an open transaction that were silent for `expirationMs`. */
+  /** Removes the producers that have no open transaction and were idle for `expirationMs`. */
   removeExpired(now: number, expirationMs: number): void {
     for (const [producerId, entry] of this.#producers) {
       const isExpired = entry.transactionFirstOffset < 0 && now - entry.lastTimestamp >= expirationMs;
@@ -191,13 +190,16 @@ export class ProducerState {
     }
   }
 
-  /** Producers stay known when their records go: only what points into the log is forgotten. */
+  /**
+   * Removes the transactions before the new log start offset. Producers stay known after their records are
+   * deleted.
+   */
   onLogStartOffset(logStartOffset: number): void {
     this.#aborted.removeBefore(logStartOffset);
     this.removeReplicated(logStartOffset);
   }
 
-  /** From nothing but the batches: after a truncation or a restart. */
+  /** Rebuilds the state from the batches, after a truncation or restart. */
   rebuild(segments: readonly Segment[], logStartOffset: number): void {
     this.clear();
     for (const segment of segments) {
@@ -216,7 +218,7 @@ export class ProducerState {
     this.#aborted.clear();
   }
 
-  /** The producer's entry, moved to the end of the map as the most recently active. */
+  /** Returns the producer's entry, creating it if needed, and marks it as the most recently active. */
   #touch(producerId: number): ProducerEntry {
     const existing = this.#producers.get(producerId);
     if (existing !== undefined && producerId === this.#newestProducer) return existing;

@@ -1,13 +1,10 @@
-/**
- * Which segments a log may drop by its settings, oldest first: those before its start, those too many by
- * size, those too old. Decides only; the log removes them.
- */
+/** Decides which segments have exceeded retention.bytes or retention.ms. The log removes them. */
 import type { LogConfig } from './logConfig.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * How many of `segments`, counted from the oldest, may go. Never one with an offset at or beyond the high
- * watermark: a consumer could not have read it yet. The active segment may be among them.
+ * Returns how many of the oldest segments can be deleted, possibly including the active one. Segments that
+ * extend past the high watermark are retained, because no consumer could have read them yet.
  */
 export function countExpiredSegments(
   segments: readonly Segment[],

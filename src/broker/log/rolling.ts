@@ -1,11 +1,11 @@
-/** When a segment is closed and another one begun: `segment.bytes`, `segment.ms` and `segment.jitter.ms`. */
+/** Decides when to roll a new segment, based on `segment.bytes`, `segment.ms` and `segment.jitter.ms`. */
 import { noTimestamp, readBatchSize, readMaxTimestamp } from '../../protocol/recordBatch.ts';
 import { type LogConfig, maxSegmentMs } from './logConfig.ts';
 import type { Segment } from './segment.ts';
 
 /**
- * Whether the batch at `position` of `view` may not be added to a segment any more.
- * @param now milliseconds
+ * Returns true if the batch at `position` in `view` needs a new segment.
+ * @param now the current time in milliseconds
  */
 export function shouldRoll(
   segment: Segment,
@@ -21,7 +21,10 @@ export function shouldRoll(
   return ageMs > maxSegmentMs(configs) - rollJitterMs;
 }
 
-/** By how much sooner a new segment is closed. @param random from 0 to 1, exclusive */
+/**
+ * Returns the random time by which a new segment is rolled early.
+ * @param random returns a number in [0, 1)
+ */
 export function rollJitterMs({ segmentJitterMs, segmentMs }: LogConfig, random: () => number): number {
   return segmentJitterMs === 0 ? 0 : Math.floor(random() * Math.min(segmentJitterMs, segmentMs));
 }

@@ -1,7 +1,7 @@
 /**
- * A run of batches in offset order, the unit of retention: extents of shared memory and a sparse index over
- * them. Bytes belong to whoever wrote them (this partition's leader) and are only viewed here; must not
- * validate or rewrite batches.
+ * A sequence of batches in offset order, and the unit of retention. It consists of extents of shared memory
+ * and a sparse index. The bytes belong to the leader that wrote them, so a segment must not validate or
+ * modify batches.
  */
 import {
   readBaseOffset,
@@ -13,17 +13,14 @@ import { assert } from '../assert.ts';
 import { BatchIndex, indexIntervalBytes } from './batchIndex.ts';
 import type { LogMemory } from './logMemory.ts';
 
-/**
- * Adjacent batches in one piece of memory: `bytes` is the whole piece, of which [start, end) belongs to the
- * segment.
- */
+/** Adjacent batches in one buffer. `bytes` is the whole buffer, and [start, end) belongs to the segment. */
 interface Extent {
   readonly bytes: Buffer;
   readonly start: number;
   end: number;
 }
 
-/** Where a batch starts. `extent === extents.length` is the segment's end. */
+/** The start of a batch. `extent === extents.length` marks the end of the segment. */
 export interface BatchLocation {
   readonly extent: number;
   readonly position: number;
@@ -31,9 +28,9 @@ export interface BatchLocation {
 
 interface SegmentReadResult {
   readonly bytes: number;
-  /** Offset of the batch after the last one taken. */
+  /** The offset of the first batch that was not read. */
   readonly nextOffset: number;
-  /** Whether every batch up to the segment's end was taken. */
+  /** True if the read reached the end of the segment. */
   readonly reachedEnd: boolean;
 }
 
@@ -42,22 +39,22 @@ export class Segment {
   /** One past the last offset written, or the offset it was truncated to. */
   nextOffset: number;
   sizeBytes = 0;
-  /** Newest timestamp of all batches, -Infinity while there is none. */
+  /** The largest timestamp of all batches, or -Infinity if the segment is empty. */
   maxTimestamp = Number.NEGATIVE_INFINITY;
-  /** Max timestamp of the first batch, from which `segment.ms` counts. */
+  /** The largest timestamp of the first batch. `segment.ms` is measured from it. */
   firstTimestamp: number | undefined;
-  /** When it was begun, by the clock handed to the log: `segment.ms` of records that carry no timestamp. */
+  /** The creation time. `segment.ms` is measured from it if the records have no timestamps. */
   readonly createdMs: number;
-  /** By how much earlier than `segment.ms` it is closed. */
+  /** Subtracted from `segment.ms` for this segment. */
   readonly rollJitterMs: number;
-  /** When it last changed, by the clock handed to the log; for records that carry no timestamp. */
+  /** The time of the last append. Used if the records have no timestamps. */
   lastModifiedMs: number;
   readonly #extents: Extent[] = [];
   readonly #index = new BatchIndex();
   #memory: LogMemory;
   #unindexedBytes = 0;
 
-  /** @param memory is told of what the segment holds; whoever drops the segment calls `release` */
+  /** @param memory tracks the segment's buffers; call `release` when the segment is removed */
   constructor(baseOffset: number, now: number, memory: LogMemory, rollJitterMs = 0) {
     this.#memory = memory;
     this.baseOffset = baseOffset;
@@ -67,24 +64,22 @@ export class Segment {
     this.lastModifiedMs = now;
   }
 
-  /** When its newest record was made, or, where records carry no timestamp, when the last one came. */
+  /** The largest record timestamp, or the time of the last append if the records have no timestamps. */
   get largestTimestamp(): number {
     return this.maxTimestamp >= 0 ? this.maxTimestamp : this.lastModifiedMs;
   }
 
-  /** What the index takes in memory, in bytes. */
+  /** The memory used by the index. */
   get indexBytes(): number {
     return this.#index.byteLength;
   }
 
-  /** Memory that this segment keeps alive. */
+  /** The buffers that this segment keeps alive. */
   get buffers(): Iterable<ArrayBufferLike> {
     return new Set(this.#extents.map((extent) => extent.bytes.buffer));
   }
 
-  /**
-   * Takes in the batch at `position` of `view`, whose offsets are final. Keeps the memory, copies nothing.
-   */
+  /** Appends the batch at `position` in `view` without copying it. Its offsets must be assigned. */
   append(view: Buffer, position: number): void {
     const size = readBatchSize(view, position);
     const baseOffset = readBaseOffset(view, position);
@@ -103,7 +98,7 @@ export class Segment {
     this.maxTimestamp = Math.max(this.maxTimestamp, timestamp);
   }
 
-  /** Place of the first batch that ends at or after `offset`. */
+  /** Returns the location of the first batch that ends at or after `offset`. */
   find(offset: number): BatchLocation {
     if (offset >= this.nextOffset) return this.#endLocation();
     let location = this.#entryLocation(this.#index.floorOffset(offset));
@@ -112,7 +107,7 @@ export class Segment {
   }
 
   /**
-   * Place of the first batch at or after that of `offset` whose newest record is at least as new as
+   * Returns the location of the first batch that ends at or after `offset` and has a timestamp of at least
    * `timestamp`.
    */
   findTimestamp(timestamp: number, offset: number): BatchLocation {
@@ -136,7 +131,7 @@ export class Segment {
     return { extent: 0, position: this.#extents[0]?.start ?? 0 };
   }
 
-  /** The batch after the one at `place`. */
+  /** Returns the location of the next batch. */
   next(location: BatchLocation): BatchLocation {
     const extent = this.#extent(location.extent);
     const position = location.position + readBatchSize(extent.bytes, location.position);
@@ -144,20 +139,20 @@ export class Segment {
     return { extent: location.extent + 1, position: this.#extents[location.extent + 1]?.start ?? 0 };
   }
 
-  /** The batch at `place`, as a view. */
+  /** Returns a view of the batch at `location`. */
   batch(location: BatchLocation): Buffer {
     const { bytes } = this.#extent(location.extent);
     return bytes.subarray(location.position, location.position + readBatchSize(bytes, location.position));
   }
 
-  /** Memory and position of the batch at `place`, without a view. */
+  /** Returns the whole buffer that contains the batch. Unlike `batch`, it allocates no view. */
   bytes(location: BatchLocation): Buffer {
     return this.#extent(location.extent).bytes;
   }
 
   /**
-   * Appends to `into` views of whole batches from the one that holds `offset`, all of whose offsets are below
-   * `upperBound` and at most `maxBytes` together; the first may be larger when `minOneBatch`.
+   * Adds views of whole batches to `output`, starting with the one that contains `offset` and stopping before
+   * `upperBound`. The total is at most `maxBytes`, unless `minOneBatch` allows a larger first batch.
    */
   read(
     offset: number,
@@ -183,10 +178,7 @@ export class Segment {
     return { bytes, nextOffset: this.nextOffset, reachedEnd: true };
   }
 
-  /**
-   * Removes every batch that holds `offset` or a later one. The bytes stay untouched for those who still view
-   * them.
-   */
+  /** Removes the batch that contains `offset` and all later ones. Existing views stay valid. */
   truncateTo(offset: number): void {
     const location = this.find(offset);
     const extent = this.#extents[location.extent];
@@ -200,26 +192,26 @@ export class Segment {
     this.sizeBytes = this.#extents.reduce((sum, { start, end }) => sum + end - start, 0);
   }
 
-  /** From now on `memory` is told of what the segment holds, which nobody has counted before. */
+  /** Starts tracking the segment's buffers in `memory`, which must not have counted them before. */
   transferTo(memory: LogMemory): void {
     for (const { bytes } of this.#extents) memory.retain(bytes.buffer);
     this.#memory = memory;
   }
 
   /**
-   * The segment is no part of its log any more: its memory does not count, and is free once nobody reads
-   * here.
+   * Releases the buffers after the segment is removed from its log. They are freed once no reader holds a
+   * view.
    */
   release(): void {
     for (const { bytes } of this.#extents) this.#memory.release(bytes.buffer);
   }
 
-  /** Removes the extents from number `from` on. */
+  /** Removes the extents from index `from` on. */
   #dropExtents(from: number): void {
     for (const { bytes } of this.#extents.splice(from)) this.#memory.release(bytes.buffer);
   }
 
-  /** Grows the last extent when the batch stands right behind it; otherwise starts one and returns true. */
+  /** Extends the last extent if the batch directly follows it. Otherwise adds an extent and returns true. */
   #extend(view: Buffer, start: number, size: number): boolean {
     const last = this.#extents.at(-1);
     const isSameMemory = last !== undefined && last.bytes.buffer === view.buffer;
@@ -234,7 +226,7 @@ export class Segment {
   }
 
   /**
-   * Where the batches end that start at `position` of an extent, fit into `budget` and stay below
+   * Returns the end position of the batches that start at `position`, fit into `maxBytes` and are below
    * `upperBound`.
    */
   #endWithin(extentIndex: number, position: number, maxBytes: number, upperBound: number): number {

@@ -1,6 +1,6 @@
 /**
- * What a leader writes into the header of a batch that it takes in: place, leader epoch, and the time where
- * that is the broker's.
+ * Writes the fields that the leader assigns into a batch header: base offset, leader epoch and log append
+ * time.
  */
 import { crc32c } from '../../protocol/crc32c.ts';
 import {
@@ -18,14 +18,14 @@ import type { LogConfig } from './logConfig.ts';
 interface BatchStamp {
   readonly baseOffset: number;
   readonly leaderEpoch: number;
-  /** Milliseconds; written with LogAppendTime only. */
+  /** The current time in milliseconds. Written only with LogAppendTime. */
   readonly now: number;
   readonly timestampType: LogConfig['messageTimestampType'];
 }
 
 /**
- * Changes `batch`, already a copy of ours. The checksum covers neither offset nor epoch: it changes with the
- * time alone.
+ * Modifies `batch` in place, so it must be the log's own copy. The CRC covers neither offset nor epoch, and
+ * is recomputed only if the timestamp or its type changes.
  */
 export function stampBatch(batch: Buffer, { baseOffset, leaderEpoch, now, timestampType }: BatchStamp): void {
   writeBaseOffset(batch, 0, baseOffset);

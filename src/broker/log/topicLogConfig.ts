@@ -1,9 +1,9 @@
-/** Reads a topic's configs into the numbers its logs obey. */
+/** Converts a topic's configs to a `LogConfig`. */
 import type { BrokerConfigs } from '../config/configs.ts';
 import { splitList } from '../config/configValues.ts';
 import { defaultLogConfig, type LogConfig } from './logConfig.ts';
 
-/** @param overrides what is set on the topic itself */
+/** @param overrides the configs that are set on the topic itself */
 export function topicLogConfig(configs: BrokerConfigs, overrides: ReadonlyMap<string, string>): LogConfig {
   const getNumber = (name: string): number => configs.topicNumber(overrides, name);
   const policies = splitList(configs.topicString(overrides, 'cleanup.policy'));

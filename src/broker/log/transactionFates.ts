@@ -1,7 +1,7 @@
 /**
- * Which transactions the batches of a log belong to, learned by walking over them in order: what compaction
- * needs to know before it removes records of aborted ones, and a marker only after the last record (Kafka's
- * CleanedTransactionMetadata).
+ * Tracks transactions while the cleaner scans a log in order, like Kafka's class of the same name. The
+ * cleaner uses it to remove aborted records, and to remove a marker only after all records of its
+ * transaction.
  */
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import {
@@ -19,23 +19,23 @@ interface OpenAbort {
 }
 
 export class CleanedTransactionMetadata {
-  /** Aborted transactions of which batches were seen before the marker: the log must remember these. */
+  /** The aborted transactions that still had batches before their marker. They must stay in the index. */
   readonly retainedAborts = new Set<AbortedTransaction>();
-  /** By first offset. */
+  /** Sorted by first offset. */
   readonly #aborts: readonly AbortedTransaction[];
   #nextAbort = 0;
   readonly #openAborts = new Map<number, OpenAbort>();
-  /** Producers with batches of a transaction that is committed further on. */
+  /** The IDs of producers with batches in a transaction that commits later in the log. */
   readonly #openCommits = new Set<number>();
 
-  /** @param aborts those that reach into the part of the log that is walked over */
+  /** @param aborts the aborted transactions that overlap the scanned range */
   constructor(aborts: readonly AbortedTransaction[]) {
     this.#aborts = [...aborts].sort((a, b) => a.firstOffset - b.firstOffset);
   }
 
   /**
-   * Takes in the next batch.
-   * @returns whether it may go: aborted records, or a marker that ends nothing any more
+   * Processes the next batch. Returns true if it can be discarded: aborted records, or the marker of an empty
+   * transaction.
    */
   onBatchRead(batch: Buffer): boolean {
     this.#openUpTo(readLastOffset(batch, 0));

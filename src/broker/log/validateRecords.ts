@@ -1,7 +1,7 @@
 /**
- * What a leader checks before it appends: layout, CRC, counts, sizes and timestamps, all from the batch
- * header (Kafka's LogValidator). Records are opened only where a rule is about them: keys on compacted
- * topics. Changes nothing.
+ * Validates batches before the leader appends them (Kafka's LogValidator). Layout, CRC, counts, sizes and
+ * timestamps are checked from the batch header. Records are decoded only to check the keys on compacted
+ * topics.
  */
 import type { Compression } from '../../protocol/compression.ts';
 import { compressionCodec } from '../../protocol/compression.ts';
@@ -29,17 +29,20 @@ import {
 import { decodeRecords } from '../../protocol/records.ts';
 import type { LogConfig } from './logConfig.ts';
 
-/** Who hands in the records: a client's Produce, a group or transaction coordinator, or the Raft leader. */
+/**
+ * The source of the records: a client's Produce request, a group or transaction coordinator, or the Raft
+ * leader.
+ */
 export type AppendOrigin = 'client' | 'coordinator' | 'raft';
 
-/** One record that breaks a rule, as Produce responses report it (KIP-467). */
+/** An invalid record, as reported in a Produce response (KIP-467). */
 export interface BatchRecordError {
   readonly batchIndex: number;
   readonly message: string;
 }
 
 export interface AppendRejection {
-  /** Kafka's error number, never 0. */
+  /** A Kafka error code, never 0. */
   readonly error: number;
   readonly message: string;
   readonly recordErrors?: readonly BatchRecordError[];
@@ -53,8 +56,9 @@ interface ValidationContext {
 }
 
 /**
- * Why `records` cannot be appended, or undefined when every whole batch in it can. A partial batch at the end
- * is ignored, as in Kafka. Clients must send exactly one batch of magic 2 (Produce 3 and later).
+ * Returns the reason why `records` cannot be appended, or undefined if all batches are valid. A partial batch
+ * at the end is ignored, as in Kafka. Clients must send exactly one batch with magic 2 (Produce version 3 and
+ * later).
  */
 export function validateRecords(records: Buffer, context: ValidationContext): AppendRejection | undefined {
   try {
@@ -102,8 +106,8 @@ function validateBatch(
       message: `Record batch has CRC ${expected}, its bytes ${actual}`,
     };
   }
-  // What the quorum writes is one decision, neither to be split nor to be refused: it gets a segment of its
-  // own.
+  // A Raft batch is atomic and can be neither split nor rejected. If it is too large, it gets its own
+  // segment.
   if (origin !== 'raft' && size > config.segmentBytes) {
     const message = `Record batch of ${size} bytes exceeds segment.bytes, ${config.segmentBytes}`;
     return { error: errorCodes.RECORD_LIST_TOO_LARGE, message };
@@ -142,8 +146,8 @@ function validateOffsets(records: Buffer, position: number): AppendRejection | u
 }
 
 /**
- * `message.timestamp.before.max.ms` and `after.max.ms`, judged by the header: the first record's time and the
- * newest one. The oldest record may stand in between; Kafka, which opens every batch, would see it.
+ * Checks `message.timestamp.before.max.ms` and `after.max.ms` against the first and the largest timestamp in
+ * the header. Unlike Kafka, which decodes every batch, this misses an older record in the middle.
  */
 function validateTimestamps(
   records: Buffer,
@@ -165,14 +169,14 @@ function validateTimestamps(
   return { error: errorCodes.INVALID_TIMESTAMP, message };
 }
 
-/** Compaction keeps the newest record of each key, so a record without one has no place on such a topic. */
+/** Rejects records without a key on a compacted topic. */
 function validateKeys(
   records: Buffer,
   position: number,
   { config, compression }: ValidationContext,
 ): AppendRejection | undefined {
   if (!config.cleanupPolicy.includes('compact') || isControl(records, position)) return undefined;
-  // Without codecs at hand a compressed batch passes through, as on every other topic.
+  // Without codecs, a compressed batch is accepted unchecked, as on other topics.
   if (readCompressionCodec(records, position) !== 0 && compression === undefined) return undefined;
   const recordErrors: BatchRecordError[] = [];
   let batchIndex = 0;
