@@ -24,7 +24,7 @@ import {
 import { decodeMetadataRecord } from './controller/metadataRecord.ts';
 import { ControllerChannel } from './controllerChannel.ts';
 import type { Disk } from './disk.ts';
-import { FetchSessionCache } from './fetch/fetchSessions.ts';
+import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
 import { contextOfNode } from './handlers/contextOfNode.ts';
 import { allHandlers } from './handlers/table.ts';

@@ -4,8 +4,8 @@
  * `log/cleaning.ts`.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
-import { type CleanableRange, findCleanableRange } from '../log/cleanable.ts';
-import { CleaningRound } from '../log/cleaning.ts';
+import { type CleanableRange, findCleanableRange } from '../log/cleanableRange.ts';
+import { CleaningRound } from '../log/cleaningRound.ts';
 import type { Timers } from '../timers.ts';
 import type { Partition } from './partition.ts';
 

@@ -2,8 +2,8 @@
  * What the tests of compaction share: keyed batches, a round of cleaning from beginning to end, a reading of
  * what is left.
  */
-import { type CleanableRange, findCleanableRange } from '../../../../src/broker/log/cleanable.ts';
-import { CleaningRound } from '../../../../src/broker/log/cleaning.ts';
+import { type CleanableRange, findCleanableRange } from '../../../../src/broker/log/cleanableRange.ts';
+import { CleaningRound } from '../../../../src/broker/log/cleaningRound.ts';
 import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig, type LogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { LogHost } from '../../../../src/broker/log/logHost.ts';

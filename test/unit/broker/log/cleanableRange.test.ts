@@ -1,6 +1,6 @@
 /** What of a compacted log may be cleaned, and when it is worth the work. */
 import assert from 'node:assert/strict';
-import { findCleanableRange } from '../../../../src/broker/log/cleanable.ts';
+import { findCleanableRange } from '../../../../src/broker/log/cleanableRange.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import type { LogConfig } from '../../../../src/broker/log/logConfig.ts';
 import { noon } from './batches.ts';

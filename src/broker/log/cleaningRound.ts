@@ -7,13 +7,13 @@
  */
 import { isControl, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { ChunkWriter } from './chunkWriter.ts';
-import type { CleanableRange } from './cleanable.ts';
+import type { CleanableRange } from './cleanableRange.ts';
 import { type CleaningRules, cleanBatch, tryDecodeRecords } from './cleanBatch.ts';
+import { CleanedTransactionMetadata } from './cleanedTransactionMetadata.ts';
 import type { Log } from './log.ts';
 import { LogMemory } from './logMemory.ts';
 import { OffsetMap } from './offsetMap.ts';
 import { Segment } from './segment.ts';
-import { CleanedTransactionMetadata } from './transactionFates.ts';
 
 /** The bytes read per step. This takes a few milliseconds, similar to a produce request. */
 const stepBytes = 256 * 1024;

@@ -1,6 +1,6 @@
 /** Compaction, rule by rule: what Kafka's LogCleaner keeps, and what it takes. */
 import assert from 'node:assert/strict';
-import { CleaningRound } from '../../../../src/broker/log/cleaning.ts';
+import { CleaningRound } from '../../../../src/broker/log/cleaningRound.ts';
 import type { Log } from '../../../../src/broker/log/log.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
 import { encodeEndTransactionMarker } from '../../../../src/protocol/controlRecords.ts';
