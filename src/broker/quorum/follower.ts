@@ -109,9 +109,9 @@ export class Follower {
   #take(download: SnapshotDownload, piece: SnapshotPiece): void {
     const { commits, log } = this.#state.environment;
     const outcome = download.add(piece);
-    if (outcome === 'goOn') return;
+    if (outcome === 'incomplete') return;
     this.#download = undefined;
-    if (outcome === 'useless') return;
+    if (outcome === 'invalid') return;
     assert(outcome.offset >= commits.highWatermark, 'a snapshot that lacks committed records');
     log.install(outcome);
     commits.loadSnapshot();
@@ -138,7 +138,7 @@ export class Follower {
 
   #apply(fetchOffset: number, partition: FetchPartitionResponse): void {
     const { commits, log } = this.#state.environment;
-    assert(log.endOffset === fetchOffset, 'only the answer to its one fetch changes the log of a follower');
+    assert(log.endOffset === fetchOffset, 'the log of a follower must not change while a fetch is in flight');
     const { epoch = -1, endOffset = -1 } = partition.divergingEpoch ?? {};
     if (epoch >= 0) {
       const end = log.truncateTo({ offset: endOffset, epoch });

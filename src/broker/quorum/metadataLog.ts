@@ -221,7 +221,7 @@ export class MetadataLog {
 
   #append(batch: Parameters<typeof encodeBatch>[0], epoch: number, now: number): number {
     const result = this.#log.appendAsLeader(encodeBatch(batch), epoch, now, 'raft');
-    assert(result.error === 0, `the metadata log refused a batch: error ${result.error}`);
+    assert(result.error === 0, `the metadata log rejected a batch: error ${result.error}`);
     return this.endOffset - 1;
   }
 }

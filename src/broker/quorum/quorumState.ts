@@ -191,7 +191,7 @@ export class QuorumState {
   }
 
   becomeCandidate(): void {
-    assert(this.#role instanceof Prospective, 'only who won the pre-vote becomes a candidate');
+    assert(this.#role instanceof Prospective, 'only a prospective node becomes a candidate');
     const election = { epoch: this.epoch + 1, votedId: this.environment.nodeId, leaderId: -1 };
     this.#enter(new Candidate(this), election);
   }

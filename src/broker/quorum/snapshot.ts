@@ -107,7 +107,7 @@ export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
   let read = 0;
   for (const position of batchPositions(bytes)) {
     const batch = batchView(bytes, position);
-    if (ended) throw RecordError.corrupt('Snapshot goes on after its footer');
+    if (ended) throw RecordError.corrupt('Snapshot has data after its footer');
     checkBatch(batch, epoch);
     if (!isControl(batch, 0)) {
       if (lastContainedLogTimestamp === undefined) throw RecordError.corrupt('Snapshot without a header');
@@ -162,7 +162,7 @@ function hasFooter(batch: Buffer): boolean {
 
 function valuesOf(batch: Buffer): Buffer[] {
   return [...decodeRecords(batch)].map(({ value }) => {
-    if (value === null) throw RecordError.invalid('A metadata record has a value');
+    if (value === null) throw RecordError.invalid('A metadata record must have a value');
     return value;
   });
 }

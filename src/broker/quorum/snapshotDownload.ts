@@ -27,19 +27,19 @@ export class SnapshotDownload {
    * download
    *   leads nowhere
    */
-  add(piece: SnapshotPiece): Snapshot | 'goOn' | 'useless' {
+  add(piece: SnapshotPiece): Snapshot | 'incomplete' | 'invalid' {
     const { snapshotId, position, size, unalignedRecords } = piece;
     const bytes = Buffer.isBuffer(unalignedRecords) ? unalignedRecords : Buffer.concat([...unalignedRecords]);
     const isNext = position === this.#position && bytes.length > 0 && position + bytes.length <= size;
     if (snapshotId.endOffset !== this.id.offset || snapshotId.epoch !== this.id.epoch || !isNext) {
-      return 'useless';
+      return 'invalid';
     }
     this.#pieces.push(bytes);
     this.#position += bytes.length;
-    return this.#position < size ? 'goOn' : this.#finish();
+    return this.#position < size ? 'incomplete' : this.#finish();
   }
 
-  #finish(): Snapshot | 'useless' {
+  #finish(): Snapshot | 'invalid' {
     // One piece is taken as it is, so that nodes of one process share the bytes.
     const [only, ...more] = this.#pieces;
     const bytes = only !== undefined && more.length === 0 ? only : Buffer.concat(this.#pieces);
@@ -48,7 +48,7 @@ export class SnapshotDownload {
       decodeSnapshot(snapshot);
       return snapshot;
     } catch (error) {
-      if (error instanceof RecordError) return 'useless';
+      if (error instanceof RecordError) return 'invalid';
       throw error;
     }
   }

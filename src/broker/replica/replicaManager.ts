@@ -259,10 +259,10 @@ export class ReplicaManager {
       // The metadata log has told what became of it, or of the leadership.
       if (partition.partitionEpoch !== asked || !partition.isrChangePending) return;
       switch (isrOutcome(response)) {
-        case 'refused':
+        case 'rejected':
           partition.isrRefused();
           break;
-        case 'inDoubt':
+        case 'unknown':
           timers.schedule(timers.now + isrRetryMs, () => {
             if (partition.partitionEpoch === asked && partition.isrChangePending)
               this.#askForIsr(partition, members);
@@ -316,12 +316,12 @@ type AlterPartitionResponse = Encodable<typeof alterPartitionApi.response>;
  * ends it here; where the controller knows more than the leader, the metadata log will tell (Kafka's
  * Partition).
  */
-function isrOutcome(response: AlterPartitionResponse | undefined): 'refused' | 'inDoubt' | 'decided' {
-  if (response === undefined || response.errorCode !== errorCodes.NONE) return 'inDoubt';
+function isrOutcome(response: AlterPartitionResponse | undefined): 'rejected' | 'unknown' | 'decided' {
+  if (response === undefined || response.errorCode !== errorCodes.NONE) return 'unknown';
   switch (response.topics[0]?.partitions[0]?.errorCode) {
     case errorCodes.INELIGIBLE_REPLICA:
     case errorCodes.INVALID_REQUEST:
-      return 'refused';
+      return 'rejected';
     case errorCodes.NONE:
     case errorCodes.FENCED_LEADER_EPOCH:
     case errorCodes.INVALID_UPDATE_VERSION:
@@ -330,6 +330,6 @@ function isrOutcome(response: AlterPartitionResponse | undefined): 'refused' | '
     case errorCodes.UNKNOWN_TOPIC_OR_PARTITION:
       return 'decided';
     default:
-      return 'inDoubt';
+      return 'unknown';
   }
 }
