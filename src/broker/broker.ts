@@ -153,7 +153,7 @@ export class Broker {
       // registration response arrives.
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
-      askController: (api, version, body, reply) => this.controllerChannel.ask(api, version, body, reply),
+      sendToController: (api, version, body, reply) => this.controllerChannel.ask(api, version, body, reply),
       roleChanged: (partition, removed) => {
         this.groups.partitionChanged(partition, removed);
         this.transactions.partitionChanged(partition, removed);
@@ -322,7 +322,7 @@ export class Broker {
       }
       if (changes.some(({ type }) => type === 'broker')) this.replicas.brokersChanged();
     });
-    this.replicas.settle();
+    this.replicas.restartFetchers();
   }
 
   /**
@@ -336,7 +336,7 @@ export class Broker {
     // Remove the clean shutdown marker only now. A crash before this point has not modified any of the node's
     // data.
     this.#options.disk.saveCleanShutdown(undefined);
-    const strays = this.replicas.setStraysAside();
+    const strays = this.replicas.moveStrayLogs();
     if (strays.length > 0) this.observer.straysFound?.(this.nodeId, strays);
     this.#topicsChanged(this.image.topicsById.values());
   }

@@ -6,15 +6,15 @@ import { fetchSnapshotApi } from '../protocol/messages/fetchSnapshot.ts';
 import { voteApi } from '../protocol/messages/vote.ts';
 import type { Peers } from './peers.ts';
 import type { QuorumRequest } from './quorum/messages.ts';
-import type { Send } from './quorum/requests.ts';
+import type { QuorumTransport } from './quorum/requests.ts';
 
 /** @param timeoutMs the response timeout */
-export function createQuorumSender(peers: Peers, timeoutMs: number): Send {
+export function createQuorumSender(peers: Peers, timeoutMs: number): QuorumTransport {
   const send = (to: number, request: QuorumRequest, reply: (response: never) => void): void => {
     const api = quorumApis[request.api];
     peers.send(to, api, api.maxVersion, request.body as never, timeoutMs, reply as never);
   };
-  return send as Send;
+  return send as QuorumTransport;
 }
 
 const quorumApis = {

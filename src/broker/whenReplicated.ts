@@ -19,7 +19,7 @@ export function whenReplicated(
 ): void {
   const operation = {
     tryComplete: () => {
-      const outcome = partition.replicationOutcome(leaderEpoch, lastOffset + 1);
+      const outcome = partition.checkReplication(leaderEpoch, lastOffset + 1);
       if (outcome !== undefined) done(outcome);
       return outcome !== undefined;
     },

@@ -168,7 +168,7 @@ export class RegistryLog {
       this.#position = { leaderEpoch: -1, offset: 0 };
     }
     const partition = this.#leader()?.partition;
-    if (partition === undefined || partition.isBehindElection) return;
+    if (partition === undefined || partition.isHighWatermarkStale) return;
     const { leaderEpoch, log, highWatermark } = partition;
     // After an unclean election the log is another one.
     if (this.#store === undefined || leaderEpoch !== this.#position.leaderEpoch) {

@@ -55,7 +55,7 @@ export class FetchRead {
     this.#isFull = request.sessionEpoch <= 0;
     const updated = session.update(request, broker.timers.now);
     if (!this.#isFollower) return;
-    broker.replicas.heardOf(session.replicaId);
+    broker.replicas.recordFetchFrom(session.replicaId);
     broker.purgatory.together(() => {
       for (const fetched of updated) this.#acknowledge(fetched);
     });
@@ -72,7 +72,7 @@ export class FetchRead {
       const { request } = fetched;
       const { partition } = this.#findPartition(fetched);
       if (partition === undefined || isOutOfRange(partition, request)) return true;
-      if (this.#isFollower && partition.awaits(this.#session.replicaId)) this.#acknowledge(fetched);
+      if (this.#isFollower && partition.awaitsFirstFetch(this.#session.replicaId)) this.#acknowledge(fetched);
       if (findDivergingEpoch(partition, request) !== undefined) return true;
       if (this.#isFollower && hasFollowerUpdate(partition, fetched)) return true;
       const bound = this.#upperBound(partition);
@@ -146,7 +146,7 @@ export class FetchRead {
     const { fetchOffset, logStartOffset } = fetched.request;
     if (fetchOffset > partition.log.logEndOffset) return;
     const { replicaId, replicaEpoch } = this.#session;
-    partition.followerFetched(replicaId, replicaEpoch, fetchOffset, logStartOffset);
+    partition.recordFollowerFetch(replicaId, replicaEpoch, fetchOffset, logStartOffset);
   }
 
   #upperBound(partition: Partition): number {

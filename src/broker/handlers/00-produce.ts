@@ -215,7 +215,7 @@ function delayedProduce(outcomes: readonly Outcome[], answer: () => void): Delay
 function settleOutcome(outcome: Outcome): void {
   const { pending } = outcome;
   if (pending === undefined) return;
-  const error = pending.partition.replicationOutcome(pending.leaderEpoch, pending.requiredOffset);
+  const error = pending.partition.checkReplication(pending.leaderEpoch, pending.requiredOffset);
   if (error === errorCodes.NONE) outcome.pending = undefined;
   else if (error !== undefined) failOutcome(outcome, error);
 }

@@ -64,7 +64,7 @@ function listPartition(
     timestamp: foundTimestamp = -1,
     leaderEpoch,
   } = lookUp(found.partition, timestamp, bound);
-  if (isClient && found.partition.isBehindElection && (timestamp === latest || offset === -1)) {
+  if (isClient && found.partition.isHighWatermarkStale && (timestamp === latest || offset === -1)) {
     const errorCode = apiVersion >= 5 ? errorCodes.OFFSET_NOT_AVAILABLE : errorCodes.LEADER_NOT_AVAILABLE;
     return { partitionIndex, errorCode };
   }

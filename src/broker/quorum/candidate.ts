@@ -19,11 +19,11 @@ export class Candidate {
   }
 
   get electionTimeLeft(): number {
-    return this.#electionTimeout.remaining;
+    return this.#electionTimeout.remainingMs;
   }
 
   enter(): void {
-    this.#electionTimeout.setIn(this.#state.randomElectionTimeout());
+    this.#electionTimeout.reset(this.#state.randomElectionTimeout());
     this.#round.start();
   }
 
@@ -37,6 +37,6 @@ export class Candidate {
    */
   #backOff(): void {
     const { random, timeouts } = this.#state.environment;
-    this.#electionTimeout.setIn(1 + Math.floor(random() * timeouts.electionBackoffMax));
+    this.#electionTimeout.reset(1 + Math.floor(random() * timeouts.electionBackoffMax));
   }
 }

@@ -21,23 +21,23 @@ export interface QuorumListener {
   handleLeaderChange(leaderId: number, epoch: number): void;
 }
 
-interface Waiting {
+interface CommitWaiter {
   readonly offset: number;
   readonly callback: (ok: boolean) => void;
 }
 
-export class Commits {
+export class CommitNotifier {
   readonly #log: MetadataLog;
   readonly #nodeId: number;
   readonly #listener: QuorumListener;
   #highWatermark = -1;
   #nextOffset = 0;
-  #waiting: Waiting[] = [];
+  #waiters: CommitWaiter[] = [];
   #delivering = false;
   #closed = false;
   #announced: LeaderAndEpoch = { leaderId: -1, epoch: 0 };
   /** A leadership of our own that is announced once what precedes it is delivered. */
-  #pending: (LeaderAndEpoch & { readonly epochStartOffset: number }) | undefined;
+  #pendingLeadership: (LeaderAndEpoch & { readonly epochStartOffset: number }) | undefined;
 
   constructor(nodeId: number, log: MetadataLog, listener: QuorumListener) {
     this.#nodeId = nodeId;
@@ -71,32 +71,32 @@ export class Commits {
    */
   wait(offset: number, callback: (ok: boolean) => void): void {
     if (offset < this.#nextOffset) callback(true);
-    else this.#waiting.push({ offset, callback });
+    else this.#waiters.push({ offset, callback });
   }
 
   /** Whoever waits for a record of this leader will not learn from it what became of that record. */
   leadershipLost(): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const { callback } of waiting) callback(false);
+    const waiters = this.#waiters;
+    this.#waiters = [];
+    for (const { callback } of waiters) callback(false);
   }
 
   /** Tells the listener who leads. `epochStartOffset` is given when it is this node. */
   announce(leadership: LeaderAndEpoch, epochStartOffset: number | undefined): void {
     const { leaderId, epoch } = leadership;
-    this.#pending = undefined;
+    this.#pendingLeadership = undefined;
     if (leaderId === this.#announced.leaderId && epoch === this.#announced.epoch) return;
     if (leaderId === this.#nodeId && epochStartOffset !== undefined) {
-      this.#pending = { leaderId, epoch, epochStartOffset };
+      this.#pendingLeadership = { leaderId, epoch, epochStartOffset };
       this.#deliver();
     } else {
-      this.#tell(leadership);
+      this.#notifyLeaderChange(leadership);
     }
   }
 
   close(): void {
     this.#closed = true;
-    this.#waiting = [];
+    this.#waiters = [];
   }
 
   /** The listener may append while it is told: the outermost call delivers what that commits. */
@@ -112,23 +112,23 @@ export class Commits {
       const { batches, nextOffset } = this.#log.readCommitted(this.#nextOffset, this.#highWatermark);
       this.#nextOffset = nextOffset;
       if (batches.length > 0) this.#listener.handleCommit(batches);
-      this.#completeWaiting();
+      this.#completeWaiters();
       return true;
     }
-    const pending = this.#pending;
+    const pending = this.#pendingLeadership;
     if (pending === undefined || this.#nextOffset <= pending.epochStartOffset) return false;
-    this.#pending = undefined;
-    this.#tell(pending);
+    this.#pendingLeadership = undefined;
+    this.#notifyLeaderChange(pending);
     return true;
   }
 
-  #completeWaiting(): void {
-    const done = this.#waiting.filter(({ offset }) => offset < this.#nextOffset);
-    this.#waiting = this.#waiting.filter(({ offset }) => offset >= this.#nextOffset);
+  #completeWaiters(): void {
+    const done = this.#waiters.filter(({ offset }) => offset < this.#nextOffset);
+    this.#waiters = this.#waiters.filter(({ offset }) => offset >= this.#nextOffset);
     for (const { callback } of done) callback(true);
   }
 
-  #tell({ leaderId, epoch }: LeaderAndEpoch): void {
+  #notifyLeaderChange({ leaderId, epoch }: LeaderAndEpoch): void {
     this.#announced = { leaderId, epoch };
     if (!this.#closed) this.#listener.handleLeaderChange(leaderId, epoch);
   }

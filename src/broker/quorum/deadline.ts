@@ -6,28 +6,28 @@ import type { Timer, Timers } from '../timers.ts';
 
 export class Deadline {
   readonly #timers: Timers;
-  readonly #run: () => void;
+  readonly #onExpire: () => void;
   #timer: Timer | undefined;
   /** In lived time. */
-  #at = 0;
+  #dueMs = 0;
 
-  constructor(timers: Timers, run: () => void) {
+  constructor(timers: Timers, onExpire: () => void) {
     this.#timers = timers;
-    this.#run = run;
+    this.#onExpire = onExpire;
   }
 
   /** Milliseconds left; 0 when it has passed or is not set. */
-  get remaining(): number {
-    return this.#timer === undefined ? 0 : Math.max(0, this.#at - this.#timers.activeMs);
+  get remainingMs(): number {
+    return this.#timer === undefined ? 0 : Math.max(0, this.#dueMs - this.#timers.activeMs);
   }
 
   /** Runs after `delay` milliseconds, instead of whenever it would have run. */
-  setIn(delay: number): void {
+  reset(delayMs: number): void {
     this.cancel();
-    this.#at = this.#timers.activeMs + delay;
-    this.#timer = this.#timers.schedule(this.#timers.now + delay, () => {
+    this.#dueMs = this.#timers.activeMs + delayMs;
+    this.#timer = this.#timers.schedule(this.#timers.now + delayMs, () => {
       this.#timer = undefined;
-      this.#run();
+      this.#onExpire();
     });
   }
 

@@ -7,9 +7,9 @@ import { Follower } from './follower.ts';
 import {
   type BeginQuorumEpochRequest,
   type EndQuorumEpochRequest,
+  findMetadataPartition,
   type LeaderResponse,
   leaderResponse,
-  metadataPartition,
   type OffsetAndEpoch,
   type VotePartition,
   type VoteRequest,
@@ -24,22 +24,22 @@ import type { QuorumState } from './quorumState.ts';
  * INVALID_REQUEST.
  */
 export function handleVote(state: QuorumState, request: VoteRequest): VoteResponse {
-  const asked = metadataPartition(request.topics);
-  if (asked === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
-  const answer = (errorCode: number, granted: boolean): VoteResponse =>
+  const partition = findMetadataPartition(request.topics);
+  if (partition === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
+  const toResponse = (errorCode: number, granted: boolean): VoteResponse =>
     voteResponse(state.leaderAndEpoch, errorCode, granted);
   // A pre-vote is asked in an epoch that may have a leader and records; a vote opens an epoch of its own.
-  const largestLogEpoch = asked.preVote ? asked.replicaEpoch : asked.replicaEpoch - 1;
-  if (asked.lastOffset < 0 || asked.lastOffsetEpoch < 0 || asked.lastOffsetEpoch > largestLogEpoch) {
-    return answer(errorCodes.INVALID_REQUEST, false);
+  const maxLogEpoch = partition.preVote ? partition.replicaEpoch : partition.replicaEpoch - 1;
+  if (partition.lastOffset < 0 || partition.lastOffsetEpoch < 0 || partition.lastOffsetEpoch > maxLogEpoch) {
+    return toResponse(errorCodes.INVALID_REQUEST, false);
   }
-  const error = voterRequestError(state, asked.replicaEpoch, asked.replicaId);
-  if (error !== errorCodes.NONE) return answer(error, false);
-  if (asked.replicaEpoch > state.epoch) state.becomeUnattached(asked.replicaEpoch);
-  if (isMeantForAnother(state, request.voterId)) return answer(errorCodes.INVALID_VOTER_KEY, false);
-  const granted = canGrantVote(state, asked);
-  if (granted && !asked.preVote && state.votedId === -1) state.vote(asked.replicaId);
-  return answer(errorCodes.NONE, granted);
+  const error = voterRequestError(state, partition.replicaEpoch, partition.replicaId);
+  if (error !== errorCodes.NONE) return toResponse(error, false);
+  if (partition.replicaEpoch > state.epoch) state.becomeUnattached(partition.replicaEpoch);
+  if (isForOtherVoter(state, request.voterId)) return toResponse(errorCodes.INVALID_VOTER_KEY, false);
+  const granted = canGrantVote(state, partition);
+  if (granted && !partition.preVote && state.votedId === -1) state.vote(partition.replicaId);
+  return toResponse(errorCodes.NONE, granted);
 }
 
 /**
@@ -47,16 +47,13 @@ export function handleVote(state: QuorumState, request: VoteRequest): VoteRespon
  * INVALID_REQUEST.
  */
 export function handleBeginQuorumEpoch(state: QuorumState, request: BeginQuorumEpochRequest): LeaderResponse {
-  const asked = metadataPartition(request.topics);
-  if (asked === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
-  const error = leaderRequestError(state, asked.leaderEpoch, asked.leaderId);
+  const partition = findMetadataPartition(request.topics);
+  if (partition === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
+  const error = leaderRequestError(state, partition.leaderEpoch, partition.leaderId);
   if (error !== errorCodes.NONE) return leaderResponse(state.leaderAndEpoch, error);
-  state.learn(asked.leaderEpoch, asked.leaderId);
-  const meantForAnother = isMeantForAnother(state, request.voterId);
-  return leaderResponse(
-    state.leaderAndEpoch,
-    meantForAnother ? errorCodes.INVALID_VOTER_KEY : errorCodes.NONE,
-  );
+  state.maybeTransition(partition.leaderEpoch, partition.leaderId);
+  const isMisdirected = isForOtherVoter(state, request.voterId);
+  return leaderResponse(state.leaderAndEpoch, isMisdirected ? errorCodes.INVALID_VOTER_KEY : errorCodes.NONE);
 }
 
 /**
@@ -64,24 +61,26 @@ export function handleBeginQuorumEpoch(state: QuorumState, request: BeginQuorumE
  * INCONSISTENT_VOTER_SET, INVALID_REQUEST.
  */
 export function handleEndQuorumEpoch(state: QuorumState, request: EndQuorumEpochRequest): LeaderResponse {
-  const asked = metadataPartition(request.topics);
-  if (asked === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
-  const error = leaderRequestError(state, asked.leaderEpoch, asked.leaderId);
+  const partition = findMetadataPartition(request.topics);
+  if (partition === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
+  const error = leaderRequestError(state, partition.leaderEpoch, partition.leaderId);
   if (error !== errorCodes.NONE) return leaderResponse(state.leaderAndEpoch, error);
-  state.learn(asked.leaderEpoch, asked.leaderId);
+  state.maybeTransition(partition.leaderEpoch, partition.leaderId);
   const { role } = state;
-  if (role instanceof Follower && role.leaderId === asked.leaderId) {
-    const candidates = asked.preferredCandidates.map(({ candidateId }) => candidateId);
-    role.leaderEnds(successionDelay(state, candidates.length > 0 ? candidates : asked.preferredSuccessors));
+  if (role instanceof Follower && role.leaderId === partition.leaderId) {
+    const candidates = partition.preferredCandidates.map(({ candidateId }) => candidateId);
+    role.scheduleElection(
+      electionBackoffMs(state, candidates.length > 0 ? candidates : partition.preferredSuccessors),
+    );
   }
   return leaderResponse(state.leaderAndEpoch, errorCodes.NONE);
 }
 
 /** Who may have this node's vote: nobody twice, nobody whose log lacks what this one has (Raft §5.4.1). */
-function canGrantVote(state: QuorumState, asked: VotePartition): boolean {
+function canGrantVote(state: QuorumState, partition: VotePartition): boolean {
   const { role } = state;
   const upToDate = isUpToDate(
-    { offset: asked.lastOffset, epoch: asked.lastOffsetEpoch },
+    { offset: partition.lastOffset, epoch: partition.lastOffsetEpoch },
     state.environment.log.end,
   );
   switch (role?.name) {
@@ -89,24 +88,26 @@ function canGrantVote(state: QuorumState, asked: VotePartition): boolean {
     case 'leader':
       return false;
     case 'follower':
-      return asked.preVote && upToDate && !role.trustsLeader;
+      return partition.preVote && upToDate && !role.hasFetchedFromLeader;
     case 'candidate':
     case 'resigned':
-      return asked.preVote && upToDate;
+      return partition.preVote && upToDate;
     case 'unattached':
     case 'prospective':
-      if (asked.preVote) return upToDate;
-      if (state.votedId !== -1) return state.votedId === asked.replicaId;
+      if (partition.preVote) return upToDate;
+      if (state.votedId !== -1) return state.votedId === partition.replicaId;
       return state.leaderId === -1 && upToDate;
   }
 }
 
-function isUpToDate(candidate: OffsetAndEpoch, ours: OffsetAndEpoch): boolean {
-  return candidate.epoch > ours.epoch || (candidate.epoch === ours.epoch && candidate.offset >= ours.offset);
+function isUpToDate(candidate: OffsetAndEpoch, local: OffsetAndEpoch): boolean {
+  return (
+    candidate.epoch > local.epoch || (candidate.epoch === local.epoch && candidate.offset >= local.offset)
+  );
 }
 
 /** The first successor stands at once, the others later and later, so that they do not split the vote. */
-function successionDelay(state: QuorumState, successors: readonly number[]): number {
+function electionBackoffMs(state: QuorumState, successors: readonly number[]): number {
   const { nodeId, timeouts } = state.environment;
   const position = successors.indexOf(nodeId);
   if (position === 0) return 0;
@@ -126,10 +127,10 @@ function leaderRequestError(state: QuorumState, epoch: number, leaderId: number)
   const error = voterRequestError(state, epoch, leaderId);
   if (error !== errorCodes.NONE) return error;
   // Two leaders of one epoch: no voter sends that, so it came from somewhere else and is not believed.
-  const contradicts = epoch === state.epoch && !state.couldBeLedBy(leaderId);
+  const contradicts = epoch === state.epoch && !state.isConsistentLeader(leaderId);
   return contradicts ? errorCodes.INVALID_REQUEST : errorCodes.NONE;
 }
 
-function isMeantForAnother(state: QuorumState, voterId: number): boolean {
+function isForOtherVoter(state: QuorumState, voterId: number): boolean {
   return voterId !== -1 && voterId !== state.environment.nodeId;
 }

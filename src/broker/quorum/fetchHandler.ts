@@ -9,18 +9,18 @@ import {
   type FetchPartition,
   type FetchRequest,
   type FetchResponse,
-  fetchedPartition,
   fetchReplicaId,
   fetchResponse,
+  findFetchPartition,
 } from './messages.ts';
-import type { FetchPlace } from './metadataLog.ts';
+import type { FetchValidation } from './metadataLog.ts';
 import type { QuorumState } from './quorumState.ts';
 
 type Respond = (response: FetchResponse) => void;
-type Elsewhere = Exclude<FetchPlace, { readonly kind: 'valid' }>;
+type InvalidFetchPosition = Exclude<FetchValidation, { readonly kind: 'valid' }>;
 
 /** What all waiting fetches watch: there is one log. */
-const watched = 'metadata';
+const watchKey = 'metadata';
 
 export class FetchHandler {
   readonly #state: QuorumState;
@@ -38,84 +38,88 @@ export class FetchHandler {
    * partition: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, INVALID_REQUEST.
    */
   handle(request: FetchRequest, respond: Respond): void {
-    const asked = fetchedPartition(request);
-    if (asked === undefined) {
+    const partition = findFetchPartition(request);
+    if (partition === undefined) {
       respond({ errorCode: errorCodes.INVALID_REQUEST, responses: [] });
       return;
     }
-    const error = isPossible(request, asked)
-      ? this.#state.leaderError(asked.currentLeaderEpoch)
+    const error = isValidRequest(request, partition)
+      ? this.#state.leaderError(partition.currentLeaderEpoch)
       : errorCodes.INVALID_REQUEST;
     if (error !== errorCodes.NONE) {
-      respond(this.#failure(error));
+      respond(this.#errorResponse(error));
       return;
     }
-    const place = this.#state.environment.log.validate({
-      offset: asked.fetchOffset,
-      epoch: asked.lastFetchedEpoch,
+    const validation = this.#state.environment.log.validate({
+      offset: partition.fetchOffset,
+      epoch: partition.lastFetchedEpoch,
     });
-    if (place.kind !== 'valid') {
-      respond(this.#elsewhere(place));
+    if (validation.kind !== 'valid') {
+      respond(this.#redirectResponse(validation));
       return;
     }
-    this.#state.leader?.fetched(fetchReplicaId(request), asked.fetchOffset);
-    this.#answerOrWait(request, asked, respond);
+    this.#state.leader?.recordFetch(fetchReplicaId(request), partition.fetchOffset);
+    this.#respondOrWait(request, partition, respond);
   }
 
   /** Tries the waiting fetches again. */
   touch(): void {
-    if (!this.#closed) this.#purgatory.touch(watched);
+    if (!this.#closed) this.#purgatory.touch(watchKey);
   }
 
   /** Forgets them without an answer. */
   close(): void {
     this.#closed = true;
-    this.#purgatory.touch(watched);
+    this.#purgatory.touch(watchKey);
   }
 
-  #answerOrWait(request: FetchRequest, asked: FetchPartition, respond: Respond): void {
+  #respondOrWait(request: FetchRequest, partition: FetchPartition, respond: Respond): void {
     const deadline = this.#state.environment.timers.now + request.maxWaitMs;
-    const answer = (): void => {
-      const error = this.#state.leaderError(asked.currentLeaderEpoch);
-      respond(error === errorCodes.NONE ? this.#records(request, asked) : this.#failure(error));
+    const complete = (): void => {
+      const error = this.#state.leaderError(partition.currentLeaderEpoch);
+      respond(
+        error === errorCodes.NONE ? this.#recordsResponse(request, partition) : this.#errorResponse(error),
+      );
     };
     const operation = {
       tryComplete: (): boolean => {
         if (this.#closed) return true;
-        if (request.maxWaitMs > 0 && !this.#hasNews(asked)) return false;
-        answer();
+        if (request.maxWaitMs > 0 && !this.#hasUpdate(partition)) return false;
+        complete();
         return true;
       },
-      expire: answer,
+      expire: complete,
     };
-    this.#purgatory.tryCompleteElseWatch(operation, [watched], deadline);
+    this.#purgatory.tryCompleteElseWatch(operation, [watchKey], deadline);
   }
 
-  #hasNews(asked: FetchPartition): boolean {
+  #hasUpdate(partition: FetchPartition): boolean {
     const { environment, leader } = this.#state;
-    if (leader === undefined || this.#state.leaderError(asked.currentLeaderEpoch) !== errorCodes.NONE)
+    if (leader === undefined || this.#state.leaderError(partition.currentLeaderEpoch) !== errorCodes.NONE)
       return true;
-    return environment.log.endOffset > asked.fetchOffset || leader.highWatermark > asked.highWatermark;
+    return (
+      environment.log.endOffset > partition.fetchOffset || leader.highWatermark > partition.highWatermark
+    );
   }
 
-  #elsewhere(place: Elsewhere): FetchResponse {
-    const told =
-      place.kind === 'diverging'
-        ? { divergingEpoch: { epoch: place.epoch, endOffset: place.offset } }
-        : { snapshotId: { epoch: place.epoch, endOffset: place.offset } };
+  #redirectResponse(validation: InvalidFetchPosition): FetchResponse {
+    const redirect =
+      validation.kind === 'diverging'
+        ? { divergingEpoch: { epoch: validation.epoch, endOffset: validation.offset } }
+        : { snapshotId: { epoch: validation.epoch, endOffset: validation.offset } };
     return fetchResponse(this.#state.leaderAndEpoch, {
-      ...this.#success([]),
-      ...told,
+      ...this.#successFields([]),
+      ...redirect,
     });
   }
 
-  #records(request: FetchRequest, asked: FetchPartition): FetchResponse {
-    const maxBytes = Math.min(request.maxBytes, asked.partitionMaxBytes);
-    const records = this.#state.environment.log.read(asked.fetchOffset, maxBytes);
-    return fetchResponse(this.#state.leaderAndEpoch, this.#success(records));
+  #recordsResponse(request: FetchRequest, partition: FetchPartition): FetchResponse {
+    const maxBytes = Math.min(request.maxBytes, partition.partitionMaxBytes);
+    const records = this.#state.environment.log.read(partition.fetchOffset, maxBytes);
+    return fetchResponse(this.#state.leaderAndEpoch, this.#successFields(records));
   }
 
-  #success(records: readonly Buffer[]) {
+  #successFields(records: readonly Buffer[]) {
     const { environment, leader } = this.#state;
     return {
       errorCode: errorCodes.NONE,
@@ -125,17 +129,17 @@ export class FetchHandler {
     };
   }
 
-  #failure(errorCode: number): FetchResponse {
-    const nothing = { errorCode, highWatermark: -1, records: [] };
-    return fetchResponse(this.#state.leaderAndEpoch, nothing);
+  #errorResponse(errorCode: number): FetchResponse {
+    const partition = { errorCode, highWatermark: -1, records: [] };
+    return fetchResponse(this.#state.leaderAndEpoch, partition);
   }
 }
 
-function isPossible(request: FetchRequest, asked: FetchPartition): boolean {
+function isValidRequest(request: FetchRequest, partition: FetchPartition): boolean {
   return (
     request.maxWaitMs >= 0 &&
-    asked.fetchOffset >= 0 &&
-    asked.lastFetchedEpoch >= 0 &&
-    asked.lastFetchedEpoch <= asked.currentLeaderEpoch
+    partition.fetchOffset >= 0 &&
+    partition.lastFetchedEpoch >= 0 &&
+    partition.lastFetchedEpoch <= partition.currentLeaderEpoch
   );
 }

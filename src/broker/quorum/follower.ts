@@ -13,7 +13,7 @@ import {
 } from './messages.ts';
 import type { QuorumState } from './quorumState.ts';
 import { SnapshotDownload } from './snapshotDownload.ts';
-import { fetchSnapshotRequest, type SnapshotPiece } from './snapshotMessages.ts';
+import { fetchSnapshotRequest, type SnapshotChunk } from './snapshotMessages.ts';
 
 export class Follower {
   readonly name = 'follower';
@@ -22,8 +22,8 @@ export class Follower {
   readonly #state: QuorumState;
   readonly #fetchTimeout: Deadline;
   /** How long the leader may be silent, in milliseconds. */
-  readonly #patience: number;
-  #trusts = false;
+  readonly #fetchTimeoutMs: number;
+  #hasFetchedFromLeader = false;
   #download: SnapshotDownload | undefined;
 
   constructor(state: QuorumState, leaderId: number) {
@@ -31,7 +31,7 @@ export class Follower {
     this.leaderId = leaderId;
     const { random, timeouts } = state.environment;
     // Followers in one process lose their leader in the same millisecond, and would split the vote each time.
-    this.#patience = timeouts.fetchTimeout + Math.floor(random() * timeouts.fetchMaxWait);
+    this.#fetchTimeoutMs = timeouts.fetchTimeout + Math.floor(random() * timeouts.fetchMaxWait);
     this.#fetchTimeout = new Deadline(state.environment.timers, () => state.becomeProspective());
   }
 
@@ -39,12 +39,12 @@ export class Follower {
    * The leader answered the last fetch: reason enough to refuse pre-votes (KIP-996). Kafka's followers stay
    * loyal until the fetch timeout even when the connection breaks, which can cost a whole round of elections.
    */
-  get trustsLeader(): boolean {
-    return this.#trusts;
+  get hasFetchedFromLeader(): boolean {
+    return this.#hasFetchedFromLeader;
   }
 
   enter(): void {
-    this.#fetchTimeout.setIn(this.#patience);
+    this.#fetchTimeout.reset(this.#fetchTimeoutMs);
     this.#fetch();
   }
 
@@ -53,73 +53,81 @@ export class Follower {
   }
 
   /** The leader is going: stand for election after `delay` milliseconds, and support others that do. */
-  leaderEnds(delay: number): void {
-    this.#trusts = false;
-    this.#fetchTimeout.setIn(delay);
+  scheduleElection(delayMs: number): void {
+    this.#hasFetchedFromLeader = false;
+    this.#fetchTimeout.reset(delayMs);
   }
 
   #fetch(): void {
     if (this.#download === undefined) this.#fetchRecords();
-    else this.#fetchPiece(this.#download);
+    else this.#fetchSnapshotChunk(this.#download);
   }
 
   #fetchRecords(): void {
     const { commits, fetchMaxBytes, log, nodeId, requests, timeouts } = this.#state.environment;
-    const ours = { ...log.end, startOffset: log.startOffset, highWatermark: commits.highWatermark };
+    const localLog = { ...log.end, startOffset: log.startOffset, highWatermark: commits.highWatermark };
     const limits = { maxWaitMs: timeouts.fetchMaxWait, maxBytes: fetchMaxBytes };
-    const request = fetchRequest(nodeId, this.#state.epoch, ours, limits);
-    requests.send(this.leaderId, request, (response) => this.#answered(ours.offset, response));
+    const request = fetchRequest(nodeId, this.#state.epoch, localLog, limits);
+    requests.send(this.leaderId, request, (response) => this.#handleFetchResponse(localLog.offset, response));
   }
 
-  #answered(fetchOffset: number, response: FetchResponse | undefined): void {
+  #handleFetchResponse(fetchOffset: number, response: FetchResponse | undefined): void {
     const partition = response?.responses[0]?.partitions[0];
-    const known = partition?.currentLeader;
-    if (known !== undefined && this.#state.learn(known.leaderEpoch ?? -1, known.leaderId ?? -1)) return;
-    if (partition === undefined || known === undefined || partition.errorCode !== errorCodes.NONE) {
-      this.#failed(response);
+    const currentLeader = partition?.currentLeader;
+    if (
+      currentLeader !== undefined &&
+      this.#state.maybeTransition(currentLeader.leaderEpoch ?? -1, currentLeader.leaderId ?? -1)
+    )
+      return;
+    if (partition === undefined || currentLeader === undefined || partition.errorCode !== errorCodes.NONE) {
+      this.#handleFailure(response);
       return;
     }
-    this.#heardFromLeader();
+    this.#resetFetchTimeout();
     this.#apply(fetchOffset, partition);
     if (this.#state.role === this) this.#fetch();
   }
 
-  #fetchPiece(download: SnapshotDownload): void {
+  #fetchSnapshotChunk(download: SnapshotDownload): void {
     const { fetchMaxBytes, nodeId, requests } = this.#state.environment;
     const { id, position } = download;
     const request = fetchSnapshotRequest(nodeId, this.#state.epoch, id, position, fetchMaxBytes);
-    requests.send(this.leaderId, request, (response) => this.#pieceArrived(download, response));
+    requests.send(this.leaderId, request, (response) => this.#handleSnapshotResponse(download, response));
   }
 
-  #pieceArrived(download: SnapshotDownload, response: FetchSnapshotResponse | undefined): void {
-    const piece = response?.topics[0]?.partitions[0];
-    const known = piece?.currentLeader;
-    if (known !== undefined && this.#state.learn(known.leaderEpoch, known.leaderId)) return;
-    if (piece === undefined || piece.errorCode !== errorCodes.NONE) {
+  #handleSnapshotResponse(download: SnapshotDownload, response: FetchSnapshotResponse | undefined): void {
+    const chunk = response?.topics[0]?.partitions[0];
+    const currentLeader = chunk?.currentLeader;
+    if (
+      currentLeader !== undefined &&
+      this.#state.maybeTransition(currentLeader.leaderEpoch, currentLeader.leaderId)
+    )
+      return;
+    if (chunk === undefined || chunk.errorCode !== errorCodes.NONE) {
       // A snapshot that the leader has dropped since: the next fetch names another.
-      if (piece !== undefined) this.#download = undefined;
-      this.#failed(response);
+      if (chunk !== undefined) this.#download = undefined;
+      this.#handleFailure(response);
       return;
     }
-    this.#heardFromLeader();
-    this.#take(download, piece);
+    this.#resetFetchTimeout();
+    this.#addChunk(download, chunk);
     if (this.#state.role === this) this.#fetch();
   }
 
-  #take(download: SnapshotDownload, piece: SnapshotPiece): void {
+  #addChunk(download: SnapshotDownload, chunk: SnapshotChunk): void {
     const { commits, log } = this.#state.environment;
-    const outcome = download.add(piece);
-    if (outcome === 'incomplete') return;
+    const result = download.add(chunk);
+    if (result === 'incomplete') return;
     this.#download = undefined;
-    if (outcome === 'invalid') return;
-    assert(outcome.offset >= commits.highWatermark, 'a snapshot that lacks committed records');
-    log.install(outcome);
+    if (result === 'invalid') return;
+    assert(result.offset >= commits.highWatermark, 'a snapshot that lacks committed records');
+    log.install(result);
     commits.loadSnapshot();
   }
 
-  #heardFromLeader(): void {
-    this.#trusts = true;
-    this.#fetchTimeout.setIn(this.#patience);
+  #resetFetchTimeout(): void {
+    this.#hasFetchedFromLeader = true;
+    this.#fetchTimeout.reset(this.#fetchTimeoutMs);
   }
 
   /**
@@ -127,13 +135,13 @@ export class Follower {
    * first of its followers stands for election at once, the others after it. Kafka's wait for the fetch
    * timeout; a pre-vote (KIP-996) shows as well whether it was only this connection that broke.
    */
-  #failed(response: FetchResponse | FetchSnapshotResponse | undefined): void {
+  #handleFailure(response: FetchResponse | FetchSnapshotResponse | undefined): void {
     const { nodeId, requests, timeouts, voters } = this.#state.environment;
     const followers = voters.filter((voter) => voter !== this.leaderId);
-    if (response === undefined && this.#trusts)
-      this.leaderEnds(followers.indexOf(nodeId) * timeouts.retryBackoff);
-    this.#trusts = false;
-    requests.after(timeouts.retryBackoff, () => this.#fetch());
+    if (response === undefined && this.#hasFetchedFromLeader)
+      this.scheduleElection(followers.indexOf(nodeId) * timeouts.retryBackoff);
+    this.#hasFetchedFromLeader = false;
+    requests.schedule(timeouts.retryBackoff, () => this.#fetch());
   }
 
   #apply(fetchOffset: number, partition: FetchPartitionResponse): void {
@@ -156,13 +164,13 @@ export class Follower {
       });
       return;
     }
-    const batches = batchesOf(partition.records);
+    const batches = toBuffers(partition.records);
     if (batches.length > 0) log.appendFetched(batches);
     if (partition.highWatermark >= 0) commits.advance(Math.min(partition.highWatermark, log.endOffset));
   }
 }
 
-function batchesOf(records: Buffer | readonly Buffer[] | null): readonly Buffer[] {
+function toBuffers(records: Buffer | readonly Buffer[] | null): readonly Buffer[] {
   if (records === null) return [];
   return (Buffer.isBuffer(records) ? [records] : records).filter((bytes) => bytes.length > 0);
 }

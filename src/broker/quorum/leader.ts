@@ -4,7 +4,7 @@
  */
 import { Deadline } from './deadline.ts';
 import { encodeLeaderChange } from './leaderChange.ts';
-import { beginQuorumEpochRequest, metadataPartition } from './messages.ts';
+import { beginQuorumEpochRequest, findMetadataPartition } from './messages.ts';
 import type { QuorumState } from './quorumState.ts';
 import { ReplicaProgress } from './replicaProgress.ts';
 import { checkQuorumFactor } from './timeouts.ts';
@@ -17,8 +17,8 @@ export class Leader {
   readonly epochStartOffset: number;
   readonly #state: QuorumState;
   readonly #grantingVoters: readonly number[];
-  readonly #checkQuorum: Deadline;
-  readonly #announce: Deadline;
+  readonly #checkQuorumTimer: Deadline;
+  readonly #announceTimer: Deadline;
   #highWatermark = -1;
 
   constructor(state: QuorumState, grantingVoters: readonly number[]) {
@@ -27,8 +27,8 @@ export class Leader {
     this.#grantingVoters = grantingVoters;
     this.progress = new ReplicaProgress(otherVoters);
     this.epochStartOffset = log.endOffset;
-    this.#checkQuorum = new Deadline(timers, () => state.resign());
-    this.#announce = new Deadline(timers, () => this.#announceEpoch());
+    this.#checkQuorumTimer = new Deadline(timers, () => state.resign());
+    this.#announceTimer = new Deadline(timers, () => this.#announceEpoch());
   }
 
   /**
@@ -51,59 +51,59 @@ export class Leader {
   }
 
   leave(): void {
-    this.#checkQuorum.cancel();
-    this.#announce.cancel();
+    this.#checkQuorumTimer.cancel();
+    this.#announceTimer.cancel();
   }
 
   /** Appends one batch. @returns its last offset */
   append(values: readonly Buffer[]): number {
-    const { changed, log, now } = this.#state.environment;
+    const { onChange, log, now } = this.#state.environment;
     const lastOffset = log.append(values, this.#state.epoch, now());
-    changed();
+    onChange();
     this.#advanceHighWatermark();
     return lastOffset;
   }
 
   /** A voter whose log is the same as this one up to `fetchOffset` asks for more. */
-  fetched(replicaId: number, fetchOffset: number): void {
+  recordFetch(replicaId: number, fetchOffset: number): void {
     const { log, now } = this.#state.environment;
-    if (this.progress.fetched(replicaId, fetchOffset, log.endOffset, now())) this.#restartCheckQuorum();
+    if (this.progress.recordFetch(replicaId, fetchOffset, log.endOffset, now())) this.#restartCheckQuorum();
     this.#advanceHighWatermark();
   }
 
   /** A voter fetches a snapshot: it lives, but its log says nothing yet. */
-  heard(replicaId: number): void {
-    if (this.progress.heard(replicaId)) this.#restartCheckQuorum();
+  recordContact(replicaId: number): void {
+    if (this.progress.recordContact(replicaId)) this.#restartCheckQuorum();
   }
 
   /** Records of older epochs are committed only together with one of this epoch (Raft §5.4.2; KIP-595). */
   #advanceHighWatermark(): void {
-    const { changed, commits, log } = this.#state.environment;
-    const majority = this.progress.majorityEndOffset(log.endOffset);
-    if (majority <= this.epochStartOffset || majority <= this.#highWatermark) return;
-    this.#highWatermark = majority;
-    changed();
-    commits.advance(majority);
+    const { onChange, commits, log } = this.#state.environment;
+    const majorityOffset = this.progress.majorityEndOffset(log.endOffset);
+    if (majorityOffset <= this.epochStartOffset || majorityOffset <= this.#highWatermark) return;
+    this.#highWatermark = majorityOffset;
+    onChange();
+    commits.advance(majorityOffset);
   }
 
   #restartCheckQuorum(): void {
-    this.#checkQuorum.setIn(this.#state.environment.timeouts.fetchTimeout * checkQuorumFactor);
+    this.#checkQuorumTimer.reset(this.#state.environment.timeouts.fetchTimeout * checkQuorumFactor);
   }
 
   /** Tells whoever does not fetch who leads, now and every half fetch timeout. */
   #announceEpoch(): void {
     const { now, timeouts } = this.#state.environment;
-    const interval = Math.floor(timeouts.fetchTimeout / 2);
-    for (const voterId of this.progress.silentSince(now() - interval)) this.#tell(voterId);
-    this.#announce.setIn(interval);
+    const intervalMs = Math.floor(timeouts.fetchTimeout / 2);
+    for (const voterId of this.progress.idleSince(now() - intervalMs)) this.#sendBeginQuorumEpoch(voterId);
+    this.#announceTimer.reset(intervalMs);
   }
 
-  #tell(voterId: number): void {
+  #sendBeginQuorumEpoch(voterId: number): void {
     const { nodeId, requests } = this.#state.environment;
     const request = beginQuorumEpochRequest(voterId, { leaderId: nodeId, epoch: this.#state.epoch });
     requests.send(voterId, request, (response) => {
-      const answer = response === undefined ? undefined : metadataPartition(response.topics);
-      if (answer !== undefined) this.#state.learn(answer.leaderEpoch, answer.leaderId);
+      const partition = response === undefined ? undefined : findMetadataPartition(response.topics);
+      if (partition !== undefined) this.#state.maybeTransition(partition.leaderEpoch, partition.leaderId);
     });
   }
 }

@@ -15,12 +15,12 @@ export function encodeLeaderChange(
   const value: Encodable<typeof leaderChangeMessage> = {
     version: writtenVersion,
     leaderId,
-    voters: voters.map(plainVoter),
-    grantingVoters: grantingVoters.map(plainVoter),
+    voters: voters.map(toVoter),
+    grantingVoters: grantingVoters.map(toVoter),
   };
   return Buffer.concat(encodeMessage(leaderChangeMessage, writtenVersion, value));
 }
 
-function plainVoter(voterId: number) {
+function toVoter(voterId: number) {
   return { voterId, voterDirectoryId: zeroUuid };
 }

@@ -72,7 +72,7 @@ export type FetchPartitionResponse = FetchResponse['responses'][number]['partiti
  * The metadata partition in a request or response of Vote, Begin- or EndQuorumEpoch; undefined when it asks
  * for anything else.
  */
-export function metadataPartition<Partition extends { readonly partitionIndex: number }>(
+export function findMetadataPartition<Partition extends { readonly partitionIndex: number }>(
   topics: readonly { readonly topicName: string; readonly partitions: readonly Partition[] }[],
 ): Partition | undefined {
   const [topic, ...moreTopics] = topics;
@@ -82,7 +82,7 @@ export function metadataPartition<Partition extends { readonly partitionIndex: n
 }
 
 /** The metadata partition in a Fetch request, by topic id or, before version 13, by name. */
-export function fetchedPartition(request: FetchRequest): FetchPartition | undefined {
+export function findFetchPartition(request: FetchRequest): FetchPartition | undefined {
   const [topic, ...moreTopics] = request.topics;
   if (topic === undefined || moreTopics.length > 0) return undefined;
   if (topic.topicId !== metadataTopicId && topic.topic !== metadataTopic) return undefined;
@@ -104,11 +104,18 @@ export function voteRequest(
     lastOffset: candidate.log.offset,
     preVote: candidate.preVote,
   };
-  return { api: 'Vote', body: { clusterId: null, voterId, topics: only(partition) } };
+  return { api: 'Vote', body: { clusterId: null, voterId, topics: toTopics(partition) } };
 }
 
-export function voteResponse(known: LeaderAndEpoch, errorCode: number, voteGranted: boolean): VoteResponse {
-  return { errorCode: errorCodes.NONE, topics: only({ ...leaderPartition(known, errorCode), voteGranted }) };
+export function voteResponse(
+  currentLeader: LeaderAndEpoch,
+  errorCode: number,
+  voteGranted: boolean,
+): VoteResponse {
+  return {
+    errorCode: errorCodes.NONE,
+    topics: toTopics({ ...leaderPartition(currentLeader, errorCode), voteGranted }),
+  };
 }
 
 export function beginQuorumEpochRequest(
@@ -121,7 +128,7 @@ export function beginQuorumEpochRequest(
     leaderId: leader.leaderId,
     leaderEpoch: leader.epoch,
   };
-  const body = { clusterId: null, voterId, topics: only(partition), leaderEndpoints: [] };
+  const body = { clusterId: null, voterId, topics: toTopics(partition), leaderEndpoints: [] };
   return { api: 'BeginQuorumEpoch', body };
 }
 
@@ -137,12 +144,15 @@ export function endQuorumEpochRequest(
     preferredSuccessors: successors,
     preferredCandidates: successors.map((candidateId) => ({ candidateId, candidateDirectoryId: zeroUuid })),
   };
-  return { api: 'EndQuorumEpoch', body: { clusterId: null, topics: only(partition), leaderEndpoints: [] } };
+  return {
+    api: 'EndQuorumEpoch',
+    body: { clusterId: null, topics: toTopics(partition), leaderEndpoints: [] },
+  };
 }
 
 /** The response of Begin- and EndQuorumEpoch, which have the same fields. */
-export function leaderResponse(known: LeaderAndEpoch, errorCode: number): LeaderResponse {
-  return { errorCode: errorCodes.NONE, topics: only(leaderPartition(known, errorCode)) };
+export function leaderResponse(currentLeader: LeaderAndEpoch, errorCode: number): LeaderResponse {
+  return { errorCode: errorCodes.NONE, topics: toTopics(leaderPartition(currentLeader, errorCode)) };
 }
 
 export function fetchRequest(
@@ -184,10 +194,10 @@ export function fetchReplicaId(request: FetchRequest): number {
 }
 
 export function fetchResponse(
-  known: LeaderAndEpoch,
+  leader: LeaderAndEpoch,
   partition: Omit<FetchPartitionResponse, 'partitionIndex' | 'currentLeader' | 'abortedTransactions'>,
 ): FetchResponse {
-  const currentLeader = { leaderId: known.leaderId, leaderEpoch: known.epoch };
+  const currentLeader = { leaderId: leader.leaderId, leaderEpoch: leader.epoch };
   const partitions = [{ ...partition, partitionIndex: 0, currentLeader, abortedTransactions: null }];
   return {
     errorCode: errorCodes.NONE,
@@ -195,10 +205,10 @@ export function fetchResponse(
   };
 }
 
-function leaderPartition(known: LeaderAndEpoch, errorCode: number) {
-  return { partitionIndex: 0, errorCode, leaderId: known.leaderId, leaderEpoch: known.epoch };
+function leaderPartition(currentLeader: LeaderAndEpoch, errorCode: number) {
+  return { partitionIndex: 0, errorCode, leaderId: currentLeader.leaderId, leaderEpoch: currentLeader.epoch };
 }
 
-function only<Partition>(partition: Partition) {
+function toTopics<Partition>(partition: Partition) {
   return [{ topicName: metadataTopic, partitions: [partition] }];
 }

@@ -32,7 +32,7 @@ export interface CommittedBatch {
 }
 
 /** What the leader makes of the end of a follower's log. */
-export type FetchPlace =
+export type FetchValidation =
   | { readonly kind: 'valid' }
   /** The logs part: here this log's part of that epoch, or of the largest one before it, ends. */
   | ({ readonly kind: 'diverging' } & OffsetAndEpoch)
@@ -55,7 +55,7 @@ export class MetadataLog {
   constructor(log: Log, snapshots: SnapshotStore) {
     this.#log = log;
     this.snapshots = snapshots;
-    this.#beginAtSnapshotAhead();
+    this.#recoverSnapshotInstall();
   }
 
   get startOffset(): number {
@@ -100,21 +100,23 @@ export class MetadataLog {
   /**
    * Compares the end of a follower's log with this one (KIP-595, KIP-630; Kafka's validateOffsetAndEpoch).
    */
-  validate(follower: OffsetAndEpoch): FetchPlace {
+  validate(follower: OffsetAndEpoch): FetchValidation {
     const { startOffset } = this;
     const { offset, epoch } = follower;
     if (startOffset === 0 && offset === 0) return { kind: 'valid' };
-    const beginning = this.#beginning;
+    const startSnapshot = this.#startSnapshot;
     const { latest } = this.snapshots;
-    if (beginning !== undefined && latest !== undefined) {
-      const isGone =
+    if (startSnapshot !== undefined && latest !== undefined) {
+      const isBeforeLogStart =
         offset < startOffset ||
-        (offset === startOffset && epoch !== beginning.epoch) ||
-        epoch < beginning.epoch;
-      if (isGone) return { kind: 'snapshot', offset: latest.offset, epoch: latest.epoch };
+        (offset === startOffset && epoch !== startSnapshot.epoch) ||
+        epoch < startSnapshot.epoch;
+      if (isBeforeLogStart) return { kind: 'snapshot', offset: latest.offset, epoch: latest.epoch };
     }
-    const ours = this.#endOffsetFor(epoch);
-    return ours.epoch === epoch && ours.offset >= offset ? { kind: 'valid' } : { kind: 'diverging', ...ours };
+    const local = this.#endOffsetFor(epoch);
+    return local.epoch === epoch && local.offset >= offset
+      ? { kind: 'valid' }
+      : { kind: 'diverging', ...local };
   }
 
   /**
@@ -122,9 +124,9 @@ export class MetadataLog {
    * @returns the new end offset
    */
   truncateTo(leader: OffsetAndEpoch): number {
-    const ours = this.#endOffsetFor(leader.epoch);
-    const shared = ours.epoch === leader.epoch ? Math.min(ours.offset, leader.offset) : ours.offset;
-    this.#log.truncateTo(Math.min(shared, this.endOffset));
+    const local = this.#endOffsetFor(leader.epoch);
+    const commonEnd = local.epoch === leader.epoch ? Math.min(local.offset, leader.offset) : local.offset;
+    this.#log.truncateTo(Math.min(commonEnd, this.endOffset));
     return this.endOffset;
   }
 
@@ -142,7 +144,7 @@ export class MetadataLog {
   /** Replaces the log, and older snapshots, by a snapshot that the leader sent: the log goes on behind it. */
   install(snapshot: Snapshot): void {
     this.snapshots.add(snapshot);
-    this.#beginAt(snapshot);
+    this.#restartAt(snapshot);
   }
 
   /**
@@ -155,9 +157,9 @@ export class MetadataLog {
     let bytes = this.#log.sizeBytes + snapshots.sizeBytes;
     for (const [index, snapshot] of snapshots.all.entries()) {
       const next = snapshots.all[index + 1];
-      const isSurplus = retention.bytes >= 0 && bytes > retention.bytes;
+      const exceedsSize = retention.bytes >= 0 && bytes > retention.bytes;
       const isOld = retention.ms >= 0 && now - snapshotTimestamp(snapshot) > retention.ms;
-      if (next === undefined || !(isSurplus || isOld)) return;
+      if (next === undefined || !(exceedsSize || isOld)) return;
       bytes -= snapshot.bytes.length;
       this.#log.advanceLogStartOffset(next.offset);
       snapshots.removeBefore(next.offset);
@@ -183,21 +185,21 @@ export class MetadataLog {
   }
 
   /** The snapshot that stands for what is gone from the log; undefined while nothing is. */
-  get #beginning(): Snapshot | undefined {
+  get #startSnapshot(): Snapshot | undefined {
     return this.startOffset === 0 ? undefined : this.snapshots.earliest;
   }
 
   #endOffsetFor(epoch: number): OffsetAndEpoch {
     const { epochs, logEndOffset } = this.#log;
-    const found = epochs.endOffsetFor(epoch, logEndOffset);
+    const epochEnd = epochs.endOffsetFor(epoch, logEndOffset);
     // An epoch later than any in the log: all of the log comes before it.
-    if (found.epoch < 0) return this.end;
-    const beginning = this.#beginning;
-    if (found.epoch === epoch && found.endOffset === beginning?.offset) {
+    if (epochEnd.epoch < 0) return this.end;
+    const startSnapshot = this.#startSnapshot;
+    if (epochEnd.epoch === epoch && epochEnd.endOffset === startSnapshot?.offset) {
       // The epoch ended before this log begins: what is known of that time is where the snapshot ends.
-      return { offset: beginning.offset, epoch: beginning.epoch };
+      return { offset: startSnapshot.offset, epoch: startSnapshot.epoch };
     }
-    return { epoch: found.epoch, offset: found.endOffset };
+    return { epoch: epochEnd.epoch, offset: epochEnd.endOffset };
   }
 
   /** The epoch of the record before `offset`; undefined where the log begins and no snapshot ends. */
@@ -207,14 +209,14 @@ export class MetadataLog {
   }
 
   /** A crash came between a fetched snapshot and the end of the log that it replaces. */
-  #beginAtSnapshotAhead(): void {
+  #recoverSnapshotInstall(): void {
     const { latest } = this.snapshots;
     const { latestEpoch = 0 } = this.#log.epochs;
     if (latest === undefined) return;
-    if (latest.offset > this.endOffset || latest.epoch > latestEpoch) this.#beginAt(latest);
+    if (latest.offset > this.endOffset || latest.epoch > latestEpoch) this.#restartAt(latest);
   }
 
-  #beginAt({ offset }: Snapshot): void {
+  #restartAt({ offset }: Snapshot): void {
     this.#log.truncateFullyAndStartAt(offset);
     this.snapshots.removeBefore(offset);
   }

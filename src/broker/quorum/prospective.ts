@@ -22,11 +22,11 @@ export class Prospective {
   }
 
   get electionTimeLeft(): number {
-    return this.#electionTimeout.remaining;
+    return this.#electionTimeout.remainingMs;
   }
 
   enter(): void {
-    this.#electionTimeout.setIn(this.#state.randomElectionTimeout());
+    this.#electionTimeout.reset(this.#state.randomElectionTimeout());
     this.#round.start();
   }
 

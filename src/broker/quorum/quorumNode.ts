@@ -6,7 +6,7 @@
 import { assert } from '../assert.ts';
 import type { Log } from '../log/log.ts';
 import type { Timers } from '../timers.ts';
-import { Commits, type QuorumListener } from './commits.ts';
+import { CommitNotifier, type QuorumListener } from './commits.ts';
 import { handleBeginQuorumEpoch, handleEndQuorumEpoch, handleVote } from './epochHandlers.ts';
 import { FetchHandler } from './fetchHandler.ts';
 import {
@@ -29,7 +29,7 @@ import {
 import { MetadataLog, type SnapshotRetention } from './metadataLog.ts';
 import { QuorumState, type QuorumStateStore, type Role } from './quorumState.ts';
 import type { VoterState } from './replicaProgress.ts';
-import { Requests, type Send } from './requests.ts';
+import { QuorumRequestManager, type QuorumTransport } from './requests.ts';
 import { encodeSnapshot, type SnapshotContents } from './snapshot.ts';
 import { handleFetchSnapshot } from './snapshotHandler.ts';
 import type { SnapshotStore } from './snapshotStore.ts';
@@ -51,7 +51,7 @@ export interface QuorumOptions {
   random(): number;
   /** Wall clock in milliseconds, for the timestamps of records and fetches. */
   now(): number;
-  readonly send: Send;
+  readonly send: QuorumTransport;
   readonly listener: QuorumListener;
   /** Kafka's when left out. */
   readonly timeouts?: QuorumTimeouts;
@@ -75,10 +75,10 @@ export interface QuorumDescription {
 export class QuorumNode {
   readonly #options: QuorumOptions;
   readonly #log: MetadataLog;
-  readonly #requests: Requests;
-  readonly #commits: Commits;
+  readonly #requests: QuorumRequestManager;
+  readonly #commits: CommitNotifier;
   readonly #state: QuorumState;
-  readonly #fetches: FetchHandler;
+  readonly #fetchHandler: FetchHandler;
   #running = false;
 
   constructor(options: QuorumOptions) {
@@ -86,8 +86,8 @@ export class QuorumNode {
     assert(voters.includes(nodeId), `node ${nodeId} is not one of the voters ${voters}`);
     this.#options = options;
     this.#log = new MetadataLog(options.log, options.snapshots);
-    this.#requests = new Requests(options.send, timers, timeouts.requestTimeout);
-    this.#commits = new Commits(nodeId, this.#log, options.listener);
+    this.#requests = new QuorumRequestManager(options.send, timers, timeouts.requestTimeout);
+    this.#commits = new CommitNotifier(nodeId, this.#log, options.listener);
     this.#state = new QuorumState({
       nodeId,
       voters,
@@ -101,9 +101,9 @@ export class QuorumNode {
       commits: this.#commits,
       now: () => options.now(),
       random: () => options.random(),
-      changed: () => this.#fetches.touch(),
+      onChange: () => this.#fetchHandler.touch(),
     });
-    this.#fetches = new FetchHandler(this.#state);
+    this.#fetchHandler = new FetchHandler(this.#state);
   }
 
   /**
@@ -120,7 +120,7 @@ export class QuorumNode {
   close(): void {
     this.#running = false;
     this.#commits.close();
-    this.#fetches.close();
+    this.#fetchHandler.close();
     this.#state.stop();
   }
 
@@ -189,7 +189,7 @@ export class QuorumNode {
    */
   createSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): void {
     this.#log.addSnapshot(encodeSnapshot(id, contents), this.highWatermark);
-    this.#log.clean(this.#options.retention ?? keepAll, this.#options.now());
+    this.#log.clean(this.#options.retention ?? unlimitedRetention, this.#options.now());
   }
 
   handleVote(request: VoteRequest, respond: (response: VoteResponse) => void): void {
@@ -209,7 +209,7 @@ export class QuorumNode {
 
   /** Long-polls: see `FetchHandler.handle`. */
   handleFetch(request: FetchRequest, respond: (response: FetchResponse) => void): void {
-    if (this.#running) this.#fetches.handle(request, respond);
+    if (this.#running) this.#fetchHandler.handle(request, respond);
   }
 
   handleFetchSnapshot(
@@ -231,7 +231,7 @@ export class QuorumNode {
     const { leader, leaderId, epoch } = this.#state;
     const { nodeId, voters } = this.#options;
     const now = this.#options.now();
-    const ours = {
+    const localState = {
       replicaId: nodeId,
       logEndOffset: this.#log.endOffset,
       lastFetchTimestamp: leader === undefined ? -1 : now,
@@ -242,7 +242,7 @@ export class QuorumNode {
       epoch,
       highWatermark: leader === undefined ? this.highWatermark : leader.highWatermark,
       voters: voters.map((voter) =>
-        voter === nodeId ? ours : (leader?.progress.state(voter) ?? unknown(voter)),
+        voter === nodeId ? localState : (leader?.progress.state(voter) ?? unknownVoterState(voter)),
       ),
     };
   }
@@ -263,8 +263,8 @@ type Handlers = {
   ) => void;
 };
 
-const keepAll: SnapshotRetention = { bytes: -1, ms: -1 };
+const unlimitedRetention: SnapshotRetention = { bytes: -1, ms: -1 };
 
-function unknown(replicaId: number): VoterState {
+function unknownVoterState(replicaId: number): VoterState {
   return { replicaId, logEndOffset: -1, lastFetchTimestamp: -1, lastCaughtUpTimestamp: -1 };
 }

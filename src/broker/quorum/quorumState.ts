@@ -7,13 +7,13 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
 import type { Timers } from '../timers.ts';
 import { Candidate } from './candidate.ts';
-import type { Commits } from './commits.ts';
+import type { CommitNotifier } from './commits.ts';
 import { Follower } from './follower.ts';
 import { Leader } from './leader.ts';
 import type { LeaderAndEpoch } from './messages.ts';
 import type { MetadataLog } from './metadataLog.ts';
 import { Prospective } from './prospective.ts';
-import type { Requests } from './requests.ts';
+import type { QuorumRequestManager } from './requests.ts';
 import { Resigned } from './resigned.ts';
 import type { QuorumTimeouts } from './timeouts.ts';
 import { Unattached } from './unattached.ts';
@@ -42,12 +42,12 @@ export interface QuorumEnvironment {
   readonly timers: Timers;
   readonly store: QuorumStateStore;
   readonly log: MetadataLog;
-  readonly requests: Requests;
-  readonly commits: Commits;
+  readonly requests: QuorumRequestManager;
+  readonly commits: CommitNotifier;
   now(): number;
   random(): number;
   /** The role, the leader's log or its high watermark changed: waiting fetches are tried again. */
-  changed(): void;
+  onChange(): void;
 }
 
 /** Each role owns its timers and its requests: `enter` begins them, `leave` ends them. */
@@ -125,28 +125,28 @@ export class QuorumState {
    * @returns true when it changed the role, or the message is of an older epoch: its sender then meant
    * another time
    */
-  learn(epoch: number, leaderId: number): boolean {
-    const known = this.#leaderToFollow(leaderId);
+  maybeTransition(epoch: number, leaderId: number): boolean {
+    const newLeaderId = this.#leaderToFollow(leaderId);
     if (epoch < this.epoch) return true;
     if (epoch > this.epoch) {
-      if (known === undefined) this.becomeUnattached(epoch);
-      else this.becomeFollower(epoch, known);
+      if (newLeaderId === undefined) this.becomeUnattached(epoch);
+      else this.becomeFollower(epoch, newLeaderId);
       return true;
     }
-    if (known === undefined || this.#role instanceof Resigned) return false;
+    if (newLeaderId === undefined || this.#role instanceof Resigned) return false;
     if (this.#election.leaderId === -1) {
-      this.becomeFollower(epoch, known);
+      this.becomeFollower(epoch, newLeaderId);
       return true;
     }
     assert(
-      known === this.#election.leaderId,
-      `epoch ${epoch} has two leaders: ${known}, ${this.#election.leaderId}`,
+      newLeaderId === this.#election.leaderId,
+      `epoch ${epoch} has two leaders: ${newLeaderId}, ${this.#election.leaderId}`,
     );
     return false;
   }
 
   /** Whether a message that calls this node the leader of the present epoch can be true. */
-  couldBeLedBy(leaderId: number): boolean {
+  isConsistentLeader(leaderId: number): boolean {
     return !(this.#role instanceof Resigned) && [-1, leaderId].includes(this.#election.leaderId);
   }
 
@@ -162,9 +162,9 @@ export class QuorumState {
     const votedId = epoch === this.epoch ? this.votedId : -1;
     // What is left of a running election timeout goes on: epochs that keep rising must not postpone this node
     // for ever.
-    const left = this.#role?.electionTimeLeft ?? 0;
-    const timeout = left > 0 && epoch > this.epoch ? left : this.randomElectionTimeout();
-    this.#enter(new Unattached(this, timeout), { epoch, votedId, leaderId: -1 });
+    const remainingMs = this.#role?.electionTimeLeft ?? 0;
+    const timeoutMs = remainingMs > 0 && epoch > this.epoch ? remainingMs : this.randomElectionTimeout();
+    this.#enter(new Unattached(this, timeoutMs), { epoch, votedId, leaderId: -1 });
   }
 
   /** Gives this node's one vote of this epoch. */
@@ -221,11 +221,11 @@ export class QuorumState {
 
   #enter(role: Role, election: ElectionState): void {
     const { commits, requests, store } = this.environment;
-    const before = this.#election;
+    const previous = this.#election;
     const unchanged =
-      before.epoch === election.epoch &&
-      before.votedId === election.votedId &&
-      before.leaderId === election.leaderId;
+      previous.epoch === election.epoch &&
+      previous.votedId === election.votedId &&
+      previous.leaderId === election.leaderId;
     if (!unchanged) store.save(election);
     this.#role?.leave();
     requests.reset();
@@ -234,7 +234,7 @@ export class QuorumState {
     role.enter();
     // The role may have been left again by now; what is told is how things are, not how they were.
     if (this.leader === undefined) commits.leadershipLost();
-    this.environment.changed();
+    this.environment.onChange();
     commits.announce(this.leaderAndEpoch, this.leader?.epochStartOffset);
   }
 }

@@ -2,7 +2,7 @@
  * What a leader knows of its followers' logs, all of it from their fetches: how far a majority has come, who
  * is heard of, who would succeed. It knows no epochs: the leader only records fetches that match its own log.
  */
-import { majorityOf } from './votes.ts';
+import { majoritySize } from './votes.ts';
 
 /** -1 for what is not known. Times in milliseconds. */
 export interface VoterState {
@@ -13,18 +13,18 @@ export interface VoterState {
   readonly lastCaughtUpTimestamp: number;
 }
 
-interface Progress {
+interface FollowerProgress {
   logEndOffset: number;
   lastFetchTimestamp: number;
   lastCaughtUpTimestamp: number;
   /** Where the leader's log ended at the last fetch. */
   leaderEndOffset: number;
   /** Has fetched since the leader last saw a majority. */
-  heard: boolean;
+  hasFetched: boolean;
 }
 
 export class ReplicaProgress {
-  readonly #followers: ReadonlyMap<number, Progress>;
+  readonly #followers: ReadonlyMap<number, FollowerProgress>;
 
   constructor(followerIds: readonly number[]) {
     this.#followers = new Map(
@@ -45,7 +45,7 @@ export class ReplicaProgress {
    * A fetch from `fetchOffset` says that all before it is written there.
    * @returns whether, with this fetch, a majority has been heard since the last time this was true
    */
-  fetched(replicaId: number, fetchOffset: number, leaderEndOffset: number, now: number): boolean {
+  recordFetch(replicaId: number, fetchOffset: number, leaderEndOffset: number, now: number): boolean {
     const follower = this.#followers.get(replicaId);
     if (follower === undefined) return false;
     if (fetchOffset >= leaderEndOffset) {
@@ -56,15 +56,15 @@ export class ReplicaProgress {
     follower.leaderEndOffset = leaderEndOffset;
     follower.lastFetchTimestamp = Math.max(follower.lastFetchTimestamp, now);
     follower.logEndOffset = fetchOffset;
-    return this.heard(replicaId);
+    return this.recordContact(replicaId);
   }
 
-  /** Anything that only a follower sends. @returns as `fetched` does */
-  heard(replicaId: number): boolean {
+  /** Anything that only a follower sends. @returns as `recordFetch` does */
+  recordContact(replicaId: number): boolean {
     const follower = this.#followers.get(replicaId);
     if (follower === undefined) return false;
-    follower.heard = true;
-    return this.#takeMajority();
+    follower.hasFetched = true;
+    return this.#resetIfMajority();
   }
 
   /**
@@ -72,14 +72,19 @@ export class ReplicaProgress {
    * yet.
    */
   majorityEndOffset(leaderEndOffset: number): number {
-    const ends = [leaderEndOffset, ...[...this.#followers.values()].map((each) => each.logEndOffset)];
-    ends.sort((a, b) => b - a);
-    return ends[majorityOf(ends.length) - 1] ?? -1;
+    const endOffsets = [
+      leaderEndOffset,
+      ...[...this.#followers.values()].map((progress) => progress.logEndOffset),
+    ];
+    endOffsets.sort((a, b) => b - a);
+    return endOffsets[majoritySize(endOffsets.length) - 1] ?? -1;
   }
 
   /** The followers that have not fetched since `timestamp`. */
-  silentSince(timestamp: number): readonly number[] {
-    return [...this.#followers].filter(([, each]) => each.lastFetchTimestamp < timestamp).map(([id]) => id);
+  idleSince(timestamp: number): readonly number[] {
+    return [...this.#followers]
+      .filter(([, progress]) => progress.lastFetchTimestamp < timestamp)
+      .map(([id]) => id);
   }
 
   /** The followers, the one with the longest log first. */
@@ -90,17 +95,17 @@ export class ReplicaProgress {
 
   state(replicaId: number): VoterState {
     const { logEndOffset, lastFetchTimestamp, lastCaughtUpTimestamp } =
-      this.#followers.get(replicaId) ?? unknown;
+      this.#followers.get(replicaId) ?? unknownProgress;
     return { replicaId, logEndOffset, lastFetchTimestamp, lastCaughtUpTimestamp };
   }
 
-  #takeMajority(): boolean {
+  #resetIfMajority(): boolean {
     const followers = [...this.#followers.values()];
-    const heard = followers.filter((each) => each.heard).length;
+    const fetchedCount = followers.filter((progress) => progress.hasFetched).length;
     // The leader is one of the majority.
-    if (heard < majorityOf(followers.length + 1) - 1) return false;
-    for (const follower of followers) follower.heard = false;
+    if (fetchedCount < majoritySize(followers.length + 1) - 1) return false;
+    for (const follower of followers) follower.hasFetched = false;
     return true;
   }
 }
-const unknown = { logEndOffset: -1, lastFetchTimestamp: -1, lastCaughtUpTimestamp: -1 };
+const unknownProgress = { logEndOffset: -1, lastFetchTimestamp: -1, lastCaughtUpTimestamp: -1 };

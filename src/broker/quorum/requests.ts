@@ -9,51 +9,51 @@ import type { QuorumApi, QuorumRequest, QuorumResponse } from './messages.ts';
  * Carries one request to another node. It may call `reply` with undefined for a request that was lost, or
  * never.
  */
-export type Send = <Api extends QuorumApi>(
-  to: number,
+export type QuorumTransport = <Api extends QuorumApi>(
+  nodeId: number,
   request: QuorumRequest<Api>,
   reply: (response: QuorumResponse<Api> | undefined) => void,
 ) => void;
 
-export class Requests {
-  readonly #transport: Send;
+export class QuorumRequestManager {
+  readonly #transport: QuorumTransport;
   readonly #timers: Timers;
-  readonly #timeout: number;
-  readonly #waiting = new Set<Timer>();
+  readonly #timeoutMs: number;
+  readonly #pendingTimers = new Set<Timer>();
 
-  /** @param timeout milliseconds after which an answer counts as lost */
-  constructor(transport: Send, timers: Timers, timeout: number) {
+  /** @param timeoutMs milliseconds after which an answer counts as lost */
+  constructor(transport: QuorumTransport, timers: Timers, timeoutMs: number) {
     this.#transport = transport;
     this.#timers = timers;
-    this.#timeout = timeout;
+    this.#timeoutMs = timeoutMs;
   }
 
   send<Api extends QuorumApi>(
-    to: number,
+    nodeId: number,
     request: QuorumRequest<Api>,
     reply: (response: QuorumResponse<Api> | undefined) => void,
   ): void {
     const finish = (response: QuorumResponse<Api> | undefined): void => {
-      if (!this.#waiting.delete(timer)) return;
+      if (!this.#pendingTimers.delete(timer)) return;
       timer.cancel();
       reply(response);
     };
-    const timer = this.#timers.schedule(this.#timers.now + this.#timeout, () => finish(undefined));
-    this.#waiting.add(timer);
-    this.#transport(to, request, finish);
+    const timer = this.#timers.schedule(this.#timers.now + this.#timeoutMs, () => finish(undefined));
+    this.#pendingTimers.add(timer);
+    this.#transport(nodeId, request, finish);
   }
 
   /** Calls back later, unless the role changes before: for sending again after a failure. */
-  after(delay: number, run: () => void): void {
-    const timer = this.#timers.schedule(this.#timers.now + delay, () => {
-      if (this.#waiting.delete(timer)) run();
+  schedule(delayMs: number, run: () => void): void {
+    const timer = this.#timers.schedule(this.#timers.now + delayMs, () => {
+      if (this.#pendingTimers.delete(timer)) run();
     });
-    this.#waiting.add(timer);
+    this.#pendingTimers.add(timer);
   }
 
   /** Forgets every request under way: its reply is not called any more. */
   reset(): void {
-    for (const timer of this.#waiting) timer.cancel();
-    this.#waiting.clear();
+    for (const timer of this.#pendingTimers) timer.cancel();
+    this.#pendingTimers.clear();
   }
 }

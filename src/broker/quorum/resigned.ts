@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Deadline } from './deadline.ts';
-import { endQuorumEpochRequest, metadataPartition } from './messages.ts';
+import { endQuorumEpochRequest, findMetadataPartition } from './messages.ts';
 import type { QuorumState } from './quorumState.ts';
 
 export class Resigned {
@@ -23,26 +23,27 @@ export class Resigned {
   }
 
   get electionTimeLeft(): number {
-    return this.#electionTimeout.remaining;
+    return this.#electionTimeout.remainingMs;
   }
 
   enter(): void {
-    this.#electionTimeout.setIn(this.#state.randomElectionTimeout());
-    for (const voterId of this.#state.environment.otherVoters) this.#tell(voterId);
+    this.#electionTimeout.reset(this.#state.randomElectionTimeout());
+    for (const voterId of this.#state.environment.otherVoters) this.#sendEndQuorumEpoch(voterId);
   }
 
   leave(): void {
     this.#electionTimeout.cancel();
   }
 
-  #tell(voterId: number): void {
+  #sendEndQuorumEpoch(voterId: number): void {
     const { nodeId, requests, timeouts } = this.#state.environment;
     const request = endQuorumEpochRequest({ leaderId: nodeId, epoch: this.#state.epoch }, this.#successors);
     requests.send(voterId, request, (response) => {
-      const answer = response === undefined ? undefined : metadataPartition(response.topics);
-      if (answer !== undefined && this.#state.learn(answer.leaderEpoch, answer.leaderId)) return;
-      if (answer?.errorCode === errorCodes.NONE) return;
-      requests.after(timeouts.retryBackoff, () => this.#tell(voterId));
+      const partition = response === undefined ? undefined : findMetadataPartition(response.topics);
+      if (partition !== undefined && this.#state.maybeTransition(partition.leaderEpoch, partition.leaderId))
+        return;
+      if (partition?.errorCode === errorCodes.NONE) return;
+      requests.schedule(timeouts.retryBackoff, () => this.#sendEndQuorumEpoch(voterId));
     });
   }
 }

@@ -104,22 +104,22 @@ export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
   const records: Buffer[] = [];
   let lastContainedLogTimestamp: number | undefined;
   let ended = false;
-  let read = 0;
+  let bytesRead = 0;
   for (const position of batchPositions(bytes)) {
     const batch = batchView(bytes, position);
     if (ended) throw RecordError.corrupt('Snapshot has data after its footer');
     checkBatch(batch, epoch);
     if (!isControl(batch, 0)) {
       if (lastContainedLogTimestamp === undefined) throw RecordError.corrupt('Snapshot without a header');
-      records.push(...valuesOf(batch));
+      records.push(...decodeValues(batch));
     } else if (lastContainedLogTimestamp === undefined) {
       lastContainedLogTimestamp = readHeader(batch);
     } else {
       ended = hasFooter(batch);
     }
-    read += batch.length;
+    bytesRead += batch.length;
   }
-  if (lastContainedLogTimestamp === undefined || !ended || read !== bytes.length) {
+  if (lastContainedLogTimestamp === undefined || !ended || bytesRead !== bytes.length) {
     throw RecordError.corrupt(`Snapshot of ${bytes.length} bytes is incomplete`);
   }
   return { lastContainedLogTimestamp, records };
@@ -160,7 +160,7 @@ function hasFooter(batch: Buffer): boolean {
   );
 }
 
-function valuesOf(batch: Buffer): Buffer[] {
+function decodeValues(batch: Buffer): Buffer[] {
   return [...decodeRecords(batch)].map(({ value }) => {
     if (value === null) throw RecordError.invalid('A metadata record must have a value');
     return value;

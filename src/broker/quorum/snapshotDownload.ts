@@ -5,11 +5,11 @@
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { OffsetAndEpoch } from './messages.ts';
 import { decodeSnapshot, type Snapshot } from './snapshot.ts';
-import type { SnapshotPiece } from './snapshotMessages.ts';
+import type { SnapshotChunk } from './snapshotMessages.ts';
 
 export class SnapshotDownload {
   readonly id: OffsetAndEpoch;
-  readonly #pieces: Buffer[] = [];
+  readonly #chunks: Buffer[] = [];
   #position = 0;
 
   constructor(id: OffsetAndEpoch) {
@@ -27,22 +27,23 @@ export class SnapshotDownload {
    * download
    *   leads nowhere
    */
-  add(piece: SnapshotPiece): Snapshot | 'incomplete' | 'invalid' {
-    const { snapshotId, position, size, unalignedRecords } = piece;
+  add(chunk: SnapshotChunk): Snapshot | 'incomplete' | 'invalid' {
+    const { snapshotId, position, size, unalignedRecords } = chunk;
     const bytes = Buffer.isBuffer(unalignedRecords) ? unalignedRecords : Buffer.concat([...unalignedRecords]);
     const isNext = position === this.#position && bytes.length > 0 && position + bytes.length <= size;
     if (snapshotId.endOffset !== this.id.offset || snapshotId.epoch !== this.id.epoch || !isNext) {
       return 'invalid';
     }
-    this.#pieces.push(bytes);
+    this.#chunks.push(bytes);
     this.#position += bytes.length;
     return this.#position < size ? 'incomplete' : this.#finish();
   }
 
   #finish(): Snapshot | 'invalid' {
     // One piece is taken as it is, so that nodes of one process share the bytes.
-    const [only, ...more] = this.#pieces;
-    const bytes = only !== undefined && more.length === 0 ? only : Buffer.concat(this.#pieces);
+    const [firstChunk, ...otherChunks] = this.#chunks;
+    const bytes =
+      firstChunk !== undefined && otherChunks.length === 0 ? firstChunk : Buffer.concat(this.#chunks);
     const snapshot = { ...this.id, bytes };
     try {
       decodeSnapshot(snapshot);

@@ -17,29 +17,30 @@ export function handleFetchSnapshot(
   request: FetchSnapshotRequest,
 ): FetchSnapshotResponse {
   const [topic, ...moreTopics] = request.topics;
-  const [asked, ...morePartitions] = topic?.partitions ?? [];
-  if (topic === undefined || asked === undefined || moreTopics.length + morePartitions.length > 0) {
+  const [requested, ...morePartitions] = topic?.partitions ?? [];
+  if (topic === undefined || requested === undefined || moreTopics.length + morePartitions.length > 0) {
     return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
   }
-  const refuse = (errorCode: number): FetchSnapshotResponse =>
-    fetchSnapshotResponse(state.leaderAndEpoch, { errorCode, index: asked.partition }, topic.name);
-  if (topic.name !== metadataTopic || asked.partition !== 0) {
-    return refuse(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+  const errorResponse = (errorCode: number): FetchSnapshotResponse =>
+    fetchSnapshotResponse(state.leaderAndEpoch, { errorCode, index: requested.partition }, topic.name);
+  if (topic.name !== metadataTopic || requested.partition !== 0) {
+    return errorResponse(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
   }
-  const error = state.leaderError(asked.currentLeaderEpoch);
-  if (error !== errorCodes.NONE) return refuse(error);
+  const error = state.leaderError(requested.currentLeaderEpoch);
+  if (error !== errorCodes.NONE) return errorResponse(error);
   const id = {
-    offset: asked.snapshotId.endOffset,
-    epoch: asked.snapshotId.epoch,
+    offset: requested.snapshotId.endOffset,
+    epoch: requested.snapshotId.epoch,
   };
   const snapshot = state.environment.log.snapshots.find(id);
-  if (snapshot === undefined) return refuse(errorCodes.SNAPSHOT_NOT_FOUND);
-  const { position } = asked;
-  if (position < 0 || position >= snapshot.bytes.length) return refuse(errorCodes.POSITION_OUT_OF_RANGE);
-  state.leader?.heard(request.replicaId);
+  if (snapshot === undefined) return errorResponse(errorCodes.SNAPSHOT_NOT_FOUND);
+  const { position } = requested;
+  if (position < 0 || position >= snapshot.bytes.length)
+    return errorResponse(errorCodes.POSITION_OUT_OF_RANGE);
+  state.leader?.recordContact(request.replicaId);
   return fetchSnapshotResponse(state.leaderAndEpoch, {
     errorCode: errorCodes.NONE,
-    snapshotId: asked.snapshotId,
+    snapshotId: requested.snapshotId,
     size: snapshot.bytes.length,
     position,
     unalignedRecords: snapshot.bytes.subarray(position, position + request.maxBytes),

@@ -14,7 +14,7 @@ import {
 } from './messages.ts';
 
 export type FetchSnapshotPartition = FetchSnapshotRequest['topics'][number]['partitions'][number];
-export type SnapshotPiece = FetchSnapshotResponse['topics'][number]['partitions'][number];
+export type SnapshotChunk = FetchSnapshotResponse['topics'][number]['partitions'][number];
 
 /** @param position of the first byte that is wanted */
 export function fetchSnapshotRequest(
@@ -37,18 +37,18 @@ export function fetchSnapshotRequest(
 
 /** An answer about one partition, with what this node knows of the leadership. */
 export function fetchSnapshotResponse(
-  known: LeaderAndEpoch,
-  piece: Partial<SnapshotPiece> & Pick<SnapshotPiece, 'errorCode'>,
+  leader: LeaderAndEpoch,
+  chunk: Partial<SnapshotChunk> & Pick<SnapshotChunk, 'errorCode'>,
   name: string = metadataTopic,
 ): FetchSnapshotResponse {
-  const partition: SnapshotPiece = {
+  const partition: SnapshotChunk = {
     index: 0,
     snapshotId: { endOffset: 0, epoch: 0 },
-    currentLeader: { leaderId: known.leaderId, leaderEpoch: known.epoch },
+    currentLeader: { leaderId: leader.leaderId, leaderEpoch: leader.epoch },
     size: 0,
     position: 0,
     unalignedRecords: [],
-    ...piece,
+    ...chunk,
   };
   return { errorCode: errorCodes.NONE, topics: [{ name, partitions: [partition] }] };
 }

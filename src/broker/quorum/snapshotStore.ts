@@ -18,7 +18,7 @@ export class SnapshotStore {
 
   /** @param snapshots what files hold already */
   constructor(snapshots: readonly Snapshot[] = [], files?: SnapshotFiles) {
-    this.#snapshots = inOrder(snapshots);
+    this.#snapshots = sortSnapshots(snapshots);
     this.#files = files;
   }
 
@@ -41,7 +41,7 @@ export class SnapshotStore {
   }
 
   find({ offset, epoch }: OffsetAndEpoch): Snapshot | undefined {
-    return this.#snapshots.find((each) => each.offset === offset && each.epoch === epoch);
+    return this.#snapshots.find((snapshot) => snapshot.offset === offset && snapshot.epoch === epoch);
   }
 
   /**
@@ -50,18 +50,18 @@ export class SnapshotStore {
    */
   add(snapshot: Snapshot): void {
     if (this.find(snapshot) !== undefined) return;
-    this.#snapshots = inOrder([...this.#snapshots, snapshot]);
+    this.#snapshots = sortSnapshots([...this.#snapshots, snapshot]);
     this.#files?.snapshotAdded(snapshot);
   }
 
   /** Drops all that end before `offset`. */
   removeBefore(offset: number): void {
-    const removed = this.#snapshots.filter((each) => each.offset < offset);
-    this.#snapshots = this.#snapshots.filter((each) => each.offset >= offset);
+    const removed = this.#snapshots.filter((snapshot) => snapshot.offset < offset);
+    this.#snapshots = this.#snapshots.filter((snapshot) => snapshot.offset >= offset);
     for (const snapshot of removed) this.#files?.snapshotRemoved(snapshot);
   }
 }
 
-function inOrder(snapshots: readonly Snapshot[]): readonly Snapshot[] {
+function sortSnapshots(snapshots: readonly Snapshot[]): readonly Snapshot[] {
   return [...snapshots].sort((a, b) => a.offset - b.offset || a.epoch - b.epoch);
 }

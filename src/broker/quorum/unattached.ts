@@ -7,21 +7,21 @@ import type { QuorumState } from './quorumState.ts';
 
 export class Unattached {
   readonly name = 'unattached';
-  readonly #timeout: number;
+  readonly #timeoutMs: number;
   readonly #electionTimeout: Deadline;
 
-  /** @param timeout milliseconds to wait for a leader */
-  constructor(state: QuorumState, timeout: number) {
-    this.#timeout = timeout;
+  /** @param timeoutMs milliseconds to wait for a leader */
+  constructor(state: QuorumState, timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
     this.#electionTimeout = new Deadline(state.environment.timers, () => state.becomeProspective());
   }
 
   get electionTimeLeft(): number {
-    return this.#electionTimeout.remaining;
+    return this.#electionTimeout.remainingMs;
   }
 
   enter(): void {
-    this.#electionTimeout.setIn(this.#timeout);
+    this.#electionTimeout.reset(this.#timeoutMs);
   }
 
   leave(): void {

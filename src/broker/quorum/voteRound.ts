@@ -3,11 +3,11 @@
  * asks ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { metadataPartition, type VoteResponse, voteRequest } from './messages.ts';
+import { findMetadataPartition, type VoteResponse, voteRequest } from './messages.ts';
 import type { QuorumState } from './quorumState.ts';
 import { Votes } from './votes.ts';
 
-export interface VoteOutcome {
+export interface VoteListener {
   granted(votes: Votes): void;
   /** Too many have refused. Called once. */
   rejected(): void;
@@ -16,23 +16,23 @@ export interface VoteOutcome {
 export class VoteRound {
   readonly #state: QuorumState;
   readonly #preVote: boolean;
-  readonly #outcome: VoteOutcome;
+  readonly #listener: VoteListener;
   readonly #votes: Votes;
   #rejected = false;
 
-  constructor(state: QuorumState, preVote: boolean, outcome: VoteOutcome) {
+  constructor(state: QuorumState, preVote: boolean, listener: VoteListener) {
     this.#state = state;
     this.#preVote = preVote;
-    this.#outcome = outcome;
+    this.#listener = listener;
     this.#votes = new Votes(state.environment.voters, state.environment.nodeId);
   }
 
   start(): void {
-    if (this.#votes.isGranted) this.#outcome.granted(this.#votes);
-    else for (const voterId of this.#state.environment.otherVoters) this.#ask(voterId);
+    if (this.#votes.isGranted) this.#listener.granted(this.#votes);
+    else for (const voterId of this.#state.environment.otherVoters) this.#requestVote(voterId);
   }
 
-  #ask(voterId: number): void {
+  #requestVote(voterId: number): void {
     const { log, nodeId, requests } = this.#state.environment;
     const request = voteRequest(voterId, {
       leaderId: nodeId,
@@ -40,31 +40,31 @@ export class VoteRound {
       log: log.end,
       preVote: this.#preVote,
     });
-    requests.send(voterId, request, (response) => this.#answered(voterId, response));
+    requests.send(voterId, request, (response) => this.#handleResponse(voterId, response));
   }
 
-  #answered(voterId: number, response: VoteResponse | undefined): void {
-    const answer = response === undefined ? undefined : metadataPartition(response.topics);
-    if (answer === undefined) {
-      this.#askAgain(voterId);
+  #handleResponse(voterId: number, response: VoteResponse | undefined): void {
+    const partition = response === undefined ? undefined : findMetadataPartition(response.topics);
+    if (partition === undefined) {
+      this.#retry(voterId);
       return;
     }
-    if (this.#state.learn(answer.leaderEpoch, answer.leaderId)) return;
-    if (answer.errorCode !== errorCodes.NONE) {
-      this.#askAgain(voterId);
+    if (this.#state.maybeTransition(partition.leaderEpoch, partition.leaderId)) return;
+    if (partition.errorCode !== errorCodes.NONE) {
+      this.#retry(voterId);
       return;
     }
-    this.#votes.record(voterId, answer.voteGranted);
+    this.#votes.record(voterId, partition.voteGranted);
     if (this.#votes.isGranted) {
-      this.#outcome.granted(this.#votes);
+      this.#listener.granted(this.#votes);
     } else if (this.#votes.isRejected && !this.#rejected) {
       this.#rejected = true;
-      this.#outcome.rejected();
+      this.#listener.rejected();
     }
   }
 
-  #askAgain(voterId: number): void {
+  #retry(voterId: number): void {
     const { requests, timeouts } = this.#state.environment;
-    if (!this.#rejected) requests.after(timeouts.retryBackoff, () => this.#ask(voterId));
+    if (!this.#rejected) requests.schedule(timeouts.retryBackoff, () => this.#requestVote(voterId));
   }
 }

@@ -22,7 +22,7 @@ const fetchVersion = 18;
 const retryBackoffMs = 100;
 
 type FetchRequest = Decoded<typeof fetchApi.request>;
-type FetchedFrom = FetchRequest['topics'][number]['partitions'][number];
+type FetchPartitionRequest = FetchRequest['topics'][number]['partitions'][number];
 type FetchResponse = Encodable<typeof fetchApi.response>;
 type PartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
@@ -35,16 +35,16 @@ export interface FetcherHost {
   clusterId(): string;
 }
 
-interface Followed {
+interface FollowedPartition {
   readonly partition: Partition;
   /**
    * Number of the latest fetch that named it: what an earlier one brings is about another state of the log.
    */
-  namedIn: number;
+  lastListedFetchId: number;
 }
 
 /** What this fetcher knows of its session with the leader. */
-interface Session {
+interface FetcherSession {
   /** 0 until the first answer. */
   id: number;
   /** Of the next fetch; 0 opens the session and names every partition. */
@@ -57,21 +57,21 @@ export class ReplicaFetcher {
   readonly leader: number;
   readonly #host: FetcherHost;
   /** By the key of the partition. */
-  readonly #followed = new Map<string, Followed>();
+  readonly #followed = new Map<string, FollowedPartition>();
   /** What the leader was told of these is not how they are now: the next fetch names them. */
-  readonly #changed = new Set<Followed>();
+  readonly #changed = new Set<FollowedPartition>();
   /** The leader still believes that they are followed. */
   readonly #forgotten = new Map<string, Partition>();
   /** Had an error: left out for a moment, so that the others need not wait. */
-  readonly #resting = new Set<Followed>();
-  #session: Session;
-  #fetches = 0;
+  readonly #delayed = new Set<FollowedPartition>();
+  #session: FetcherSession;
+  #lastFetchId = 0;
   /**
    * Grows with each new loop: a reply of an older loop may still bring its records, but is not followed by a
    * fetch.
    */
-  #loop = 0;
-  #retry: Timer | undefined;
+  #generation = 0;
+  #retryTimer: Timer | undefined;
 
   constructor(host: FetcherHost, leader: number) {
     this.#host = host;
@@ -98,73 +98,73 @@ export class ReplicaFetcher {
     if (followed === undefined) return false;
     this.#followed.delete(partition.key);
     this.#changed.delete(followed);
-    this.#resting.delete(followed);
+    this.#delayed.delete(followed);
     this.#forgotten.set(partition.key, partition);
     return true;
   }
 
   /** The log of a partition is another than the leader was told: the next fetch says so. */
-  changed(partition: Partition): void {
+  markChanged(partition: Partition): void {
     const followed = this.#followed.get(partition.key);
-    if (followed !== undefined && !this.#resting.has(followed)) this.#changed.add(followed);
+    if (followed !== undefined && !this.#delayed.has(followed)) this.#changed.add(followed);
   }
 
   /** Fetches at once with the present partitions, so that a new one need not wait for an old long poll. */
   restart(): void {
-    this.#retry?.cancel();
-    this.#retry = undefined;
-    this.#loop += 1;
+    this.#retryTimer?.cancel();
+    this.#retryTimer = undefined;
+    this.#generation += 1;
     // The first answer, which tells the id of the session, is still under way: it is not waited for.
     if (this.#session.id === 0) this.#session = this.#newSession();
-    this.#fetch(this.#loop);
+    this.#fetch(this.#generation);
   }
 
-  #fetch(loop: number): void {
-    if (this.#followed.size === this.#resting.size) return;
+  #fetch(generation: number): void {
+    if (this.#followed.size === this.#delayed.size) return;
     const { configs, peers } = this.#host;
     if (this.#session.brokerEpoch !== this.#host.brokerEpoch()) this.#session = this.#newSession();
     const session = this.#session;
-    const number = ++this.#fetches;
+    const fetchId = ++this.#lastFetchId;
     const waitMs = configs.number('replica.fetch.wait.max.ms');
-    const body = this.#request(session, number, waitMs);
+    const body = this.#request(session, fetchId, waitMs);
     session.epoch = session.epoch === 0x7fffffff ? 1 : session.epoch + 1;
     peers.send(this.leader, fetchApi, fetchVersion, body, waitMs + 2000, (response) => {
-      const isWell = response !== undefined && response.errorCode === errorCodes.NONE;
-      if (isWell) {
+      const succeeded = response !== undefined && response.errorCode === errorCodes.NONE;
+      if (succeeded) {
         if (session.id === 0) session.id = response.sessionId ?? 0;
-        this.#apply(number, response);
+        this.#apply(fetchId, response);
       } else if (session === this.#session) {
         // The leader may believe that we know what a lost answer told.
         this.#session = this.#newSession();
       }
-      if (loop !== this.#loop) return;
+      if (generation !== this.#generation) return;
       // A leader that has forgotten the session is well otherwise.
-      if (isWell || (response !== undefined && body.sessionEpoch > 0)) this.#fetch(loop);
-      else this.#retryLater(loop);
+      if (succeeded || (response !== undefined && body.sessionEpoch > 0)) this.#fetch(generation);
+      else this.#retryLater(generation);
     });
   }
 
-  #retryLater(loop: number): void {
+  #retryLater(generation: number): void {
     const { timers } = this.#host;
-    this.#retry = timers.schedule(timers.now + retryBackoffMs, () => {
-      if (loop === this.#loop) this.#fetch(loop);
+    this.#retryTimer = timers.schedule(timers.now + retryBackoffMs, () => {
+      if (generation === this.#generation) this.#fetch(generation);
     });
   }
 
-  #newSession(): Session {
+  #newSession(): FetcherSession {
     return { id: 0, epoch: 0, brokerEpoch: this.#host.brokerEpoch() };
   }
 
-  #request(session: Session, number: number, maxWaitMs: number): FetchRequest {
+  #request(session: FetcherSession, fetchId: number, maxWaitMs: number): FetchRequest {
     const { configs, nodeId } = this.#host;
     const isFull = session.epoch === 0;
-    const named = [...(isFull ? this.#followed.values() : this.#changed)].filter(
-      (followed) => !this.#resting.has(followed),
+    const listed = [...(isFull ? this.#followed.values() : this.#changed)].filter(
+      (followed) => !this.#delayed.has(followed),
     );
     const forgotten = isFull ? [] : [...this.#forgotten.values()];
     this.#changed.clear();
     this.#forgotten.clear();
-    for (const followed of named) followed.namedIn = number;
+    for (const followed of listed) followed.lastListedFetchId = fetchId;
     const maxBytes = configs.number('replica.fetch.max.bytes');
     return {
       clusterId: this.#host.clusterId(),
@@ -176,12 +176,12 @@ export class ReplicaFetcher {
       isolationLevel: 0,
       sessionId: session.id,
       sessionEpoch: session.epoch,
-      topics: byTopic(named.map(({ partition }) => partition)).map(({ topicId, partitions }) => ({
+      topics: groupByTopic(listed.map(({ partition }) => partition)).map(({ topicId, partitions }) => ({
         topic: '',
         topicId,
-        partitions: partitions.map((partition) => fetchFrom(partition, maxBytes)),
+        partitions: partitions.map((partition) => toPartitionRequest(partition, maxBytes)),
       })),
-      forgottenTopicsData: byTopic(forgotten).map(({ topicId, partitions }) => ({
+      forgottenTopicsData: groupByTopic(forgotten).map(({ topicId, partitions }) => ({
         topic: '',
         topicId,
         partitions: partitions.map(({ index }) => index),
@@ -190,35 +190,35 @@ export class ReplicaFetcher {
     };
   }
 
-  #apply(number: number, response: FetchResponse): void {
+  #apply(fetchId: number, response: FetchResponse): void {
     for (const { topicId = zeroUuid, partitions } of response.responses) {
       for (const fetched of partitions) {
         const followed = this.#followed.get(partitionKey(topicId, fetched.partitionIndex));
-        if (followed === undefined || this.#resting.has(followed)) continue;
+        if (followed === undefined || this.#delayed.has(followed)) continue;
         // The leader forgets what it has told of a partition that a later fetch names, and tells it anew.
-        const isOvertaken = followed.namedIn > number || this.#changed.has(followed);
-        if (isOvertaken) continue;
+        const isStale = followed.lastListedFetchId > fetchId || this.#changed.has(followed);
+        if (isStale) continue;
         this.#changed.add(followed);
-        if (!this.#applyPartition(followed.partition, fetched)) this.#letRest(followed);
+        if (!this.#applyPartition(followed.partition, fetched)) this.#delayPartition(followed);
       }
     }
   }
 
   /** To ask the same again at once would never end. */
-  #letRest(followed: Followed): void {
+  #delayPartition(followed: FollowedPartition): void {
     const { timers } = this.#host;
-    if (this.#resting.size === 0) timers.schedule(timers.now + retryBackoffMs, () => this.#endRest());
+    if (this.#delayed.size === 0) timers.schedule(timers.now + retryBackoffMs, () => this.#resumeDelayed());
     this.#changed.delete(followed);
-    this.#resting.add(followed);
+    this.#delayed.add(followed);
     this.#forgotten.set(followed.partition.key, followed.partition);
   }
 
-  #endRest(): void {
-    for (const rested of this.#resting) {
-      this.#changed.add(rested);
-      this.#forgotten.delete(rested.partition.key);
+  #resumeDelayed(): void {
+    for (const delayed of this.#delayed) {
+      this.#changed.add(delayed);
+      this.#forgotten.delete(delayed.partition.key);
     }
-    this.#resting.clear();
+    this.#delayed.clear();
     this.restart();
   }
 
@@ -233,9 +233,9 @@ export class ReplicaFetcher {
     if (endOffset !== -1) {
       return this.#truncate(partition, epoch, endOffset);
     }
-    const batches = batchesOf(fetched.records);
+    const batches = toBuffers(fetched.records);
     const [first] = batches;
-    if (first !== undefined && !continues(partition, first)) {
+    if (first !== undefined && !canAppend(partition, first)) {
       // The logs have parted and the leader has deleted what would tell where: it keeps nothing of what ours
       // has.
       const leaderLogStart = fetched.logStartOffset ?? -1;
@@ -250,11 +250,12 @@ export class ReplicaFetcher {
   /** The leader's log parted from ours: keep what both have of that epoch, ask again (KIP-101, 279, 595). */
   #truncate(partition: Partition, leaderEpoch: number, leaderEndOffset: number): boolean {
     const before = { end: partition.log.logEndOffset, epoch: partition.log.epochs.latestEpoch };
-    const ours = partition.log.epochs.endOffsetFor(leaderEpoch, partition.log.logEndOffset);
+    const localEnd = partition.log.epochs.endOffsetFor(leaderEpoch, partition.log.logEndOffset);
     // Without an epoch in common that far back, the leader's end is the only mark there is.
-    const common = ours.epoch === leaderEpoch ? Math.min(leaderEndOffset, ours.endOffset) : ours.endOffset;
-    const keep = ours.epoch === -1 ? leaderEndOffset : common;
-    partition.truncateTo(Math.min(keep, partition.log.logEndOffset));
+    const common =
+      localEnd.epoch === leaderEpoch ? Math.min(leaderEndOffset, localEnd.endOffset) : localEnd.endOffset;
+    const targetOffset = localEnd.epoch === -1 ? leaderEndOffset : common;
+    partition.truncateTo(Math.min(targetOffset, partition.log.logEndOffset));
     // To ask the same again at once would never end.
     return partition.log.logEndOffset < before.end || partition.log.epochs.latestEpoch !== before.epoch;
   }
@@ -271,7 +272,7 @@ export class ReplicaFetcher {
   }
 }
 
-function fetchFrom(partition: Partition, partitionMaxBytes: number): FetchedFrom {
+function toPartitionRequest(partition: Partition, partitionMaxBytes: number): FetchPartitionRequest {
   return {
     partition: partition.index,
     currentLeaderEpoch: partition.leaderEpoch,
@@ -285,19 +286,19 @@ function fetchFrom(partition: Partition, partitionMaxBytes: number): FetchedFrom
 }
 
 /** Neighbours of one topic together, as a request lists them. */
-function byTopic(
+function groupByTopic(
   partitions: readonly Partition[],
 ): readonly { readonly topicId: string; readonly partitions: readonly Partition[] }[] {
   const topics = new Map<string, Partition[]>();
   for (const partition of partitions) {
-    const known = topics.get(partition.topic.id);
-    if (known === undefined) topics.set(partition.topic.id, [partition]);
-    else known.push(partition);
+    const group = topics.get(partition.topic.id);
+    if (group === undefined) topics.set(partition.topic.id, [partition]);
+    else group.push(partition);
   }
-  return Array.from(topics, ([topicId, each]) => ({ topicId, partitions: each }));
+  return Array.from(topics, ([topicId, group]) => ({ topicId, partitions: group }));
 }
 
-function batchesOf(records: Buffer | readonly Buffer[] | null): readonly Buffer[] {
+function toBuffers(records: Buffer | readonly Buffer[] | null): readonly Buffer[] {
   if (records === null) return [];
   const list = Buffer.isBuffer(records) ? [records] : records;
   return list.filter((bytes) => bytes.length > 0);
@@ -307,7 +308,7 @@ function batchesOf(records: Buffer | readonly Buffer[] | null): readonly Buffer[
  * Compaction may have left a gap in front of the batch. An empty log also takes one that begins before its
  * start: DeleteRecords may have cut the leader's in two.
  */
-function continues({ log }: Partition, batch: Buffer): boolean {
+function canAppend({ log }: Partition, batch: Buffer): boolean {
   const baseOffset = readBaseOffset(batch, 0);
   const end = log.logEndOffset;
   return (

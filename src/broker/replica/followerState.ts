@@ -14,42 +14,42 @@ export class FollowerState {
    * -1 for never, as in the next one: with other numbers than small whole ones each would be an object of its
    * own.
    */
-  #lastCaughtUp: number;
-  #lastFetch: number;
+  #lastCaughtUpMs: number;
+  #lastFetchMs: number;
   #leaderEndAtLastFetch = -1;
 
   /** @param inSync a member of the ISR counts as caught up when a leadership begins, others as never */
   constructor(replica: number, now: number, inSync: boolean) {
     this.replica = replica;
-    this.#lastCaughtUp = inSync ? now : -1;
-    this.#lastFetch = inSync ? now : -1;
+    this.#lastCaughtUpMs = inSync ? now : -1;
+    this.#lastFetchMs = inSync ? now : -1;
   }
 
   /**
    * A fetch from `offset`: everything before it is on the follower. It is level when it asks for what the
    * leader ends with now, or for what the leader ended with at its fetch before (it was level then).
    */
-  fetched(offset: number, logStartOffset: number, leaderEnd: number, now: number): void {
-    if (offset >= leaderEnd) this.#lastCaughtUp = Math.max(this.#lastCaughtUp, now);
+  recordFetch(offset: number, logStartOffset: number, leaderEnd: number, now: number): void {
+    if (offset >= leaderEnd) this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, now);
     else if (offset >= this.#leaderEndAtLastFetch) {
-      this.#lastCaughtUp = Math.max(this.#lastCaughtUp, this.#lastFetch);
+      this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, this.#lastFetchMs);
     }
     this.logEndOffset = offset;
     this.logStartOffset = logStartOffset;
     this.#leaderEndAtLastFetch = leaderEnd;
-    this.#lastFetch = now;
+    this.#lastFetchMs = now;
   }
 
   /**
    * It had everything at its latest fetch, whether or not that named the partition (sessions leave out what
    * stays).
    */
-  wasLevelAt(lastFetch: number): void {
-    this.#lastCaughtUp = Math.max(this.#lastCaughtUp, lastFetch);
+  markCaughtUpAt(lastFetchMs: number): void {
+    this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, lastFetchMs);
   }
 
   isCaughtUp(leaderEnd: number, host: { lived(): number; readonly replicaLagTimeMaxMs: number }): boolean {
     if (this.logEndOffset === leaderEnd) return true;
-    return this.#lastCaughtUp >= 0 && host.lived() - this.#lastCaughtUp <= host.replicaLagTimeMaxMs;
+    return this.#lastCaughtUpMs >= 0 && host.lived() - this.#lastCaughtUpMs <= host.replicaLagTimeMaxMs;
   }
 }

@@ -15,7 +15,7 @@ export interface LogCleanerHost {
   /** Every replica of this node. */
   partitions(): Iterable<Partition>;
   /** Whether a replica is still this node's. */
-  holds(partition: Partition): boolean;
+  hasPartition(partition: Partition): boolean;
 }
 
 /** Between two steps of a round everybody else has his turn. */
@@ -29,37 +29,37 @@ export class LogCleaner {
   }
 
   start(): void {
-    this.#after(this.#host.configs.number('log.cleaner.backoff.ms'), () => this.#cleanDirtiest());
+    this.#schedule(this.#host.configs.number('log.cleaner.backoff.ms'), () => this.#cleanDirtiest());
   }
 
   #cleanDirtiest(): void {
     const { timers } = this.#host;
-    let dirtiest: { readonly partition: Partition; readonly part: CleanableRange } | undefined;
+    let dirtiest: { readonly partition: Partition; readonly range: CleanableRange } | undefined;
     for (const partition of this.#host.partitions()) {
-      const part = findCleanableRange(partition.log, partition.highWatermark, timers.now);
-      if (part !== undefined && part.dirtyRatio > (dirtiest?.part.dirtyRatio ?? -1))
-        dirtiest = { partition, part };
+      const range = findCleanableRange(partition.log, partition.highWatermark, timers.now);
+      if (range !== undefined && range.dirtyRatio > (dirtiest?.range.dirtyRatio ?? -1))
+        dirtiest = { partition, range };
     }
     if (dirtiest === undefined) {
       this.start();
       return;
     }
-    const { partition, part } = dirtiest;
-    this.#work(partition, part, new CleaningRound(partition.log, part, timers.now));
+    const { partition, range } = dirtiest;
+    this.#runStep(partition, range, new CleaningRound(partition.log, range, timers.now));
   }
 
-  #work(partition: Partition, part: CleanableRange, cleaning: CleaningRound): void {
-    if (this.#host.holds(partition) && cleaning.step()) {
-      this.#after(stepPauseMs, () => this.#work(partition, part, cleaning));
+  #runStep(partition: Partition, range: CleanableRange, round: CleaningRound): void {
+    if (this.#host.hasPartition(partition) && round.step()) {
+      this.#schedule(stepPauseMs, () => this.#runStep(partition, range, round));
       return;
     }
     // A round that came to nothing would be chosen again at once, and again.
-    const isFurther = partition.log.firstDirtyOffset > part.firstDirtyOffset;
-    if (isFurther) this.#after(stepPauseMs, () => this.#cleanDirtiest());
+    const madeProgress = partition.log.firstDirtyOffset > range.firstDirtyOffset;
+    if (madeProgress) this.#schedule(stepPauseMs, () => this.#cleanDirtiest());
     else this.start();
   }
 
-  #after(delayMs: number, run: () => void): void {
+  #schedule(delayMs: number, run: () => void): void {
     const { timers } = this.#host;
     timers.scheduleExpiry(timers.now + Math.max(1, delayMs), run);
   }

@@ -21,33 +21,39 @@ export interface PartitionHost {
   /** Whether a broker may join the in-sync replicas: registered, not fenced, not shutting down. */
   isEligible(brokerId: number): boolean;
   /** Of the latest registration that is known of a broker; -1 without one. */
-  epochOf(brokerId: number): number;
+  getBrokerEpoch(brokerId: number): number;
   /**
    * When a broker last fetched anything from this one, in lived time, -1 for never: that goes for all that it
    * is level with.
    */
-  lastFetchOf(brokerId: number): number;
+  getLastFetchMs(brokerId: number): number;
   /** Makes room in memory for records, or says why there is none. */
   admit(bytes: number, origin: 'client' | 'coordinator'): AppendRejection | undefined;
   /** Whether a broker is registered and not fenced. */
   isAlive(brokerId: number): boolean;
   /** The high watermark moved, records came, or the role changed: whoever waits is tried again. */
-  touched(partition: Partition): void;
+  onChange(partition: Partition): void;
   /** To be written down by and by. */
-  highWatermarkMoved(partition: Partition): void;
+  onHighWatermarkChange(partition: Partition): void;
   /** Asks the controller for another ISR; the partition goes on when the metadata log tells the outcome. */
   alterIsr(partition: Partition, isr: readonly number[]): void;
 }
 
-export type Role = 'leader' | 'follower' | 'none';
+export type ReplicaRole = 'leader' | 'follower' | 'none';
 
-type Registered = Pick<
+type RegistrationState = Pick<
   PartitionRegistration,
   'leader' | 'leaderEpoch' | 'partitionEpoch' | 'replicas' | 'isr'
 >;
 
 /** Until the metadata log has told. */
-const notRegistered: Registered = { leader: -1, leaderEpoch: -1, partitionEpoch: -1, replicas: [], isr: [] };
+const notRegistered: RegistrationState = {
+  leader: -1,
+  leaderEpoch: -1,
+  partitionEpoch: -1,
+  replicas: [],
+  isr: [],
+};
 
 export class Partition {
   readonly topic: TopicImage;
@@ -55,13 +61,13 @@ export class Partition {
   /** What purgatories watch. */
   readonly key: string;
   readonly log: Log;
-  role: Role = 'none';
+  role: ReplicaRole = 'none';
   /** What the metadata log says: one object for all partitions of which it says the same. */
-  #registration: Registered = notRegistered;
+  #registration: RegistrationState = notRegistered;
   readonly #host: PartitionHost;
   #highWatermark: number;
   /** As leader only: the other replicas. */
-  #followers: readonly FollowerState[] = nobody;
+  #followers: readonly FollowerState[] = noFollowers;
   /** Asked of the controller and not settled: counts for the high watermark, not for min.insync.replicas. */
   #pendingIsr: readonly number[] | undefined;
   #epochStartOffset = 0;
@@ -108,7 +114,7 @@ export class Partition {
    * As leader: whether some of what it found when it was elected is not known to be committed yet. Until then
    * its high watermark may be lower than what the leader before has told (KIP-207).
    */
-  get isBehindElection(): boolean {
+  get isHighWatermarkStale(): boolean {
     return this.role === 'leader' && this.#highWatermark < this.#epochStartOffset;
   }
 
@@ -130,43 +136,43 @@ export class Partition {
    * @returns whether the leader or its epoch changed
    */
   applyRegistration(registration: PartitionRegistration): boolean {
-    const newEpoch = registration.leaderEpoch !== this.leaderEpoch;
-    const before = this.role;
+    const isNewEpoch = registration.leaderEpoch !== this.leaderEpoch;
+    const previousRole = this.role;
     this.#registration = registration;
     this.#pendingIsr = undefined;
-    const leads = registration.leader === this.#host.nodeId;
-    this.role = leads ? 'leader' : registration.leader === -1 ? 'none' : 'follower';
-    if (leads && (newEpoch || before !== 'leader')) this.#startLeading();
-    if (leads) this.#watchFollowers();
-    else this.#followers = nobody;
-    if (leads) this.reviewFollowers();
-    const awaitsSome = this.#followers.some(({ replica }) => this.awaits(replica));
-    if (newEpoch || before !== this.role || awaitsSome) this.#host.touched(this);
-    return newEpoch || before !== this.role;
+    const isLeader = registration.leader === this.#host.nodeId;
+    this.role = isLeader ? 'leader' : registration.leader === -1 ? 'none' : 'follower';
+    if (isLeader && (isNewEpoch || previousRole !== 'leader')) this.#startLeading();
+    if (isLeader) this.#updateFollowers();
+    else this.#followers = noFollowers;
+    if (isLeader) this.reevaluateFollowers();
+    const awaitsAnyFollower = this.#followers.some(({ replica }) => this.awaitsFirstFetch(replica));
+    if (isNewEpoch || previousRole !== this.role || awaitsAnyFollower) this.#host.onChange(this);
+    return isNewEpoch || previousRole !== this.role;
   }
 
   /** Other settings hold from now on. Fewer replicas may be enough to commit what waits. */
   updateConfigs(configs: LogConfig): void {
     this.log.updateConfigs(configs);
     this.#advanceHighWatermark();
-    if (this.role === 'leader') this.#host.touched(this);
+    if (this.role === 'leader') this.#host.onChange(this);
   }
 
   /** As leader: appends what a client or a coordinator of this node sent. */
   append(records: Buffer, origin: 'client' | 'coordinator'): AppendResult {
     // The log refuses larger ones by itself: no room is made for them.
     const bytes = Math.min(records.length, this.log.configs.maxMessageBytes);
-    const refusal = this.#host.admit(bytes, origin);
-    if (refusal !== undefined) return rejectedAppend(refusal);
+    const rejection = this.#host.admit(bytes, origin);
+    if (rejection !== undefined) return rejectedAppend(rejection);
     const endBefore = this.log.logEndOffset;
     const result = this.log.appendAsLeader(records, this.leaderEpoch, this.#host.now(), origin);
     if (result.error === 0 && !result.duplicate) {
       for (const follower of this.#followers) {
         if (follower.logEndOffset === endBefore)
-          follower.wasLevelAt(this.#host.lastFetchOf(follower.replica));
+          follower.markCaughtUpAt(this.#host.getLastFetchMs(follower.replica));
       }
       this.#advanceHighWatermark();
-      this.#host.touched(this);
+      this.#host.onChange(this);
     }
     return result;
   }
@@ -176,7 +182,7 @@ export class Partition {
    * @param requiredOffset the offset after the last of them
    * @returns an error number, 0 when enough replicas have them, undefined while they are still on their way
    */
-  replicationOutcome(leaderEpoch: number, requiredOffset: number): number | undefined {
+  checkReplication(leaderEpoch: number, requiredOffset: number): number | undefined {
     if (this.role !== 'leader' || this.leaderEpoch !== leaderEpoch) return errorCodes.NOT_LEADER_OR_FOLLOWER;
     if (this.#highWatermark < requiredOffset) return undefined;
     return this.underMinIsr ? errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND : errorCodes.NONE;
@@ -187,24 +193,29 @@ export class Partition {
    * @param brokerEpoch of the start that asks: what an earlier one had may be lost, however late its request
    * arrives
    */
-  followerFetched(replica: number, brokerEpoch: number, fetchOffset: number, logStartOffset: number): void {
+  recordFollowerFetch(
+    replica: number,
+    brokerEpoch: number,
+    fetchOffset: number,
+    logStartOffset: number,
+  ): void {
     const follower = this.#follower(replica);
     if (follower === undefined || brokerEpoch < follower.brokerEpoch) return;
-    if (brokerEpoch < this.#host.epochOf(replica)) return;
-    const startedAt = follower.logStartOffset;
+    if (brokerEpoch < this.#host.getBrokerEpoch(replica)) return;
+    const previousLogStart = follower.logStartOffset;
     follower.brokerEpoch = brokerEpoch;
-    follower.fetched(fetchOffset, logStartOffset, this.log.logEndOffset, this.#host.lived());
+    follower.recordFetch(fetchOffset, logStartOffset, this.log.logEndOffset, this.#host.lived());
     this.#maybeExpandIsr(replica);
     this.#advanceHighWatermark();
     // A request to delete records may have waited for this.
-    if (logStartOffset > startedAt) this.#host.touched(this);
+    if (logStartOffset > previousLogStart) this.#host.onChange(this);
   }
 
   /**
    * As leader: whether it has yet to hear how far a follower is, which may have been one before and said so
    * then.
    */
-  awaits(replica: number): boolean {
+  awaitsFirstFetch(replica: number): boolean {
     return this.#follower(replica)?.logEndOffset === -1;
   }
 
@@ -212,7 +223,7 @@ export class Partition {
    * As leader: followers may count otherwise although none of them has said anything new, since a broker came
    * or went, time passed, or another ISR holds.
    */
-  reviewFollowers(): void {
+  reevaluateFollowers(): void {
     if (this.role !== 'leader') return;
     this.#maybeExpandIsr();
     this.#advanceHighWatermark();
@@ -223,12 +234,14 @@ export class Partition {
    */
   maybeShrinkIsr(): void {
     if (this.role !== 'leader' || this.#pendingIsr !== undefined) return;
-    const staying = this.isr.filter((replica) => replica === this.#host.nodeId || !this.#isLagging(replica));
-    if (staying.length < this.isr.length) this.#proposeIsr(staying);
+    const remainingIsr = this.isr.filter(
+      (replica) => replica === this.#host.nodeId || !this.#isLagging(replica),
+    );
+    if (remainingIsr.length < this.isr.length) this.#proposeIsr(remainingIsr);
   }
 
   /** The controller refused the ISR that was asked for, for good; the next news or check may ask again. */
-  isrRefused(): void {
+  onIsrRejected(): void {
     this.#pendingIsr = undefined;
     this.#advanceHighWatermark();
   }
@@ -238,7 +251,7 @@ export class Partition {
     if (batches.length > 0) this.log.appendAsFollower(batches);
     if (leaderLogStart > this.log.logStartOffset) this.log.advanceLogStartOffset(leaderLogStart);
     this.#setHighWatermark(Math.min(leaderHighWatermark, this.log.logEndOffset));
-    if (batches.length > 0) this.#host.touched(this);
+    if (batches.length > 0) this.#host.onChange(this);
   }
 
   /** As follower: removes what the leader does not have. Never by the high watermark (KIP-101). */
@@ -277,25 +290,25 @@ export class Partition {
     }
     if (offset < 0 || offset > this.#highWatermark) return errorCodes.OFFSET_OUT_OF_RANGE;
     this.log.advanceLogStartOffset(offset);
-    this.#host.touched(this);
+    this.#host.onChange(this);
     return errorCodes.NONE;
   }
 
   /** Whatever the role: records before `offset` go, as far as they are known to be committed. */
   dropBefore(offset: number): void {
-    const before = this.log.logStartOffset;
+    const previousRole = this.log.logStartOffset;
     this.log.advanceLogStartOffset(Math.min(offset, this.#highWatermark));
-    if (this.log.logStartOffset !== before) this.#host.touched(this);
+    if (this.log.logStartOffset !== previousRole) this.#host.onChange(this);
   }
 
   #startLeading(): void {
     this.#epochStartOffset = this.log.logEndOffset;
     this.log.epochs.assign(this.leaderEpoch, this.#epochStartOffset);
-    this.#followers = nobody;
+    this.#followers = noFollowers;
   }
 
   /** A reassignment adds replicas, and takes some away, under a leader that stays. */
-  #watchFollowers(): void {
+  #updateFollowers(): void {
     const now = this.#host.lived();
     this.#followers = this.replicas
       .filter((replica) => replica !== this.#host.nodeId)
@@ -318,15 +331,15 @@ export class Partition {
     let lowest = end;
     for (const follower of this.#followers) {
       const { replica } = follower;
-      const counts =
+      const isCounted =
         this.isr.includes(replica) ||
         this.#pendingIsr?.includes(replica) === true ||
         (this.#host.isEligible(replica) && follower.isCaughtUp(end, this.#host));
-      if (counts) lowest = Math.min(lowest, follower.logEndOffset);
+      if (isCounted) lowest = Math.min(lowest, follower.logEndOffset);
     }
     if (lowest > this.#highWatermark) {
       this.#setHighWatermark(lowest);
-      this.#host.touched(this);
+      this.#host.onChange(this);
     }
   }
 
@@ -337,14 +350,14 @@ export class Partition {
   #moveHighWatermark(offset: number): void {
     if (offset === this.#highWatermark) return;
     this.#highWatermark = offset;
-    this.#host.highWatermarkMoved(this);
+    this.#host.onHighWatermarkChange(this);
   }
 
   /**
-   * @param fetching has just fetched; of the others it is not known whether they still do, unless they are
+   * @param fetchingReplica has just fetched; of the others it is not known whether they still do, unless they are
    * level
    */
-  #maybeExpandIsr(fetching?: number): void {
+  #maybeExpandIsr(fetchingReplica?: number): void {
     if (this.#pendingIsr !== undefined || this.isr.length === this.replicas.length) return;
     for (const follower of this.#followers) {
       const { replica } = follower;
@@ -352,8 +365,8 @@ export class Partition {
         follower.logEndOffset >= this.#highWatermark && follower.logEndOffset >= this.#epochStartOffset;
       if (this.isr.includes(replica) || !caughtUp || !this.#host.isEligible(replica)) continue;
       // What an earlier start of the broker had says nothing of this one (KIP-903).
-      if (follower.brokerEpoch !== this.#host.epochOf(replica)) continue;
-      if (replica !== fetching && this.#isLagging(replica)) continue;
+      if (follower.brokerEpoch !== this.#host.getBrokerEpoch(replica)) continue;
+      if (replica !== fetchingReplica && this.#isLagging(replica)) continue;
       this.#proposeIsr([...this.isr, replica]);
       return;
     }
@@ -370,4 +383,4 @@ export class Partition {
   }
 }
 
-const nobody: readonly FollowerState[] = [];
+const noFollowers: readonly FollowerState[] = [];

@@ -22,7 +22,12 @@ export interface ReplicaManagerHost extends FetcherHost {
   readonly purgatory: Purgatory;
   readonly memoryLimit: MemoryLimit;
   /** Sends to the active controller, wherever it is; undefined when it does not answer. */
-  askController<A extends Api>(api: A, version: number, body: Decoded<A['request']>, reply: Reply<A>): void;
+  sendToController<A extends Api>(
+    api: A,
+    version: number,
+    body: Decoded<A['request']>,
+    reply: Reply<A>,
+  ): void;
   /** A replica began or ceased to lead, or was removed: coordinators follow their partitions. */
   roleChanged(partition: Partition, removed: boolean): void;
 }
@@ -35,9 +40,9 @@ export class ReplicaManager {
   readonly #host: ReplicaManagerHost;
   readonly #byTopic = new Map<string, Map<number, Partition>>();
   readonly #fetchers = new Map<number, ReplicaFetcher>();
-  readonly #restarting = new Set<ReplicaFetcher>();
+  readonly #fetchersToRestart = new Set<ReplicaFetcher>();
   /** By broker: when it last fetched from this one. */
-  readonly #lastFetches = new Map<number, number>();
+  readonly #lastFetchMsByBroker = new Map<number, number>();
   readonly #partitionHost: PartitionHost;
   /** Those whose topic is compacted: most of thousands are not, and the cleaner looks every second. */
   readonly #compacted = new Set<Partition>();
@@ -45,7 +50,7 @@ export class ReplicaManager {
   readonly #notCheckpointed = new Set<Partition>();
   #isCheckpointDue = false;
   /** Of topics that set nothing themselves. */
-  #inherited: LogConfig | undefined;
+  #defaultLogConfig: LogConfig | undefined;
 
   constructor(host: ReplicaManagerHost) {
     this.#host = host;
@@ -55,12 +60,12 @@ export class ReplicaManager {
       lived: () => host.timers.activeMs,
       replicaLagTimeMaxMs: host.configs.number('replica.lag.time.max.ms'),
       isEligible: (broker) => host.image.mayLead(broker),
-      epochOf: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,
-      lastFetchOf: (broker) => this.#lastFetches.get(broker) ?? -1,
+      getBrokerEpoch: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,
+      getLastFetchMs: (broker) => this.#lastFetchMsByBroker.get(broker) ?? -1,
       admit: (bytes, origin) => host.memoryLimit.admit(bytes, origin, host.timers.now),
       isAlive: (broker) => host.image.isActive(broker),
-      touched: (partition) => this.#touched(partition),
-      highWatermarkMoved: (partition) => this.#notCheckpointed.add(partition),
+      onChange: (partition) => this.#onPartitionChange(partition),
+      onHighWatermarkChange: (partition) => this.#notCheckpointed.add(partition),
       alterIsr: (partition, isr) => this.#alterIsr(partition, isr),
     };
   }
@@ -68,16 +73,17 @@ export class ReplicaManager {
   /** Arms the periodic checks: ISR, high watermark checkpoints, retention, compaction. */
   start(): void {
     const { configs, timers } = this.#host;
-    this.#every(this.#partitionHost.replicaLagTimeMaxMs / 2, () =>
-      this.#each((each) => {
-        each.maybeShrinkIsr();
-        each.reviewFollowers();
+    this.#repeat(this.#partitionHost.replicaLagTimeMaxMs / 2, () =>
+      this.#forEachPartition((partition) => {
+        partition.maybeShrinkIsr();
+        partition.reevaluateFollowers();
       }),
     );
-    this.#every(checkpointIntervalMs, () => this.checkpointAll());
-    this.#retainEvery(configs.number('log.retention.check.interval.ms'));
-    const holds = ({ topic, index, log }: Partition): boolean => this.find(topic.id, index)?.log === log;
-    new LogCleaner({ configs, timers, partitions: () => this.#compacted, holds }).start();
+    this.#repeat(checkpointIntervalMs, () => this.checkpointAll());
+    this.#scheduleRetention(configs.number('log.retention.check.interval.ms'));
+    const hasPartition = ({ topic, index, log }: Partition): boolean =>
+      this.find(topic.id, index)?.log === log;
+    new LogCleaner({ configs, timers, partitions: () => this.#compacted, hasPartition }).start();
   }
 
   /** The replica of this node, whatever its role. */
@@ -89,7 +95,7 @@ export class ReplicaManager {
     for (const partitions of this.#byTopic.values()) yield* partitions.values();
   }
 
-  /** A partition's registration is new or has changed. Call `settle` after the last of a run of changes. */
+  /** A partition's registration is new or has changed. Call `restartFetchers` after the last of a run of changes. */
   partitionChanged(topic: TopicImage, index: number): void {
     const registration = topic.partitions[index];
     if (registration === undefined) return;
@@ -98,9 +104,9 @@ export class ReplicaManager {
       return;
     }
     const partition = this.find(topic.id, index) ?? this.#create(topic, index);
-    const followedBefore = partition.leader;
+    const previousLeader = partition.leader;
     if (!partition.applyRegistration(registration)) return;
-    this.#stopFollowing(partition, followedBefore);
+    this.#stopFollowing(partition, previousLeader);
     if (partition.role === 'follower') this.#follow(partition);
     this.#host.roleChanged(partition, false);
   }
@@ -114,7 +120,7 @@ export class ReplicaManager {
    * Lets go of the logs of partitions that this node is not known to hold; before it holds any, at a start.
    * @returns the directories that were put aside
    */
-  setStraysAside(): readonly string[] {
+  moveStrayLogs(): readonly string[] {
     const { disk, image, nodeId } = this.#host;
     return disk.setStraysAside(({ topicId, partition }) => {
       return image.partition(topicId, partition)?.replicas.includes(nodeId) === true;
@@ -122,24 +128,24 @@ export class ReplicaManager {
   }
 
   topicConfigChanged(topic: TopicImage): void {
-    const config = this.#logConfigOf(topic);
+    const config = this.#getLogConfig(topic);
     for (const partition of this.#byTopic.get(topic.id)?.values() ?? []) {
       partition.updateConfigs(config);
-      this.#noteCompaction(partition);
+      this.#updateCompactedSet(partition);
       // Whoever keeps less from now on waits to see it; Kafka would look within five minutes.
-      this.#retain(partition);
+      this.#enforceRetention(partition);
     }
   }
 
   /** What topics inherit has changed, on this broker or on all. */
   brokerConfigChanged(): void {
-    this.#inherited = undefined;
+    this.#defaultLogConfig = undefined;
     for (const topic of this.#host.image.topicsById.values()) this.topicConfigChanged(topic);
   }
 
   /** Another broker fetches from this one. */
-  heardOf(brokerId: number): void {
-    this.#lastFetches.set(brokerId, this.#host.timers.activeMs);
+  recordFetchFrom(brokerId: number): void {
+    this.#lastFetchMsByBroker.set(brokerId, this.#host.timers.activeMs);
   }
 
   /**
@@ -149,18 +155,18 @@ export class ReplicaManager {
   brokersChanged(): void {
     for (const partition of this.all()) {
       if (partition.role !== 'leader') continue;
-      partition.reviewFollowers();
-      this.#partitionHost.touched(partition);
+      partition.reevaluateFollowers();
+      this.#partitionHost.onChange(partition);
     }
   }
 
   /** Fetches anew wherever partitions came or went. */
-  settle(): void {
-    for (const fetcher of this.#restarting) {
+  restartFetchers(): void {
+    for (const fetcher of this.#fetchersToRestart) {
       if (fetcher.isIdle) this.#fetchers.delete(fetcher.leader);
       fetcher.restart();
     }
-    this.#restarting.clear();
+    this.#fetchersToRestart.clear();
   }
 
   /** Writes down the high watermarks, as a clean stop does. */
@@ -180,27 +186,27 @@ export class ReplicaManager {
     this.#byTopic.set(topic.id, partitions);
     // Read once a topic: one may have thousands of partitions.
     const [sibling] = partitions.values();
-    const config = sibling?.log.configs ?? this.#logConfigOf(topic);
+    const config = sibling?.log.configs ?? this.#getLogConfig(topic);
     const { log, highWatermark } = disk.openLog(topic, index, config);
     const partition = new Partition(this.#partitionHost, topic, index, log, highWatermark);
     partitions.set(index, partition);
-    this.#noteCompaction(partition);
+    this.#updateCompactedSet(partition);
     this.#isCheckpointDue = true;
     return partition;
   }
 
-  #noteCompaction(partition: Partition): void {
+  #updateCompactedSet(partition: Partition): void {
     if (partition.log.configs.cleanupPolicy.includes('compact')) this.#compacted.add(partition);
     else this.#compacted.delete(partition);
   }
 
   /** Most topics set nothing themselves: they share one. */
-  #logConfigOf(topic: TopicImage): LogConfig {
+  #getLogConfig(topic: TopicImage): LogConfig {
     const { configs, image } = this.#host;
     const overrides = image.configsOf(topicResource, topic.name);
     if (overrides.size > 0) return topicLogConfig(configs, overrides);
-    this.#inherited ??= topicLogConfig(configs, overrides);
-    return this.#inherited;
+    this.#defaultLogConfig ??= topicLogConfig(configs, overrides);
+    return this.#defaultLogConfig;
   }
 
   #remove(topic: TopicImage, index: number): void {
@@ -226,46 +232,46 @@ export class ReplicaManager {
       this.#fetchers.set(partition.leader, fetcher);
     }
     fetcher.add(partition);
-    this.#restarting.add(fetcher);
+    this.#fetchersToRestart.add(fetcher);
   }
 
   #stopFollowing(partition: Partition, leader: number): void {
     const fetcher = this.#fetchers.get(leader);
-    if (fetcher?.remove(partition) === true) this.#restarting.add(fetcher);
+    if (fetcher?.remove(partition) === true) this.#fetchersToRestart.add(fetcher);
   }
 
   #alterIsr(partition: Partition, isr: readonly number[]): void {
-    const { epochOf } = this.#partitionHost;
+    const { getBrokerEpoch } = this.#partitionHost;
     // Those of this moment, however often it is asked: a broker that starts anew meanwhile has to show again
     // what it has.
-    const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: epochOf(brokerId) }));
-    this.#askForIsr(partition, members);
+    const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: getBrokerEpoch(brokerId) }));
+    this.#sendAlterPartition(partition, members);
   }
 
-  #askForIsr(partition: Partition, members: IsrMembers): void {
+  #sendAlterPartition(partition: Partition, members: IsrMembers): void {
     const { timers, nodeId, brokerEpoch } = this.#host;
-    const asked = partition.partitionEpoch;
+    const requestEpoch = partition.partitionEpoch;
     const change = {
       partitionIndex: partition.index,
       leaderEpoch: partition.leaderEpoch,
       newIsr: [],
       newIsrWithEpochs: members,
       leaderRecoveryState: 0,
-      partitionEpoch: asked,
+      partitionEpoch: requestEpoch,
     };
     const topics = [{ topicId: partition.topic.id, partitions: [change] }];
     const body = { brokerId: nodeId, brokerEpoch: brokerEpoch(), topics };
-    this.#host.askController(alterPartitionApi, alterPartitionApi.maxVersion, body, (response) => {
+    this.#host.sendToController(alterPartitionApi, alterPartitionApi.maxVersion, body, (response) => {
       // The metadata log has told what became of it, or of the leadership.
-      if (partition.partitionEpoch !== asked || !partition.isrChangePending) return;
-      switch (isrOutcome(response)) {
+      if (partition.partitionEpoch !== requestEpoch || !partition.isrChangePending) return;
+      switch (classifyIsrResponse(response)) {
         case 'rejected':
-          partition.isrRefused();
+          partition.onIsrRejected();
           break;
         case 'unknown':
           timers.schedule(timers.now + isrRetryMs, () => {
-            if (partition.partitionEpoch === asked && partition.isrChangePending)
-              this.#askForIsr(partition, members);
+            if (partition.partitionEpoch === requestEpoch && partition.isrChangePending)
+              this.#sendAlterPartition(partition, members);
           });
           break;
         case 'decided':
@@ -274,34 +280,34 @@ export class ReplicaManager {
     });
   }
 
-  #retainEvery(intervalMs: number): void {
+  #scheduleRetention(intervalMs: number): void {
     const { timers } = this.#host;
     timers.scheduleExpiry(timers.now + intervalMs, () => {
-      this.#each((each) => this.#retain(each));
-      this.#retainEvery(intervalMs);
+      this.#forEachPartition((partition) => this.#enforceRetention(partition));
+      this.#scheduleRetention(intervalMs);
     });
   }
 
-  #retain(partition: Partition): void {
-    const before = partition.log.logStartOffset;
+  #enforceRetention(partition: Partition): void {
+    const previousStart = partition.log.logStartOffset;
     partition.log.enforceRetention(this.#host.timers.now, partition.highWatermark);
-    if (partition.log.logStartOffset !== before) this.#touched(partition);
+    if (partition.log.logStartOffset !== previousStart) this.#onPartitionChange(partition);
   }
 
-  #touched(partition: Partition): void {
+  #onPartitionChange(partition: Partition): void {
     this.#host.purgatory.touch(partition.key);
-    if (partition.role === 'follower') this.#fetchers.get(partition.leader)?.changed(partition);
+    if (partition.role === 'follower') this.#fetchers.get(partition.leader)?.markChanged(partition);
   }
 
-  #every(intervalMs: number, check: () => void): void {
+  #repeat(intervalMs: number, check: () => void): void {
     const { timers } = this.#host;
     timers.schedule(timers.now + intervalMs, () => {
       check();
-      this.#every(intervalMs, check);
+      this.#repeat(intervalMs, check);
     });
   }
 
-  #each(check: (partition: Partition) => void): void {
+  #forEachPartition(check: (partition: Partition) => void): void {
     for (const partition of this.all()) check(partition);
   }
 }
@@ -316,7 +322,9 @@ type AlterPartitionResponse = Encodable<typeof alterPartitionApi.response>;
  * ends it here; where the controller knows more than the leader, the metadata log will tell (Kafka's
  * Partition).
  */
-function isrOutcome(response: AlterPartitionResponse | undefined): 'rejected' | 'unknown' | 'decided' {
+function classifyIsrResponse(
+  response: AlterPartitionResponse | undefined,
+): 'rejected' | 'unknown' | 'decided' {
   if (response === undefined || response.errorCode !== errorCodes.NONE) return 'unknown';
   switch (response.topics[0]?.partitions[0]?.errorCode) {
     case errorCodes.INELIGIBLE_REPLICA:

@@ -3,12 +3,12 @@
  * and still cost little: most steps change one replica or none.
  */
 import type { Broker } from '../../../src/broker/broker.ts';
-import type { Partition, Role } from '../../../src/broker/replica/partition.ts';
+import type { Partition, ReplicaRole } from '../../../src/broker/replica/partition.ts';
 import type { ClusterEye } from './clusterEye.ts';
 
 /** How a replica stood at the last look. */
 export interface ReplicaState {
-  readonly role: Role;
+  readonly role: ReplicaRole;
   readonly leaderEpoch: number;
   readonly isr: readonly number[];
   readonly highWatermark: number;

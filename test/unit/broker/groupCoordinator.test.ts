@@ -37,12 +37,12 @@ class Node {
         lived: () => this.timers.activeMs,
         replicaLagTimeMaxMs: 1_000,
         isEligible: () => true,
-        epochOf: () => 0,
-        lastFetchOf: () => 0,
+        getBrokerEpoch: () => 0,
+        getLastFetchMs: () => 0,
         isAlive: () => true,
         admit: () => undefined,
-        touched: ({ key }) => this.purgatory.touch(key),
-        highWatermarkMoved: () => {},
+        onChange: ({ key }) => this.purgatory.touch(key),
+        onHighWatermarkChange: () => {},
         alterIsr: () => {},
       },
       topic,
@@ -126,9 +126,9 @@ describe('GroupCoordinator', () => {
     node.leads(1, 1);
     assertError(node.error, 'COORDINATOR_LOAD_IN_PROGRESS');
     assert.ok(node.groups.isLoading);
-    node.partition.followerFetched(2, 0, 1, 0);
+    node.partition.recordFollowerFetch(2, 0, 1, 0);
     assertError(node.error, 'COORDINATOR_LOAD_IN_PROGRESS');
-    node.partition.followerFetched(2, 0, 2, 0);
+    node.partition.recordFollowerFetch(2, 0, 2, 0);
     assert.equal(node.committed, 9);
     assert.ok(!node.groups.isLoading);
   });
@@ -145,10 +145,10 @@ describe('GroupCoordinator', () => {
   it('loads anew in each epoch, also when the leader stays the same', () => {
     const node = new Node();
     node.leads(1, 1);
-    node.partition.followerFetched(2, 0, 0, 0);
+    node.partition.recordFollowerFetch(2, 0, 0, 0);
     const before = node.groups.find('g').shard;
     node.leads(1, 2);
-    node.partition.followerFetched(2, 0, 0, 0);
+    node.partition.recordFollowerFetch(2, 0, 0, 0);
     assert.notEqual(node.groups.find('g').shard, before);
     assert.equal([...node.groups.shards()].length, 1);
   });

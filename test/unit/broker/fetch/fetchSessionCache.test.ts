@@ -88,9 +88,9 @@ describe('the sessions of followers', () => {
     assert.ok(registration !== undefined);
     replica.applyRegistration({ ...registration, replicas: [1], isr: [1] });
     replica.applyRegistration({ ...registration, replicas: [1, 2], isr: [1] });
-    assert.ok(replica.awaits(2));
+    assert.ok(replica.awaitsFirstFetch(2));
     leader.fetch({ sessionId, sessionEpoch: 1 });
-    assert.ok(!replica.awaits(2));
+    assert.ok(!replica.awaitsFirstFetch(2));
   });
 
   it('end with the next full fetch, which may also be an old one that was under way for long', () => {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { InvariantError } from '../../../../src/broker/assert.ts';
 import { encodeSnapshot } from '../../../../src/broker/quorum/snapshot.ts';
-import { fetchSnapshotRequest, type SnapshotPiece } from '../../../../src/broker/quorum/snapshotMessages.ts';
+import { fetchSnapshotRequest, type SnapshotChunk } from '../../../../src/broker/quorum/snapshotMessages.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { batchesOf, QuorumHarness, timeouts } from './quorumHarness.ts';
 
@@ -33,7 +33,7 @@ function take({ node }: QuorumHarness, end: number, text: string): void {
   );
 }
 
-function bytesOf({ unalignedRecords }: SnapshotPiece): Buffer {
+function bytesOf({ unalignedRecords }: SnapshotChunk): Buffer {
   return Buffer.isBuffer(unalignedRecords) ? unalignedRecords : Buffer.concat([...unalignedRecords]);
 }
 

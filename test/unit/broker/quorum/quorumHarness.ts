@@ -27,7 +27,7 @@ import { decodeSnapshot, type Snapshot } from '../../../../src/broker/quorum/sna
 import {
   fetchSnapshotRequest,
   fetchSnapshotResponse,
-  type SnapshotPiece,
+  type SnapshotChunk,
 } from '../../../../src/broker/quorum/snapshotMessages.ts';
 import { SnapshotStore } from '../../../../src/broker/quorum/snapshotStore.ts';
 import { quorumTimeouts } from '../../../../src/broker/quorum/timeouts.ts';
@@ -214,7 +214,7 @@ export class QuorumHarness {
     id: OffsetAndEpoch;
     position?: number;
     maxBytes?: number;
-  }): SnapshotPiece {
+  }): SnapshotChunk {
     const { from, epoch, id, position = 0, maxBytes = 1024 * 1024 } = asked;
     const { body } = fetchSnapshotRequest(from, epoch, id, position, maxBytes);
     const respond = ask<FetchSnapshotResponse>((answer) => this.node.handleFetchSnapshot(body, answer));
@@ -228,7 +228,7 @@ export class QuorumHarness {
   answerFetchSnapshot(
     leader: { leaderId: number; epoch: number },
     snapshot: Snapshot,
-    instead: Partial<SnapshotPiece> = {},
+    instead: Partial<SnapshotChunk> = {},
   ): void {
     const { body, reply } = this.take('FetchSnapshot');
     const position = body.topics[0]?.partitions[0]?.position ?? -1;

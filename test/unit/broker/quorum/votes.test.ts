@@ -28,7 +28,7 @@ describe('a majority', () => {
       fc.property(fc.integer({ min: 0, max: 20 }), ends, (leaderEnd, followerEnds) => {
         const progress = new ReplicaProgress([...followerEnds.keys()]);
         for (const [id, end] of followerEnds.entries()) {
-          if (end >= 0) progress.fetched(id, end, leaderEnd, 0);
+          if (end >= 0) progress.recordFetch(id, end, leaderEnd, 0);
         }
         const all = [leaderEnd, ...followerEnds];
         const reached = (offset: number): boolean =>
@@ -42,7 +42,7 @@ describe('a majority', () => {
 
   it('of voters is heard again only when enough of them have fetched anew', () => {
     const progress = new ReplicaProgress([2, 3, 4, 5]);
-    const heard = [2, 2, 3, 3, 4, 9, 4, 5].map((id) => progress.fetched(id, 0, 0, 0));
+    const heard = [2, 2, 3, 3, 4, 9, 4, 5].map((id) => progress.recordFetch(id, 0, 0, 0));
     assert.deepEqual(heard, [false, false, true, false, true, false, false, true]);
   });
 });

@@ -51,7 +51,7 @@ describe('the session of a follower', () => {
     answerAll(follower.latest, [{ records: written(['a', 'b'], 5, 0), highWatermark: 2 }], sessionId);
     answerAll(follower.latest, [], sessionId);
     follower.partition.dropBefore(1);
-    follower.fetcher.changed(follower.partition);
+    follower.fetcher.markChanged(follower.partition);
     answerAll(follower.latest, [], sessionId);
     assert.deepEqual([namedBy(follower.latest), askedBy(follower.latest).logStartOffset], [[0], 1]);
   });

@@ -79,14 +79,14 @@ export class TestFollower {
         lived: () => this.timers.activeMs,
         replicaLagTimeMaxMs: 1_000,
         isEligible: () => true,
-        epochOf: () => 0,
-        lastFetchOf: () => 0,
+        getBrokerEpoch: () => 0,
+        getLastFetchMs: () => 0,
         isAlive: () => true,
         admit: () => undefined,
-        touched: () => {
+        onChange: () => {
           this.touched += 1;
         },
-        highWatermarkMoved: () => {},
+        onHighWatermarkChange: () => {},
         alterIsr: () => {},
       },
       topic,

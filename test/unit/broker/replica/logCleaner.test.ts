@@ -38,7 +38,7 @@ class CleaningNode {
       timers: this.timers,
       configs: new BrokerConfigs({ 'log.cleaner.backoff.ms': String(backoffMs) }),
       partitions: () => this.partitions.filter((partition) => !this.gone.has(partition)),
-      holds: (partition) => !this.gone.has(partition),
+      hasPartition: (partition) => !this.gone.has(partition),
     });
     cleaner.start();
   }

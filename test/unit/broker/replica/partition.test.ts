@@ -64,7 +64,7 @@ class Leader {
   }
 
   fetched(replica: number, offset: number, brokerEpoch = 0): void {
-    this.partition.followerFetched(replica, brokerEpoch, offset, 0);
+    this.partition.recordFollowerFetch(replica, brokerEpoch, offset, 0);
   }
 
   get highWatermark(): number {
@@ -183,7 +183,7 @@ describe('a follower that leaves out what has not changed', () => {
     leader.ineligible.add(3);
     leader.fetched(3, 0);
     leader.ineligible.clear();
-    leader.partition.reviewFollowers();
+    leader.partition.reevaluateFollowers();
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
   });
 });
@@ -195,7 +195,7 @@ describe('a follower that starts anew (KIP-903)', () => {
     leader.fetched(3, 0);
     leader.ineligible.clear();
     leader.epochs.set(3, 1);
-    leader.partition.reviewFollowers();
+    leader.partition.reevaluateFollowers();
     assert.deepEqual(leader.proposals, []);
     leader.fetched(3, 0, 1);
     assert.deepEqual(leader.proposals, [[1, 2, 3]]);
@@ -217,9 +217,9 @@ describe('the outcome of a produce with acks=all', () => {
   it('is open until the high watermark has passed it', () => {
     const leader = new Leader([1, 2]);
     leader.append(1);
-    assert.equal(leader.partition.replicationOutcome(1, 1), undefined);
+    assert.equal(leader.partition.checkReplication(1, 1), undefined);
     leader.fetched(2, 1);
-    assertError(leader.partition.replicationOutcome(1, 1), 'NONE');
+    assertError(leader.partition.checkReplication(1, 1), 'NONE');
   });
 
   it('is an error when too few are in sync by then', () => {
@@ -227,16 +227,16 @@ describe('the outcome of a produce with acks=all', () => {
     leader.append(1);
     leader.fetched(2, 1);
     leader.apply({ isr: [1] });
-    assertError(leader.partition.replicationOutcome(1, 1), 'NOT_ENOUGH_REPLICAS_AFTER_APPEND');
+    assertError(leader.partition.checkReplication(1, 1), 'NOT_ENOUGH_REPLICAS_AFTER_APPEND');
   });
 
   it('is not told by another leadership', () => {
     const leader = new Leader([1, 2]);
     leader.append(1);
     leader.apply({ leader: 2, leaderEpoch: 2 });
-    assertError(leader.partition.replicationOutcome(1, 1), 'NOT_LEADER_OR_FOLLOWER');
+    assertError(leader.partition.checkReplication(1, 1), 'NOT_LEADER_OR_FOLLOWER');
     leader.apply({ leader: 1, leaderEpoch: 3 });
     leader.fetched(2, 1);
-    assertError(leader.partition.replicationOutcome(1, 1), 'NOT_LEADER_OR_FOLLOWER');
+    assertError(leader.partition.checkReplication(1, 1), 'NOT_LEADER_OR_FOLLOWER');
   });
 });

@@ -41,7 +41,7 @@ class Leader {
       memoryLimit: new MemoryLimit({ limitBytes: Infinity, memory: new LogMemory(), nodes: () => [] }),
       brokerEpoch: () => 7,
       clusterId: () => 'c',
-      askController: (_api, _version, body, reply) => {
+      sendToController: (_api, _version, body, reply) => {
         this.asked.push({ request: body as never, reply: reply as never });
       },
       roleChanged: () => {},
@@ -95,7 +95,7 @@ class Leader {
   replay(record: Parameters<MetadataImage['replay']>[0]): void {
     const change = this.image.replay(record, this.#offset++);
     if (change.type === 'partition') this.manager.partitionChanged(change.topic, change.partition);
-    this.manager.settle();
+    this.manager.restartFetchers();
   }
 
   /** The metadata log tells of another ISR. */
@@ -123,7 +123,7 @@ class Leader {
   }
 
   fetched(replica: number, offset: number): void {
-    this.partition.followerFetched(replica, replica, offset, 0);
+    this.partition.recordFollowerFetch(replica, replica, offset, 0);
   }
 
   advance(ms: number): void {
