@@ -1,4 +1,4 @@
-/** The role that stands for election in an epoch of its own, having voted for itself. */
+/** The Raft role of a node that has started a new epoch, voted for itself and is requesting votes. */
 import { Deadline } from './deadline.ts';
 import type { QuorumState } from './quorumState.ts';
 import { VoteRound } from './voteRound.ts';
@@ -32,8 +32,8 @@ export class Candidate {
   }
 
   /**
-   * Pauses at random before the next try: where messages take no time, two candidates that refuse each other
-   * would otherwise do so again at once, for ever.
+   * Waits a random time before the next attempt. Without network latency, two candidates could otherwise
+   * reject each other forever.
    */
   #backOff(): void {
     const { random, timeouts } = this.#state.environment;

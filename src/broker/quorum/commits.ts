@@ -1,22 +1,27 @@
 /**
- * From the high watermark to those who wait for it: committed batches go to the listener once and in order,
- * then whoever waits for an offset hears of it, then a new leader of its leadership.
+ * Reports the progress of the high watermark. It first delivers committed batches to the listener, once and
+ * in order. It then completes the callers that wait for an offset, and finally notifies a new leader of its
+ * leadership.
  */
 import type { LeaderAndEpoch } from './messages.ts';
 import type { CommittedBatch, MetadataLog } from './metadataLog.ts';
 import type { Snapshot } from './snapshot.ts';
 
 export interface QuorumListener {
-  /** Committed batches of metadata records, in the order of the log, each once in the life of a node. */
+  /**
+   * Receives committed batches of metadata records in log order. Each batch is delivered once per run of the
+   * node.
+   */
   handleCommit(batches: readonly CommittedBatch[]): void;
   /**
-   * Everything before the snapshot's end at once, instead of what was told before: at a start, and when the
-   * leader no longer had what this node needed. It goes on with what stands behind the snapshot.
+   * Replaces all earlier state with a snapshot. Called at startup, and when the leader no longer has the
+   * records that this node needs. Delivery continues after the snapshot.
    */
   handleLoadSnapshot(snapshot: Snapshot): void;
   /**
-   * Another leader, or none (-1), of this or a later epoch. Of its own leadership a node hears when the first
-   * record of its epoch is committed and everything before has been delivered: its image is then current.
+   * Reports a new leader or epoch; `leaderId` is -1 if there is no leader. A node is notified of its own
+   * leadership only after the first record of its epoch is committed and delivered, so its image is up to
+   * date.
    */
   handleLeaderChange(leaderId: number, epoch: number): void;
 }
@@ -36,7 +41,7 @@ export class CommitNotifier {
   #delivering = false;
   #closed = false;
   #announced: LeaderAndEpoch = { leaderId: -1, epoch: 0 };
-  /** A leadership of our own that is announced once what precedes it is delivered. */
+  /** This node's own leadership, which is announced after all earlier records are delivered. */
   #pendingLeadership: (LeaderAndEpoch & { readonly epochStartOffset: number }) | undefined;
 
   constructor(nodeId: number, log: MetadataLog, listener: QuorumListener) {
@@ -45,19 +50,21 @@ export class CommitNotifier {
     this.#listener = listener;
   }
 
-  /** How far this node knows the log to be committed, -1 when it does not know; never goes back. */
+  /** The highest known high watermark, or -1. It never decreases. */
   get highWatermark(): number {
     return this.#highWatermark;
   }
 
-  /** Everything before `highWatermark` is committed and in this node's log. */
+  /** Delivers the records before `highWatermark`, which must be committed and present in this node's log. */
   advance(highWatermark: number): void {
     if (highWatermark <= this.#highWatermark) return;
     this.#highWatermark = highWatermark;
     this.#deliver();
   }
 
-  /** What the newest snapshot holds is committed: at a start, and when one has replaced the log. */
+  /**
+   * Delivers the latest snapshot as committed. Called at startup, and after a snapshot has replaced the log.
+   */
   loadSnapshot(): void {
     const { latest } = this.#log.snapshots;
     if (latest === undefined || latest.offset <= this.#nextOffset) return;
@@ -67,21 +74,21 @@ export class CommitNotifier {
   }
 
   /**
-   * Calls back with true once the record at `offset` is committed and delivered, at once when it is already.
+   * Calls back with true once the record at `offset` is committed and delivered, which may be immediately.
    */
   wait(offset: number, callback: (ok: boolean) => void): void {
     if (offset < this.#nextOffset) callback(true);
     else this.#waiters.push({ offset, callback });
   }
 
-  /** Whoever waits for a record of this leader will not learn from it what became of that record. */
+  /** Fails all waiters, because a former leader cannot know whether their records will be committed. */
   leadershipLost(): void {
     const waiters = this.#waiters;
     this.#waiters = [];
     for (const { callback } of waiters) callback(false);
   }
 
-  /** Tells the listener who leads. `epochStartOffset` is given when it is this node. */
+  /** Notifies the listener of the current leader. `epochStartOffset` is set if this node is the leader. */
   announce(leadership: LeaderAndEpoch, epochStartOffset: number | undefined): void {
     const { leaderId, epoch } = leadership;
     this.#pendingLeadership = undefined;
@@ -99,7 +106,10 @@ export class CommitNotifier {
     this.#waiters = [];
   }
 
-  /** The listener may append while it is told: the outermost call delivers what that commits. */
+  /**
+   * Delivers all pending records. The listener may append from its callback; the outermost call then delivers
+   * those records too.
+   */
   #deliver(): void {
     if (this.#delivering) return;
     this.#delivering = true;

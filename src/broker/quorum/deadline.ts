@@ -1,14 +1,11 @@
-/**
- * One deadline that is set, moved and cancelled again and again, such as an election timeout. It must not
- * outlive its role.
- */
+/** A resettable timer, such as an election timeout. The role that owns it must cancel it when it ends. */
 import type { Timer, Timers } from '../timers.ts';
 
 export class Deadline {
   readonly #timers: Timers;
   readonly #onExpire: () => void;
   #timer: Timer | undefined;
-  /** In lived time. */
+  /** Measured on the timers' elapsed-time clock, not the wall clock. */
   #dueMs = 0;
 
   constructor(timers: Timers, onExpire: () => void) {
@@ -16,12 +13,12 @@ export class Deadline {
     this.#onExpire = onExpire;
   }
 
-  /** Milliseconds left; 0 when it has passed or is not set. */
+  /** The time left, or 0 if the deadline has passed or is not set. */
   get remainingMs(): number {
     return this.#timer === undefined ? 0 : Math.max(0, this.#dueMs - this.#timers.activeMs);
   }
 
-  /** Runs after `delay` milliseconds, instead of whenever it would have run. */
+  /** Sets the deadline to `delayMs` from now, replacing any earlier one. */
   reset(delayMs: number): void {
     this.cancel();
     this.#dueMs = this.#timers.activeMs + delayMs;

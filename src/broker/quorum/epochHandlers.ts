@@ -1,7 +1,4 @@
-/**
- * Answers to the requests that make and end leaderships: Vote, BeginQuorumEpoch, EndQuorumEpoch (KIP-595,
- * KIP-996).
- */
+/** Handles the election requests Vote, BeginQuorumEpoch and EndQuorumEpoch (KIP-595, KIP-996). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Follower } from './follower.ts';
 import {
@@ -19,16 +16,16 @@ import {
 import type { QuorumState } from './quorumState.ts';
 
 /**
- * Votes, or says whether it would (`preVote`). Errors: FENCED_LEADER_EPOCH for an old epoch,
- * INCONSISTENT_VOTER_SET for a candidate that is no voter, INVALID_VOTER_KEY when another node was meant,
- * INVALID_REQUEST.
+ * Grants or rejects a vote or pre-vote. Errors: FENCED_LEADER_EPOCH for an old epoch, INCONSISTENT_VOTER_SET
+ * if the candidate is not a voter, INVALID_VOTER_KEY if the request is for another node, and INVALID_REQUEST.
  */
 export function handleVote(state: QuorumState, request: VoteRequest): VoteResponse {
   const partition = findMetadataPartition(request.topics);
   if (partition === undefined) return { errorCode: errorCodes.INVALID_REQUEST, topics: [] };
   const toResponse = (errorCode: number, granted: boolean): VoteResponse =>
     voteResponse(state.leaderAndEpoch, errorCode, granted);
-  // A pre-vote is asked in an epoch that may have a leader and records; a vote opens an epoch of its own.
+  // A pre-vote uses the current epoch, which may already have records. A vote starts a new epoch, which has
+  // none.
   const maxLogEpoch = partition.preVote ? partition.replicaEpoch : partition.replicaEpoch - 1;
   if (partition.lastOffset < 0 || partition.lastOffsetEpoch < 0 || partition.lastOffsetEpoch > maxLogEpoch) {
     return toResponse(errorCodes.INVALID_REQUEST, false);
@@ -43,8 +40,8 @@ export function handleVote(state: QuorumState, request: VoteRequest): VoteRespon
 }
 
 /**
- * A new leader announces itself. Errors: FENCED_LEADER_EPOCH, INCONSISTENT_VOTER_SET, INVALID_VOTER_KEY,
- * INVALID_REQUEST.
+ * Handles the announcement of a new leader. Errors: FENCED_LEADER_EPOCH, INCONSISTENT_VOTER_SET,
+ * INVALID_VOTER_KEY, INVALID_REQUEST.
  */
 export function handleBeginQuorumEpoch(state: QuorumState, request: BeginQuorumEpochRequest): LeaderResponse {
   const partition = findMetadataPartition(request.topics);
@@ -57,7 +54,7 @@ export function handleBeginQuorumEpoch(state: QuorumState, request: BeginQuorumE
 }
 
 /**
- * The leader goes, and names who should follow, best first. Errors: FENCED_LEADER_EPOCH,
+ * Handles a leader's resignation, which lists its preferred successors in order. Errors: FENCED_LEADER_EPOCH,
  * INCONSISTENT_VOTER_SET, INVALID_REQUEST.
  */
 export function handleEndQuorumEpoch(state: QuorumState, request: EndQuorumEpochRequest): LeaderResponse {
@@ -76,7 +73,10 @@ export function handleEndQuorumEpoch(state: QuorumState, request: EndQuorumEpoch
   return leaderResponse(state.leaderAndEpoch, errorCodes.NONE);
 }
 
-/** Who may have this node's vote: nobody twice, nobody whose log lacks what this one has (Raft §5.4.1). */
+/**
+ * A node votes for at most one candidate per epoch, and only if the candidate's log is at least as up to date
+ * as its own (Raft §5.4.1).
+ */
 function canGrantVote(state: QuorumState, partition: VotePartition): boolean {
   const { role } = state;
   const upToDate = isUpToDate(
@@ -106,7 +106,10 @@ function isUpToDate(candidate: OffsetAndEpoch, local: OffsetAndEpoch): boolean {
   );
 }
 
-/** The first successor stands at once, the others later and later, so that they do not split the vote. */
+/**
+ * Returns the delay before this node starts an election. The first successor starts immediately and the
+ * others back off exponentially, to avoid a split vote.
+ */
 function electionBackoffMs(state: QuorumState, successors: readonly number[]): number {
   const { nodeId, timeouts } = state.environment;
   const position = successors.indexOf(nodeId);
@@ -126,7 +129,7 @@ function voterRequestError(state: QuorumState, epoch: number, senderId: number):
 function leaderRequestError(state: QuorumState, epoch: number, leaderId: number): number {
   const error = voterRequestError(state, epoch, leaderId);
   if (error !== errorCodes.NONE) return error;
-  // Two leaders of one epoch: no voter sends that, so it came from somewhere else and is not believed.
+  // An epoch cannot have two leaders. No voter would send such a request, so it is rejected.
   const contradicts = epoch === state.epoch && !state.isConsistentLeader(leaderId);
   return contradicts ? errorCodes.INVALID_REQUEST : errorCodes.NONE;
 }

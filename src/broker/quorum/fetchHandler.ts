@@ -1,6 +1,6 @@
 /**
- * The leader's answers to Fetch of the metadata log: records, or where the follower's log parts from it, or
- * the snapshot that it must fetch instead; with nothing new to tell, the answer waits (KIP-595, KIP-630,
+ * Handles Fetch requests for the metadata log on the leader. The response has records, a diverging epoch, or
+ * the ID of a snapshot to fetch instead. If there is nothing new, the request waits (KIP-595, KIP-630,
  * KIP-1166).
  */
 import { errorCodes } from '../../protocol/errors.ts';
@@ -19,7 +19,7 @@ import type { QuorumState } from './quorumState.ts';
 type Respond = (response: FetchResponse) => void;
 type InvalidFetchPosition = Exclude<FetchValidation, { readonly kind: 'valid' }>;
 
-/** What all waiting fetches watch: there is one log. */
+/** The purgatory key of all waiting fetches, because there is only one log. */
 const watchKey = 'metadata';
 
 export class FetchHandler {
@@ -33,9 +33,9 @@ export class FetchHandler {
   }
 
   /**
-   * Answers at once with an error, a divergence, a snapshot's id or records; otherwise when there are
-   * records, when the high watermark is beyond what the follower knows, or after `maxWaitMs`. Errors, in the
-   * partition: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, INVALID_REQUEST.
+   * Responds immediately with an error, a diverging epoch, a snapshot ID or records. Otherwise waits for new
+   * records, a higher high watermark or `maxWaitMs`. Partition errors: FENCED_LEADER_EPOCH,
+   * UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER, INVALID_REQUEST.
    */
   handle(request: FetchRequest, respond: Respond): void {
     const partition = findFetchPartition(request);
@@ -62,12 +62,12 @@ export class FetchHandler {
     this.#respondOrWait(request, partition, respond);
   }
 
-  /** Tries the waiting fetches again. */
+  /** Tries to complete the waiting fetches. */
   touch(): void {
     if (!this.#closed) this.#purgatory.touch(watchKey);
   }
 
-  /** Forgets them without an answer. */
+  /** Drops the waiting fetches without responding. */
   close(): void {
     this.#closed = true;
     this.#purgatory.touch(watchKey);

@@ -1,6 +1,7 @@
 /**
- * The role that copies the leader's log: one Fetch after the other, each of which acknowledges what the last
- * one brought; and when the leader no longer has what comes next, its snapshot, piece by piece (KIP-630).
+ * The Raft role that replicates the leader's log. It sends one Fetch at a time, and each one acknowledges the
+ * previous response. If the leader no longer has the next records, it downloads a snapshot in chunks
+ * (KIP-630).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -21,7 +22,7 @@ export class Follower {
   readonly electionTimeLeft = 0;
   readonly #state: QuorumState;
   readonly #fetchTimeout: Deadline;
-  /** How long the leader may be silent, in milliseconds. */
+  /** The time without a successful fetch after which this node starts an election. */
   readonly #fetchTimeoutMs: number;
   #hasFetchedFromLeader = false;
   #download: SnapshotDownload | undefined;
@@ -30,14 +31,16 @@ export class Follower {
     this.#state = state;
     this.leaderId = leaderId;
     const { random, timeouts } = state.environment;
-    // Followers in one process lose their leader in the same millisecond, and would split the vote each time.
+    // Add jitter. Followers in one process lose their leader in the same millisecond and would always split
+    // the vote.
     this.#fetchTimeoutMs = timeouts.fetchTimeout + Math.floor(random() * timeouts.fetchMaxWait);
     this.#fetchTimeout = new Deadline(state.environment.timers, () => state.becomeProspective());
   }
 
   /**
-   * The leader answered the last fetch: reason enough to refuse pre-votes (KIP-996). Kafka's followers stay
-   * loyal until the fetch timeout even when the connection breaks, which can cost a whole round of elections.
+   * True if the last fetch succeeded, in which case pre-votes are rejected (KIP-996). Kafka's followers keep
+   * rejecting them until the fetch timeout even if the connection breaks, which can cost a whole election
+   * round.
    */
   get hasFetchedFromLeader(): boolean {
     return this.#hasFetchedFromLeader;
@@ -52,7 +55,7 @@ export class Follower {
     this.#fetchTimeout.cancel();
   }
 
-  /** The leader is going: stand for election after `delay` milliseconds, and support others that do. */
+  /** Starts an election after `delayMs`, and grants pre-votes to other nodes from now on. */
   scheduleElection(delayMs: number): void {
     this.#hasFetchedFromLeader = false;
     this.#fetchTimeout.reset(delayMs);
@@ -104,7 +107,7 @@ export class Follower {
     )
       return;
     if (chunk === undefined || chunk.errorCode !== errorCodes.NONE) {
-      // A snapshot that the leader has dropped since: the next fetch names another.
+      // The leader may have deleted the snapshot. The next fetch returns a newer one.
       if (chunk !== undefined) this.#download = undefined;
       this.#handleFailure(response);
       return;
@@ -131,9 +134,9 @@ export class Follower {
   }
 
   /**
-   * Fetches again after a pause. A leader that answered before and now does not even refuse is gone: the
-   * first of its followers stands for election at once, the others after it. Kafka's wait for the fetch
-   * timeout; a pre-vote (KIP-996) shows as well whether it was only this connection that broke.
+   * Retries after a backoff. If a previously reachable leader does not respond at all, the first follower
+   * starts an election immediately and the others follow in turn. Kafka waits for the fetch timeout, but the
+   * pre-vote (KIP-996) already protects the leader if only this connection broke.
    */
   #handleFailure(response: FetchResponse | FetchSnapshotResponse | undefined): void {
     const { nodeId, requests, timeouts, voters } = this.#state.environment;

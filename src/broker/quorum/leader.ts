@@ -1,6 +1,6 @@
 /**
- * The role that appends: it announces its epoch, counts how far its followers have copied, and gives up when
- * it has not heard of a majority for too long. Answering the fetches is left to `fetchHandler.ts`.
+ * The Raft role that appends to the log. It announces its epoch, tracks the followers' progress, and resigns
+ * if a majority stops fetching. Fetch requests are handled in `fetchHandler.ts`.
  */
 import { Deadline } from './deadline.ts';
 import { encodeLeaderChange } from './leaderChange.ts';
@@ -13,7 +13,9 @@ export class Leader {
   readonly name = 'leader';
   readonly electionTimeLeft = 0;
   readonly progress: ReplicaProgress;
-  /** Where this epoch's records begin; nothing is committed by this leader until one of them is. */
+  /**
+   * The first offset of this epoch. The leader commits nothing until a record of its own epoch is replicated.
+   */
   readonly epochStartOffset: number;
   readonly #state: QuorumState;
   readonly #grantingVoters: readonly number[];
@@ -32,8 +34,8 @@ export class Leader {
   }
 
   /**
-   * -1 until a record of this epoch is committed. What was known of it before is not told: a client could see
-   * it go back, since the last leader may have been ahead.
+   * -1 until a record of this epoch is committed. The previous leader may have been ahead, so reporting an
+   * earlier value could make it move backwards for a client.
    */
   get highWatermark(): number {
     return this.#highWatermark;
@@ -55,7 +57,7 @@ export class Leader {
     this.#announceTimer.cancel();
   }
 
-  /** Appends one batch. @returns its last offset */
+  /** Appends one batch and returns its last offset. */
   append(values: readonly Buffer[]): number {
     const { onChange, log, now } = this.#state.environment;
     const lastOffset = log.append(values, this.#state.epoch, now());
@@ -64,14 +66,14 @@ export class Leader {
     return lastOffset;
   }
 
-  /** A voter whose log is the same as this one up to `fetchOffset` asks for more. */
+  /** Records a fetch from a voter whose log matches this one up to `fetchOffset`. */
   recordFetch(replicaId: number, fetchOffset: number): void {
     const { log, now } = this.#state.environment;
     if (this.progress.recordFetch(replicaId, fetchOffset, log.endOffset, now())) this.#restartCheckQuorum();
     this.#advanceHighWatermark();
   }
 
-  /** A voter fetches a snapshot: it lives, but its log says nothing yet. */
+  /** Records that a voter is alive without updating its offset. Used for FetchSnapshot. */
   recordContact(replicaId: number): void {
     if (this.progress.recordContact(replicaId)) this.#restartCheckQuorum();
   }
@@ -90,7 +92,7 @@ export class Leader {
     this.#checkQuorumTimer.reset(this.#state.environment.timeouts.fetchTimeout * checkQuorumFactor);
   }
 
-  /** Tells whoever does not fetch who leads, now and every half fetch timeout. */
+  /** Sends BeginQuorumEpoch to the voters that are not fetching. Repeats every half fetch timeout. */
   #announceEpoch(): void {
     const { now, timeouts } = this.#state.environment;
     const intervalMs = Math.floor(timeouts.fetchTimeout / 2);

@@ -1,12 +1,12 @@
-/** The LeaderChange control record, the first of every epoch of the metadata log (KIP-595). */
+/** Encodes the LeaderChange control record, which starts every epoch of the metadata log (KIP-595). */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { leaderChangeMessage } from '../../protocol/messages/leaderChangeMessage.ts';
 import { type Encodable, encodeMessage } from '../../protocol/schema.ts';
 
-/** Kafka writes version 0 while the voters have no directory ids, which came with KIP-853. */
+/** Kafka writes version 0 if the voters have no directory IDs (KIP-853). */
 const writtenVersion = 0;
 
-/** The record's value. */
+/** Returns the encoded value of the record. */
 export function encodeLeaderChange(
   leaderId: number,
   voters: readonly number[],

@@ -1,6 +1,6 @@
 /**
- * The quorum's requests for the one partition of the metadata log: built, and read back; FetchSnapshot stands
- * in `snapshotMessages.ts`. Shapes are Kafka's; nothing is decided here.
+ * Builds and reads the quorum's requests and responses, in Kafka's format, for the single metadata partition.
+ * FetchSnapshot is in `snapshotMessages.ts`.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -11,12 +11,12 @@ import type { fetchSnapshotApi } from '../../protocol/messages/fetchSnapshot.ts'
 import type { voteApi } from '../../protocol/messages/vote.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 
-/** The topic of the metadata log; it is in no metadata image. */
+/** The topic of the metadata log. It does not appear in the metadata image. */
 export const metadataTopic = '__cluster_metadata';
 /** The topic id that Kafka reserves for it (Uuid.METADATA_TOPIC_ID). */
 export const metadataTopicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
 
-/** What a node knows of the leadership, as every response carries it; -1 for an unknown leader. */
+/** A node's view of the current leader, which every response carries. `leaderId` is -1 if unknown. */
 export interface LeaderAndEpoch {
   readonly leaderId: number;
   readonly epoch: number;
@@ -31,7 +31,7 @@ export type VoteRequest = Decoded<typeof voteApi.request>;
 export type VoteResponse = Encodable<typeof voteApi.response>;
 export type BeginQuorumEpochRequest = Decoded<typeof beginQuorumEpochApi.request>;
 export type EndQuorumEpochRequest = Decoded<typeof endQuorumEpochApi.request>;
-/** Of Begin- and EndQuorumEpoch alike. */
+/** The response to both BeginQuorumEpoch and EndQuorumEpoch. */
 export type LeaderResponse = Encodable<typeof beginQuorumEpochApi.response>;
 export type FetchRequest = Decoded<typeof fetchApi.request>;
 export type FetchResponse = Encodable<typeof fetchApi.response>;
@@ -56,7 +56,7 @@ export interface QuorumResponses {
 
 export type QuorumApi = keyof QuorumRequests;
 
-/** One of the quorum's requests, as one node hands it to another. */
+/** A request from one voter to another. */
 export interface QuorumRequest<Api extends QuorumApi = QuorumApi> {
   readonly api: Api;
   readonly body: QuorumRequests[Api];
@@ -69,8 +69,8 @@ export type FetchPartition = FetchRequest['topics'][number]['partitions'][number
 export type FetchPartitionResponse = FetchResponse['responses'][number]['partitions'][number];
 
 /**
- * The metadata partition in a request or response of Vote, Begin- or EndQuorumEpoch; undefined when it asks
- * for anything else.
+ * Returns the metadata partition of a Vote, BeginQuorumEpoch or EndQuorumEpoch message. Returns undefined if
+ * the message lists any other partition.
  */
 export function findMetadataPartition<Partition extends { readonly partitionIndex: number }>(
   topics: readonly { readonly topicName: string; readonly partitions: readonly Partition[] }[],
@@ -81,7 +81,7 @@ export function findMetadataPartition<Partition extends { readonly partitionInde
   return partition?.partitionIndex === 0 && morePartitions.length === 0 ? partition : undefined;
 }
 
-/** The metadata partition in a Fetch request, by topic id or, before version 13, by name. */
+/** Returns the metadata partition of a Fetch request, matched by topic ID or, before version 13, by name. */
 export function findFetchPartition(request: FetchRequest): FetchPartition | undefined {
   const [topic, ...moreTopics] = request.topics;
   if (topic === undefined || moreTopics.length > 0) return undefined;
@@ -132,7 +132,7 @@ export function beginQuorumEpochRequest(
   return { api: 'BeginQuorumEpoch', body };
 }
 
-/** @param successors voter ids, the one with the longest log first */
+/** @param successors voter IDs, longest log first */
 export function endQuorumEpochRequest(
   leader: LeaderAndEpoch,
   successors: readonly number[],
@@ -150,7 +150,7 @@ export function endQuorumEpochRequest(
   };
 }
 
-/** The response of Begin- and EndQuorumEpoch, which have the same fields. */
+/** Builds a BeginQuorumEpoch or EndQuorumEpoch response. They have the same fields. */
 export function leaderResponse(currentLeader: LeaderAndEpoch, errorCode: number): LeaderResponse {
   return { errorCode: errorCodes.NONE, topics: toTopics(leaderPartition(currentLeader, errorCode)) };
 }
@@ -188,7 +188,7 @@ export function fetchRequest(
   return { api: 'Fetch', body };
 }
 
-/** Who fetches: a voter's id, or -1 (KIP-903 moved the field). */
+/** Returns the ID of the fetching voter, or -1. KIP-903 moved this field into `replicaState`. */
 export function fetchReplicaId(request: FetchRequest): number {
   return request.replicaState.replicaId >= 0 ? request.replicaState.replicaId : request.replicaId;
 }

@@ -1,7 +1,6 @@
 /**
- * The metadata log as the quorum sees it: offsets with the epoch that wrote them, where two logs part, what
- * is committed, and the snapshots that stand for its dropped beginning (KIP-630). It decides nothing about
- * leadership.
+ * The quorum's view of the metadata log: offsets and epochs, divergence checks, committed batches, and the
+ * snapshots that replace its deleted prefix (KIP-630). It contains no election logic.
  */
 import { controlRecordType, encodeControlKey } from '../../protocol/controlRecords.ts';
 import {
@@ -20,23 +19,26 @@ import type { OffsetAndEpoch } from './messages.ts';
 import { type Snapshot, snapshotTimestamp } from './snapshot.ts';
 import type { SnapshotStore } from './snapshotStore.ts';
 
-/** One committed batch of metadata records; control batches are not among them. */
+/** A committed batch of metadata records. Control batches are excluded. */
 export interface CommittedBatch {
   readonly baseOffset: number;
   readonly epoch: number;
   /** When the leader appended it, in milliseconds. */
   readonly timestamp: number;
   readonly sizeInBytes: number;
-  /** Values of the records; their keys are always null. */
+  /** The record values. The keys are always null. */
   readonly records: readonly Buffer[];
 }
 
-/** What the leader makes of the end of a follower's log. */
+/** The result of comparing the end of a follower's log with the leader's log. */
 export type FetchValidation =
   | { readonly kind: 'valid' }
-  /** The logs part: here this log's part of that epoch, or of the largest one before it, ends. */
+  /**
+   * The logs have diverged. Contains the leader's end offset of the follower's epoch, or of the closest
+   * earlier epoch.
+   */
   | ({ readonly kind: 'diverging' } & OffsetAndEpoch)
-  /** What the follower needs is gone from this log: this snapshot stands for it. */
+  /** The leader has deleted the records that the follower needs. Contains the ID of the snapshot to fetch. */
   | ({ readonly kind: 'snapshot' } & OffsetAndEpoch);
 
 /** `metadata.max.retention.bytes` and `.ms`; -1 for no limit. */
@@ -45,7 +47,7 @@ export interface SnapshotRetention {
   readonly ms: number;
 }
 
-/** How much is decoded at a time when a restarted node replays its log. */
+/** The number of bytes decoded at a time when a restarted node replays its log. */
 const replayChunkBytes = 1024 * 1024;
 
 export class MetadataLog {
@@ -67,21 +69,24 @@ export class MetadataLog {
   }
 
   /**
-   * Where the log ends and the epoch of its last record, be it one that only a snapshot holds; 0 for an empty
-   * log.
+   * The log end offset and the epoch of the last record, which may be in a snapshot. The epoch is 0 for an
+   * empty log.
    */
   get end(): OffsetAndEpoch {
     const epoch = this.#log.epochs.latestEpoch ?? this.snapshots.latest?.epoch ?? 0;
     return { offset: this.#log.logEndOffset, epoch };
   }
 
-  /** Appends one batch that is never split: all of it is committed, or nothing. @returns its last offset */
+  /** Appends one batch, which is committed atomically. Returns its last offset. */
   append(values: readonly Buffer[], epoch: number, now: number): number {
     const records = values.map((value): NewRecord => ({ key: null, value, timestamp: now }));
     return this.#append({ records }, epoch, now);
   }
 
-  /** The control record that begins an epoch: with it, the new leader has a record of its own to commit. */
+  /**
+   * Appends the control record that starts an epoch. It gives the new leader a record of its own epoch to
+   * commit.
+   */
   appendLeaderChange(epoch: number, now: number, value: Buffer): void {
     const key = encodeControlKey(controlRecordType.leaderChange);
     const record = { key, value, timestamp: now };
@@ -92,7 +97,9 @@ export class MetadataLog {
     this.#log.appendAsFollower(batches);
   }
 
-  /** Raw batches from `offset` on, committed or not; at least one when there is one. */
+  /**
+   * Returns raw batches from `offset` on, including uncommitted ones. The first batch may exceed `maxBytes`.
+   */
   read(offset: number, maxBytes: number): readonly Buffer[] {
     return this.#log.read(offset, maxBytes, this.endOffset, true).records;
   }
@@ -119,10 +126,7 @@ export class MetadataLog {
       : { kind: 'diverging', ...local };
   }
 
-  /**
-   * Cuts off what the leader does not have, given what it answered as its divergence.
-   * @returns the new end offset
-   */
+  /** Truncates the log to the diverging epoch that the leader returned. Returns the new end offset. */
   truncateTo(leader: OffsetAndEpoch): number {
     const local = this.#endOffsetFor(leader.epoch);
     const commonEnd = local.epoch === leader.epoch ? Math.min(local.offset, leader.offset) : local.offset;
@@ -131,8 +135,8 @@ export class MetadataLog {
   }
 
   /**
-   * Keeps a snapshot that this node has made, unless there is one of that end.
-   * @param highWatermark nothing beyond may be in a snapshot: it could still be taken back
+   * Stores a snapshot that this node created, unless one with the same ID exists.
+   * @param highWatermark the limit for the snapshot, because later records could still be truncated
    */
   addSnapshot(snapshot: Snapshot, highWatermark: number): void {
     const { offset, epoch } = snapshot;
@@ -141,16 +145,16 @@ export class MetadataLog {
     this.snapshots.add(snapshot);
   }
 
-  /** Replaces the log, and older snapshots, by a snapshot that the leader sent: the log goes on behind it. */
+  /** Replaces the log and all older snapshots with a snapshot from the leader. The log continues after it. */
   install(snapshot: Snapshot): void {
     this.snapshots.add(snapshot);
     this.#restartAt(snapshot);
   }
 
   /**
-   * Drops snapshots, and the log before the oldest one that stays, while they are too many bytes or too old.
-   * The latest snapshot always stays. Nobody waits for followers: who lags fetches the snapshot (KIP-630).
-   * @param now milliseconds
+   * Deletes snapshots that exceed the size or age limit, and the log before the oldest remaining one. The
+   * latest snapshot is always retained. A follower that falls behind must fetch a snapshot (KIP-630).
+   * @param now the current time in milliseconds
    */
   clean(retention: SnapshotRetention, now: number): void {
     const { snapshots } = this;
@@ -167,8 +171,7 @@ export class MetadataLog {
   }
 
   /**
-   * Some of the batches in [from, to), in order, decoded.
-   * @returns the batches and the offset after the last one looked at, greater than `from`
+   * Decodes the next chunk of batches in [from, to). The returned `nextOffset` is always greater than `from`.
    */
   readCommitted(from: number, to: number): { batches: readonly CommittedBatch[]; nextOffset: number } {
     const batches: CommittedBatch[] = [];
@@ -184,7 +187,7 @@ export class MetadataLog {
     return { batches, nextOffset };
   }
 
-  /** The snapshot that stands for what is gone from the log; undefined while nothing is. */
+  /** The snapshot that replaces the deleted prefix of the log, or undefined if nothing was deleted. */
   get #startSnapshot(): Snapshot | undefined {
     return this.startOffset === 0 ? undefined : this.snapshots.earliest;
   }
@@ -192,23 +195,29 @@ export class MetadataLog {
   #endOffsetFor(epoch: number): OffsetAndEpoch {
     const { epochs, logEndOffset } = this.#log;
     const epochEnd = epochs.endOffsetFor(epoch, logEndOffset);
-    // An epoch later than any in the log: all of the log comes before it.
+    // The epoch is later than any in the log, so the whole log precedes it.
     if (epochEnd.epoch < 0) return this.end;
     const startSnapshot = this.#startSnapshot;
     if (epochEnd.epoch === epoch && epochEnd.endOffset === startSnapshot?.offset) {
-      // The epoch ended before this log begins: what is known of that time is where the snapshot ends.
+      // The epoch ended before the log start, so use the end of the snapshot.
       return { offset: startSnapshot.offset, epoch: startSnapshot.epoch };
     }
     return { epoch: epochEnd.epoch, offset: epochEnd.endOffset };
   }
 
-  /** The epoch of the record before `offset`; undefined where the log begins and no snapshot ends. */
+  /**
+   * Returns the epoch of the record before `offset`. Returns undefined at the log start if no snapshot ends
+   * there.
+   */
   #epochBefore(offset: number): number | undefined {
     if (offset > this.startOffset) return this.#log.epochs.epochForOffset(offset - 1);
     return this.snapshots.all.find((snapshot) => snapshot.offset === offset)?.epoch;
   }
 
-  /** A crash came between a fetched snapshot and the end of the log that it replaces. */
+  /**
+   * Completes a snapshot installation that a crash interrupted after the snapshot was stored but before the
+   * log was reset.
+   */
   #recoverSnapshotInstall(): void {
     const { latest } = this.snapshots;
     const { latestEpoch = 0 } = this.#log.epochs;

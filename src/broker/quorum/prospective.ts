@@ -1,6 +1,6 @@
 /**
- * The role that asks whether it would be elected, without touching anyone's epoch (pre-vote, KIP-996): a node
- * that was cut off must not unseat a healthy leader when it comes back.
+ * The Raft role that requests pre-votes without changing any epoch (KIP-996). This prevents a node that was
+ * partitioned from disrupting a healthy leader when it reconnects.
  */
 import { Deadline } from './deadline.ts';
 import type { QuorumState } from './quorumState.ts';
@@ -34,7 +34,7 @@ export class Prospective {
     this.#electionTimeout.cancel();
   }
 
-  /** Back to the last known leader, which most voters seem to be content with, or to waiting for one. */
+  /** Follows the last known leader again, or waits for a new one if there is none. */
   #giveUp(): void {
     const { epoch, leaderId } = this.#state;
     if (leaderId >= 0) this.#state.becomeFollower(epoch, leaderId);

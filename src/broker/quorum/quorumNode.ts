@@ -1,7 +1,7 @@
 /**
- * One voter of the KRaft quorum: who leads the metadata log, and what of it is committed. It takes Kafka's
- * own requests as objects and knows nothing of what the records mean; time, chance, disk and network are
- * handed in.
+ * One voter in the KRaft quorum, which elects a leader and commits the metadata log. It handles Kafka's
+ * requests as decoded objects and does not interpret the records. Time, randomness, storage and network are
+ * injected.
  */
 import { assert } from '../assert.ts';
 import type { Log } from '../log/log.ts';
@@ -39,32 +39,32 @@ export type { CommittedBatch } from './metadataLog.ts';
 
 export interface QuorumOptions {
   readonly nodeId: number;
-  /** All voters, this node among them; the set never changes (KIP-853 is not served). */
+  /** All voters, including this node. The set is static (KIP-853 is not supported). */
   readonly voters: readonly number[];
-  /** Written only by this node; what is in it counts as durable. */
+  /** Written only by this node. Its contents are treated as durable. */
   readonly log: Log;
-  /** The same holds for the snapshots of the log. */
+  /** Written only by this node, and also treated as durable. */
   readonly snapshots: SnapshotStore;
   readonly store: QuorumStateStore;
   readonly timers: Timers;
-  /** From 0, inclusive, to 1, exclusive. */
+  /** Returns a number in [0, 1). */
   random(): number;
   /** Wall clock in milliseconds, for the timestamps of records and fetches. */
   now(): number;
   readonly send: QuorumTransport;
   readonly listener: QuorumListener;
-  /** Kafka's when left out. */
+  /** Defaults to Kafka's timeouts. */
   readonly timeouts?: QuorumTimeouts;
   /**
-   * `controller.quorum.fetch.max.bytes` (KIP-1219), Kafka's 1 MiB when left out. A single batch may be
+   * `controller.quorum.fetch.max.bytes` (KIP-1219). Defaults to 1 MiB, as in Kafka. A single batch may be
    * larger.
    */
   readonly fetchMaxBytes?: number;
-  /** Nothing is dropped when left out. */
+  /** Defaults to unlimited retention. */
   readonly retention?: SnapshotRetention;
 }
 
-/** What DescribeQuorum tells; -1 for what is not known, as it is on a node that does not lead. */
+/** The data for DescribeQuorum. Values that only the leader knows are -1 on other nodes. */
 export interface QuorumDescription {
   readonly leaderId: number;
   readonly epoch: number;
@@ -106,17 +106,17 @@ export class QuorumNode {
     this.#fetchHandler = new FetchHandler(this.#state);
   }
 
-  /**
-   * Takes part from now on, with what the newest snapshot holds. The only voter of a quorum leads when this
-   * returns.
-   */
+  /** Loads the latest snapshot and joins the quorum. A single voter is the leader when this returns. */
   start(): void {
     this.#running = true;
     this.#commits.loadSnapshot();
     this.#state.start();
   }
 
-  /** Stops at once and in silence, as a crash does. The log and the store remain for the next start. */
+  /**
+   * Stops immediately without notifying other nodes, like a crash. The log and the store remain for the next
+   * start.
+   */
   close(): void {
     this.#running = false;
     this.#commits.close();
@@ -124,7 +124,7 @@ export class QuorumNode {
     this.#state.stop();
   }
 
-  /** Stops, and as leader first asks the others to elect the one among them with the longest log. */
+  /** Stops gracefully. A leader first sends EndQuorumEpoch, preferring the successor with the longest log. */
   shutdown(): void {
     const { leader, leaderAndEpoch } = this.#state;
     if (leader !== undefined) {
@@ -136,7 +136,7 @@ export class QuorumNode {
     this.close();
   }
 
-  /** The leader of this epoch as far as is known, -1 for none. */
+  /** The known leader of the current epoch, or -1. */
   get leaderId(): number {
     return this.#state.leaderId;
   }
@@ -145,7 +145,7 @@ export class QuorumNode {
     return this.#state.epoch;
   }
 
-  /** What part this node plays now, undefined when it is not running; for views. */
+  /** The name of the current role, for display. Undefined if the node is not running. */
   get role(): Role['name'] | undefined {
     return this.#state.role?.name;
   }
@@ -154,7 +154,7 @@ export class QuorumNode {
     return this.#state.leader !== undefined;
   }
 
-  /** Offset after the last record that is known here to be committed, -1 before any is; never goes back. */
+  /** The offset after the last record that this node knows to be committed, or -1. It never decreases. */
   get highWatermark(): number {
     return this.#commits.highWatermark;
   }
@@ -164,9 +164,9 @@ export class QuorumNode {
   }
 
   /**
-   * On the leader: appends the values as one batch, of which either everything is committed or nothing.
-   * The only voter of a quorum has committed and delivered it when this returns.
-   * @returns the offset of the last record, undefined when this node does not lead
+   * Appends the values as one atomic batch. With a single voter, the batch is committed and delivered when
+   * this returns.
+   * @returns the offset of the last record, or undefined if this node is not the leader
    */
   append(records: readonly Buffer[]): number | undefined {
     assert(records.length > 0, 'a batch has records');
@@ -174,8 +174,9 @@ export class QuorumNode {
   }
 
   /**
-   * For an offset that `append` just returned: true once it is committed and delivered to the listener; false
-   * when leadership was lost before, and nobody knows what becomes of it. A closed node does not call back.
+   * Waits for an offset that `append` has just returned. Calls back with true once it is committed and
+   * delivered, or with false if leadership is lost first and the outcome is unknown. A closed node does not
+   * call back.
    */
   whenCommitted(offset: number, callback: (ok: boolean) => void): void {
     if (!this.#running) return;
@@ -184,8 +185,8 @@ export class QuorumNode {
   }
 
   /**
-   * Keeps a snapshot of everything before `id.offset`, which must be the end of a batch that was delivered,
-   * and drops what need no longer be kept.
+   * Stores a snapshot of all records before `id.offset`, then applies retention. The offset must be the end
+   * of a delivered batch.
    */
   createSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): void {
     this.#log.addSnapshot(encodeSnapshot(id, contents), this.highWatermark);
@@ -219,7 +220,7 @@ export class QuorumNode {
     if (this.#running) respond(handleFetchSnapshot(this.#state, request));
   }
 
-  /** Any of them, for whoever carries them between nodes. A node that is not running never responds. */
+  /** Dispatches a request to its handler. A node that is not running never responds. */
   handle<Api extends QuorumApi>(
     request: QuorumRequest<Api>,
     respond: (response: QuorumResponse<Api>) => void,

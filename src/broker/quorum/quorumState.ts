@@ -1,7 +1,6 @@
 /**
- * Who this node thinks leads, in which epoch, whom it voted for and the role it plays itself: every change of
- * role goes through here and is on disk before anyone hears of it (after Kafka's QuorumState; KIP-595,
- * KIP-996).
+ * A node's epoch, leader, vote and role, modeled on Kafka's QuorumState (KIP-595, KIP-996). Every role
+ * transition goes through this class and is persisted before it becomes visible.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { assert } from '../assert.ts';
@@ -18,7 +17,9 @@ import { Resigned } from './resigned.ts';
 import type { QuorumTimeouts } from './timeouts.ts';
 import { Unattached } from './unattached.ts';
 
-/** What must survive a restart: without it, a node could vote twice in one epoch. -1 for none. */
+/**
+ * The state that must survive a restart, so that a node cannot vote twice in one epoch. IDs are -1 if unset.
+ */
 export interface ElectionState {
   readonly epoch: number;
   readonly votedId: number;
@@ -26,13 +27,13 @@ export interface ElectionState {
 }
 
 export interface QuorumStateStore {
-  /** What was saved last; undefined on a node that has never voted nor heard of a leader. */
+  /** Returns the last saved state, or undefined if the node has never voted or known a leader. */
   load(): ElectionState | undefined;
   /** Must be durable when it returns. */
   save(state: ElectionState): void;
 }
 
-/** What the roles of one node share. */
+/** The dependencies that all roles of a node share. */
 export interface QuorumEnvironment {
   readonly nodeId: number;
   readonly voters: readonly number[];
@@ -46,11 +47,11 @@ export interface QuorumEnvironment {
   readonly commits: CommitNotifier;
   now(): number;
   random(): number;
-  /** The role, the leader's log or its high watermark changed: waiting fetches are tried again. */
+  /** Called when the role, the leader's log or its high watermark changes, to complete waiting fetches. */
   onChange(): void;
 }
 
-/** Each role owns its timers and its requests: `enter` begins them, `leave` ends them. */
+/** Each role owns its timers and requests. `enter` starts them and `leave` stops them. */
 export type Role = Unattached | Follower | Prospective | Candidate | Leader | Resigned;
 
 export class QuorumState {
@@ -66,7 +67,7 @@ export class QuorumState {
     return this.#election.epoch;
   }
 
-  /** Whom this node voted for in this epoch, -1 for nobody. */
+  /** The candidate that this node voted for in this epoch, or -1. */
   get votedId(): number {
     return this.#election.votedId;
   }
@@ -80,7 +81,7 @@ export class QuorumState {
     return { leaderId: this.leaderId, epoch: this.epoch };
   }
 
-  /** The present role; undefined before `start` and after `stop`. */
+  /** The current role. Undefined before `start` and after `stop`. */
   get role(): Role | undefined {
     return this.#role;
   }
@@ -89,19 +90,19 @@ export class QuorumState {
     return this.#role instanceof Leader ? this.#role : undefined;
   }
 
-  /** What a request that only the leader of `epoch` may answer is refused with; 0 when it is this node. */
+  /** Returns the error code for a request to the leader of `epoch`, or 0 if this node is that leader. */
   leaderError(epoch: number): number {
     if (epoch < this.epoch) return errorCodes.FENCED_LEADER_EPOCH;
     if (epoch > this.epoch) return errorCodes.UNKNOWN_LEADER_EPOCH;
     return this.leader === undefined ? errorCodes.NOT_LEADER_OR_FOLLOWER : errorCodes.NONE;
   }
 
-  /** Takes up the role that the saved state allows. */
+  /** Enters the initial role, based on the saved state. */
   start(): void {
     const { log, nodeId, otherVoters, store } = this.environment;
     const saved = store.load() ?? this.#election;
     if (saved.epoch < log.end.epoch) {
-      // The log heard of a later epoch than the store, which then says nothing about it.
+      // The log has a later epoch than the store, so the saved vote and leader are obsolete.
       this.#election = { epoch: log.end.epoch, votedId: -1, leaderId: -1 };
     } else {
       this.#election = saved;
@@ -113,7 +114,7 @@ export class QuorumState {
     else this.#enter(new Unattached(this, this.randomElectionTimeout()), this.#election);
   }
 
-  /** Leaves the stage without a word. */
+  /** Leaves the current role without notifying other nodes. */
   stop(): void {
     this.#role?.leave();
     this.#role = undefined;
@@ -121,9 +122,8 @@ export class QuorumState {
   }
 
   /**
-   * Follows what a message says about the leadership.
-   * @returns true when it changed the role, or the message is of an older epoch: its sender then meant
-   * another time
+   * Applies the leader and epoch from a message. Returns true if the caller should ignore the rest of the
+   * message, because the role changed or the epoch is stale.
    */
   maybeTransition(epoch: number, leaderId: number): boolean {
     const newLeaderId = this.#leaderToFollow(leaderId);
@@ -145,14 +145,14 @@ export class QuorumState {
     return false;
   }
 
-  /** Whether a message that calls this node the leader of the present epoch can be true. */
+  /** Returns true if `leaderId` can be the leader of the current epoch, given what this node knows. */
   isConsistentLeader(leaderId: number): boolean {
     return !(this.#role instanceof Resigned) && [-1, leaderId].includes(this.#election.leaderId);
   }
 
   /**
-   * A higher epoch has begun, or an election in this one came to nothing: wait for a leader, then stand for
-   * election.
+   * Waits for a leader, and starts an election if none appears. Used after a higher epoch is seen or a
+   * pre-vote fails.
    */
   becomeUnattached(epoch: number): void {
     assert(
@@ -160,14 +160,13 @@ export class QuorumState {
       `epoch ${epoch} is not after ${this.epoch}`,
     );
     const votedId = epoch === this.epoch ? this.votedId : -1;
-    // What is left of a running election timeout goes on: epochs that keep rising must not postpone this node
-    // for ever.
+    // Keep a running election timeout. Otherwise, rising epochs could postpone this node's election forever.
     const remainingMs = this.#role?.electionTimeLeft ?? 0;
     const timeoutMs = remainingMs > 0 && epoch > this.epoch ? remainingMs : this.randomElectionTimeout();
     this.#enter(new Unattached(this, timeoutMs), { epoch, votedId, leaderId: -1 });
   }
 
-  /** Gives this node's one vote of this epoch. */
+  /** Casts this node's single vote of the current epoch. */
   vote(candidateId: number): void {
     assert(this.votedId === -1 && this.leaderId === -1, `the vote of epoch ${this.epoch} is already given`);
     const election = { epoch: this.epoch, votedId: candidateId, leaderId: -1 };
@@ -181,10 +180,7 @@ export class QuorumState {
     this.#enter(new Follower(this, leaderId), { epoch, votedId, leaderId });
   }
 
-  /**
-   * The leader is silent or there is none: ask whether an election could be won before disturbing anyone
-   * (KIP-996).
-   */
+  /** Starts a pre-vote, because there is no leader or it does not respond (KIP-996). */
   becomeProspective(): void {
     assert(this.leader === undefined, 'a leader does not stand for election');
     this.#enter(new Prospective(this), this.#election);
@@ -202,20 +198,22 @@ export class QuorumState {
     this.#enter(new Leader(this, grantingVoters), { ...this.#election, leaderId: nodeId });
   }
 
-  /** Gives leadership up, for want of a majority. */
+  /** Resigns as leader after losing contact with the majority. */
   resign(): void {
     assert(this.leader !== undefined, 'only a leader resigns');
     this.#enter(new Resigned(this, this.leader.progress.successors()), this.#election);
   }
 
-  /** One to two election timeouts (Kafka's range), so that seldom two nodes stand at once. */
+  /**
+   * Returns one to two election timeouts, as in Kafka, so that two nodes rarely start an election together.
+   */
   randomElectionTimeout(): number {
     const { random, timeouts } = this.environment;
     return timeouts.electionTimeout + Math.floor(random() * timeouts.electionTimeout);
   }
 
   #leaderToFollow(leaderId: number): number | undefined {
-    // Others may still believe in a leadership of ours that ended with a restart: that is nobody to follow.
+    // Other nodes may still report this node as the leader after it has restarted. It cannot follow itself.
     return leaderId < 0 || leaderId === this.environment.nodeId ? undefined : leaderId;
   }
 
@@ -232,7 +230,7 @@ export class QuorumState {
     this.#election = election;
     this.#role = role;
     role.enter();
-    // The role may have been left again by now; what is told is how things are, not how they were.
+    // `enter` may have caused another transition, so report the current state instead of `role`.
     if (this.leader === undefined) commits.leadershipLost();
     this.environment.onChange();
     commits.announce(this.leaderAndEpoch, this.leader?.epochStartOffset);

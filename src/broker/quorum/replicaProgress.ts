@@ -1,15 +1,16 @@
 /**
- * What a leader knows of its followers' logs, all of it from their fetches: how far a majority has come, who
- * is heard of, who would succeed. It knows no epochs: the leader only records fetches that match its own log.
+ * Tracks the followers' progress from their fetches: the offset that a majority has reached, which followers
+ * are alive, and the preferred successors. It ignores epochs, because the leader records only fetches that
+ * match its log.
  */
 import { majoritySize } from './votes.ts';
 
-/** -1 for what is not known. Times in milliseconds. */
+/** Unknown values are -1. Times are in milliseconds. */
 export interface VoterState {
   readonly replicaId: number;
   readonly logEndOffset: number;
   readonly lastFetchTimestamp: number;
-  /** The latest time at which the follower is known to have had everything that the leader had then. */
+  /** The latest time at which the follower is known to have been caught up with the leader. */
   readonly lastCaughtUpTimestamp: number;
 }
 
@@ -17,9 +18,9 @@ interface FollowerProgress {
   logEndOffset: number;
   lastFetchTimestamp: number;
   lastCaughtUpTimestamp: number;
-  /** Where the leader's log ended at the last fetch. */
+  /** The leader's log end offset at the time of the last fetch. */
   leaderEndOffset: number;
-  /** Has fetched since the leader last saw a majority. */
+  /** True if the follower has fetched since the leader last counted a majority. */
   hasFetched: boolean;
 }
 
@@ -42,8 +43,8 @@ export class ReplicaProgress {
   }
 
   /**
-   * A fetch from `fetchOffset` says that all before it is written there.
-   * @returns whether, with this fetch, a majority has been heard since the last time this was true
+   * Records a fetch, which acknowledges all records before `fetchOffset`. Returns true if a majority has
+   * fetched since this last returned true.
    */
   recordFetch(replicaId: number, fetchOffset: number, leaderEndOffset: number, now: number): boolean {
     const follower = this.#followers.get(replicaId);
@@ -59,7 +60,7 @@ export class ReplicaProgress {
     return this.recordContact(replicaId);
   }
 
-  /** Anything that only a follower sends. @returns as `recordFetch` does */
+  /** Records any request from a follower. The result is the same as for `recordFetch`. */
   recordContact(replicaId: number): boolean {
     const follower = this.#followers.get(replicaId);
     if (follower === undefined) return false;
@@ -68,8 +69,8 @@ export class ReplicaProgress {
   }
 
   /**
-   * The largest offset that a majority, the leader among them, has come to; -1 when a majority was not heard
-   * yet.
+   * Returns the largest offset that a majority, including the leader, has reached. Returns -1 until a
+   * majority has fetched.
    */
   majorityEndOffset(leaderEndOffset: number): number {
     const endOffsets = [
@@ -80,14 +81,14 @@ export class ReplicaProgress {
     return endOffsets[majoritySize(endOffsets.length) - 1] ?? -1;
   }
 
-  /** The followers that have not fetched since `timestamp`. */
+  /** Returns the followers that have not fetched since `timestamp`. */
   idleSince(timestamp: number): readonly number[] {
     return [...this.#followers]
       .filter(([, progress]) => progress.lastFetchTimestamp < timestamp)
       .map(([id]) => id);
   }
 
-  /** The followers, the one with the longest log first. */
+  /** Returns the followers, longest log first. */
   successors(): readonly number[] {
     const byEnd = [...this.#followers].sort(([, a], [, b]) => b.logEndOffset - a.logEndOffset);
     return byEnd.map(([id]) => id);
@@ -102,7 +103,7 @@ export class ReplicaProgress {
   #resetIfMajority(): boolean {
     const followers = [...this.#followers.values()];
     const fetchedCount = followers.filter((progress) => progress.hasFetched).length;
-    // The leader is one of the majority.
+    // The leader counts toward the majority.
     if (fetchedCount < majoritySize(followers.length + 1) - 1) return false;
     for (const follower of followers) follower.hasFetched = false;
     return true;

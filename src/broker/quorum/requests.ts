@@ -1,13 +1,12 @@
 /**
- * Requests to other voters, each answered exactly once: with the response, or with undefined when it was lost
- * or came too late. A change of role forgets all of them, so that no answer meets a role that did not ask.
+ * Sends requests to other voters. Each callback runs once, with the response or with undefined after a loss
+ * or timeout. A role change cancels all requests, so a response never reaches another role.
  */
 import type { Timer, Timers } from '../timers.ts';
 import type { QuorumApi, QuorumRequest, QuorumResponse } from './messages.ts';
 
 /**
- * Carries one request to another node. It may call `reply` with undefined for a request that was lost, or
- * never.
+ * Sends one request to another node. For a lost request, it may call `reply` with undefined or not at all.
  */
 export type QuorumTransport = <Api extends QuorumApi>(
   nodeId: number,
@@ -21,7 +20,7 @@ export class QuorumRequestManager {
   readonly #timeoutMs: number;
   readonly #pendingTimers = new Set<Timer>();
 
-  /** @param timeoutMs milliseconds after which an answer counts as lost */
+  /** @param timeoutMs the time after which a request counts as lost */
   constructor(transport: QuorumTransport, timers: Timers, timeoutMs: number) {
     this.#transport = transport;
     this.#timers = timers;
@@ -43,7 +42,7 @@ export class QuorumRequestManager {
     this.#transport(nodeId, request, finish);
   }
 
-  /** Calls back later, unless the role changes before: for sending again after a failure. */
+  /** Runs a callback after a delay, unless the role changes first. Used for retries. */
   schedule(delayMs: number, run: () => void): void {
     const timer = this.#timers.schedule(this.#timers.now + delayMs, () => {
       if (this.#pendingTimers.delete(timer)) run();
@@ -51,7 +50,7 @@ export class QuorumRequestManager {
     this.#pendingTimers.add(timer);
   }
 
-  /** Forgets every request under way: its reply is not called any more. */
+  /** Cancels all requests in flight and all scheduled retries, without calling back. */
   reset(): void {
     for (const timer of this.#pendingTimers) timer.cancel();
     this.#pendingTimers.clear();

@@ -1,6 +1,6 @@
 /**
- * The role of a leader that gave up, or that restarted in its own epoch: it may neither lead nor vote again
- * in this epoch, and tells the others to choose (EndQuorumEpoch, KIP-595).
+ * The Raft role of a leader that resigned or restarted in its own epoch. It can neither lead nor vote in this
+ * epoch, and sends EndQuorumEpoch to trigger an election (KIP-595).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Deadline } from './deadline.ts';
@@ -13,7 +13,7 @@ export class Resigned {
   readonly #successors: readonly number[];
   readonly #electionTimeout: Deadline;
 
-  /** @param successors the other voters, the one with the longest log first; empty when that is not known */
+  /** @param successors the other voters, longest log first; empty if unknown */
   constructor(state: QuorumState, successors: readonly number[]) {
     this.#state = state;
     this.#successors = successors;

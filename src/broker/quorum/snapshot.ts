@@ -1,6 +1,6 @@
 /**
- * A snapshot of the metadata log, in the bytes of Kafka's checkpoint files (KIP-630): a header control batch,
- * batches of metadata records, a footer control batch. What the records mean is not known here.
+ * Encodes and decodes metadata snapshots in the format of Kafka's checkpoint files (KIP-630): a header
+ * control batch, batches of metadata records, and a footer control batch. The records are not interpreted.
  */
 import { controlRecordType, decodeControlKey, encodeControlKey } from '../../protocol/controlRecords.ts';
 import { crc32c } from '../../protocol/crc32c.ts';
@@ -20,28 +20,28 @@ import { decodeMessage, encodeMessage } from '../../protocol/schema.ts';
 import type { OffsetAndEpoch } from './messages.ts';
 
 /**
- * Its id and its bytes. `offset` is the one after the last record that it stands for, `epoch` that record's
- * epoch: so the same id means the same committed prefix on every node.
+ * A snapshot and its ID. `offset` follows the last included record and `epoch` is that record's epoch, so an
+ * ID identifies the same committed prefix on every node.
  */
 export interface Snapshot extends OffsetAndEpoch {
   readonly bytes: Buffer;
 }
 
 export interface SnapshotContents {
-  /** When the last record that the snapshot stands for was appended, in milliseconds. */
+  /** The append time of the last included record, in milliseconds. */
   readonly lastContainedLogTimestamp: number;
-  /** Values of metadata records, in the order in which they are to be replayed. */
+  /** The values of the metadata records, in replay order. */
   readonly records: readonly Buffer[];
 }
 
 /** The only version of header and footer. */
 const writtenVersion = 0;
-/** As many records as Kafka's writer puts into one batch. */
+/** The batch size of Kafka's snapshot writer. */
 const recordsPerBatch = 1024;
 
 /**
- * All timestamps are that of the last record contained, where Kafka writes the time of writing: snapshots of
- * one id are then the same bytes on every node, which a simulation can check.
+ * Encodes a snapshot. All timestamps are that of the last included record, whereas Kafka uses the current
+ * time. Snapshots with the same ID are therefore identical on every node, which the simulation checks.
  */
 export function encodeSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): Snapshot {
   const { lastContainedLogTimestamp: timestamp, records } = contents;
@@ -96,9 +96,8 @@ export function encodeSnapshot(id: OffsetAndEpoch, contents: SnapshotContents): 
 }
 
 /**
- * What a snapshot holds, once all of it is seen to be whole: every checksum, the header first, the footer
- * last.
- * @throws RecordError for anything else
+ * Decodes a snapshot and validates its checksums, header and footer.
+ * @throws RecordError if the snapshot is corrupt or incomplete
  */
 export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
   const records: Buffer[] = [];
@@ -126,8 +125,8 @@ export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
 }
 
 /**
- * When the last record that a snapshot stands for was appended; reads no further than its header.
- * @throws RecordError
+ * Returns the append time of the last included record. Reads only the header.
+ * @throws RecordError if there is no header
  */
 export function snapshotTimestamp({ bytes }: Snapshot): number {
   return readHeader(bytes);
@@ -153,7 +152,9 @@ function readHeader(batch: Buffer): number {
   throw RecordError.corrupt('Snapshot without a header');
 }
 
-/** Other control records (voters, KIP-853) say nothing that is known here. */
+/**
+ * Checks a control batch for the footer. Other control records, such as the voters of KIP-853, are ignored.
+ */
 function hasFooter(batch: Buffer): boolean {
   return [...decodeRecords(batch)].some(
     ({ key }) => decodeControlKey(key) === controlRecordType.snapshotFooter,

@@ -1,6 +1,6 @@
 /**
- * A snapshot on its way to a follower, piece by piece; it is nothing until the last piece is there and all of
- * it is whole.
+ * Collects the chunks of a snapshot on a follower. The snapshot is used only after it is complete and
+ * validated.
  */
 import { RecordError } from '../../protocol/recordBatch.ts';
 import type { OffsetAndEpoch } from './messages.ts';
@@ -16,16 +16,14 @@ export class SnapshotDownload {
     this.id = id;
   }
 
-  /** How much is here: where the next piece begins. */
+  /** The number of bytes received, which is the position of the next chunk. */
   get position(): number {
     return this.#position;
   }
 
   /**
-   * Takes the piece that was asked for.
-   * @returns the snapshot when it is complete, `goOn` when there is more to fetch, `useless` when this
-   * download
-   *   leads nowhere
+   * Adds the next chunk. Returns the complete snapshot, `incomplete` if there is more to fetch, or `invalid`
+   * if the download must be abandoned.
    */
   add(chunk: SnapshotChunk): Snapshot | 'incomplete' | 'invalid' {
     const { snapshotId, position, size, unalignedRecords } = chunk;
@@ -40,7 +38,7 @@ export class SnapshotDownload {
   }
 
   #finish(): Snapshot | 'invalid' {
-    // One piece is taken as it is, so that nodes of one process share the bytes.
+    // A single chunk is not copied, so that nodes in one process share the bytes.
     const [firstChunk, ...otherChunks] = this.#chunks;
     const bytes =
       firstChunk !== undefined && otherChunks.length === 0 ? firstChunk : Buffer.concat(this.#chunks);

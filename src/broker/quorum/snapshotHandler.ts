@@ -1,6 +1,5 @@
 /**
- * The leader's answers to FetchSnapshot: pieces of a snapshot that it holds, for followers that fell behind
- * its log (KIP-630).
+ * Handles FetchSnapshot on the leader, for followers that have fallen behind its log start offset (KIP-630).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { type FetchSnapshotRequest, type FetchSnapshotResponse, metadataTopic } from './messages.ts';
@@ -8,9 +7,9 @@ import type { QuorumState } from './quorumState.ts';
 import { fetchSnapshotResponse } from './snapshotMessages.ts';
 
 /**
- * Errors in the partition: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER,
- * SNAPSHOT_NOT_FOUND for one that is not kept (any more), POSITION_OUT_OF_RANGE, UNKNOWN_TOPIC_OR_PARTITION;
- * INVALID_REQUEST for the whole.
+ * Returns one chunk of a snapshot. Partition errors: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH,
+ * NOT_LEADER_OR_FOLLOWER, SNAPSHOT_NOT_FOUND, POSITION_OUT_OF_RANGE, UNKNOWN_TOPIC_OR_PARTITION. Top-level
+ * error: INVALID_REQUEST.
  */
 export function handleFetchSnapshot(
   state: QuorumState,

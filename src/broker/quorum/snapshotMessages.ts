@@ -1,7 +1,4 @@
-/**
- * FetchSnapshot for the one partition of the metadata log: built, and read back. Shapes are Kafka's; nothing
- * is decided here.
- */
+/** Builds FetchSnapshot requests and responses, in Kafka's format, for the single metadata partition. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import {
@@ -16,7 +13,7 @@ import {
 export type FetchSnapshotPartition = FetchSnapshotRequest['topics'][number]['partitions'][number];
 export type SnapshotChunk = FetchSnapshotResponse['topics'][number]['partitions'][number];
 
-/** @param position of the first byte that is wanted */
+/** @param position the position of the first requested byte */
 export function fetchSnapshotRequest(
   replicaId: number,
   epoch: number,
@@ -35,7 +32,7 @@ export function fetchSnapshotRequest(
   return { api: 'FetchSnapshot', body: { clusterId: null, replicaId, maxBytes, topics } };
 }
 
-/** An answer about one partition, with what this node knows of the leadership. */
+/** Builds a response for one partition, including the current leader. */
 export function fetchSnapshotResponse(
   leader: LeaderAndEpoch,
   chunk: Partial<SnapshotChunk> & Pick<SnapshotChunk, 'errorCode'>,

@@ -1,11 +1,11 @@
 /**
- * The snapshots that one node keeps of the metadata log, and that survive it, as Kafka's `*.checkpoint` files
- * do. It only keeps them: which are made, and which may go, is decided in `metadataLog.ts`.
+ * Stores a node's metadata snapshots across restarts, like Kafka's `*.checkpoint` files. `metadataLog.ts`
+ * decides when to add and delete them.
  */
 import type { OffsetAndEpoch } from './messages.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** Told of every change, so that files can follow. */
+/** Receives every change, in order to persist it. */
 export interface SnapshotFiles {
   snapshotAdded(snapshot: Snapshot): void;
   snapshotRemoved(id: OffsetAndEpoch): void;
@@ -16,7 +16,7 @@ export class SnapshotStore {
   #snapshots: readonly Snapshot[];
   readonly #files: SnapshotFiles | undefined;
 
-  /** @param snapshots what files hold already */
+  /** @param snapshots the snapshots recovered from disk */
   constructor(snapshots: readonly Snapshot[] = [], files?: SnapshotFiles) {
     this.#snapshots = sortSnapshots(snapshots);
     this.#files = files;
@@ -35,7 +35,7 @@ export class SnapshotStore {
     return this.#snapshots.at(-1);
   }
 
-  /** Bytes of all of them. */
+  /** The total size of all snapshots. */
   get sizeBytes(): number {
     return this.#snapshots.reduce((sum, { bytes }) => sum + bytes.length, 0);
   }
@@ -44,17 +44,14 @@ export class SnapshotStore {
     return this.#snapshots.find((snapshot) => snapshot.offset === offset && snapshot.epoch === epoch);
   }
 
-  /**
-   * Takes a whole snapshot in. One that is there already stays as it is: the same id stands for the same
-   * records.
-   */
+  /** Adds a complete snapshot. Does nothing if the ID exists, because equal IDs have equal contents. */
   add(snapshot: Snapshot): void {
     if (this.find(snapshot) !== undefined) return;
     this.#snapshots = sortSnapshots([...this.#snapshots, snapshot]);
     this.#files?.snapshotAdded(snapshot);
   }
 
-  /** Drops all that end before `offset`. */
+  /** Removes the snapshots that end before `offset`. */
   removeBefore(offset: number): void {
     const removed = this.#snapshots.filter((snapshot) => snapshot.offset < offset);
     this.#snapshots = this.#snapshots.filter((snapshot) => snapshot.offset >= offset);

@@ -1,31 +1,32 @@
-/** The waits of a KRaft quorum, in milliseconds, with Kafka's proportions between them. */
+/** The timeouts of a KRaft quorum in milliseconds, with the same ratios as in Kafka. */
 
 export interface QuorumTimeouts {
   /**
-   * `controller.quorum.election.timeout.ms`: a node without a leader waits one to two of these, at random.
+   * `controller.quorum.election.timeout.ms`: a node without a leader waits a random time between this and
+   * twice this value.
    */
   readonly electionTimeout: number;
-  /** `controller.quorum.fetch.timeout.ms`: how long a follower bears with a leader that does not answer. */
+  /** `controller.quorum.fetch.timeout.ms`: how long a follower waits for an unresponsive leader. */
   readonly fetchTimeout: number;
-  /** How long a leader may hold a follower's fetch that finds nothing new. */
+  /** How long the leader may delay a fetch when there are no new records. */
   readonly fetchMaxWait: number;
-  /** `controller.quorum.request.timeout.ms`: an answer later than this counts as lost. */
+  /** `controller.quorum.request.timeout.ms`: the time after which a request counts as lost. */
   readonly requestTimeout: number;
   /** `controller.quorum.retry.backoff.ms`: the pause before a failed request is sent again. */
   readonly retryBackoff: number;
-  /** `controller.quorum.election.backoff.max.ms`: the longest pause of a candidate that was refused. */
+  /** `controller.quorum.election.backoff.max.ms`: the maximum backoff after a lost election. */
   readonly electionBackoffMax: number;
 }
 
 /**
- * A leader gives up after this many fetch timeouts without a majority's fetches (Kafka's
+ * A leader resigns after this many fetch timeouts without fetches from a majority (Kafka's
  * CHECK_QUORUM_TIMEOUT_FACTOR).
  */
 export const checkQuorumFactor = 1.5;
 
 /**
- * Timeouts for a quorum; without arguments those of a stock Kafka. Nodes that share one process may pass
- * much shorter ones, e.g. `quorumTimeouts(300, 600)`: the dependent waits shrink along.
+ * Derives all timeouts from the election and fetch timeouts. The defaults are Kafka's. Nodes in one process
+ * can use much shorter ones, such as `quorumTimeouts(300, 600)`.
  */
 export function quorumTimeouts(electionTimeout = 1000, fetchTimeout = 2000): QuorumTimeouts {
   return {

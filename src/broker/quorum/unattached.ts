@@ -1,6 +1,6 @@
 /**
- * The role without a known leader, with or without a vote given in this epoch: it waits to hear of one, then
- * stands itself.
+ * The Raft role of a node that knows no leader, whether or not it has voted. It starts an election if no
+ * leader appears in time.
  */
 import { Deadline } from './deadline.ts';
 import type { QuorumState } from './quorumState.ts';
@@ -10,7 +10,7 @@ export class Unattached {
   readonly #timeoutMs: number;
   readonly #electionTimeout: Deadline;
 
-  /** @param timeoutMs milliseconds to wait for a leader */
+  /** @param timeoutMs how long to wait for a leader */
   constructor(state: QuorumState, timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
     this.#electionTimeout = new Deadline(state.environment.timers, () => state.becomeProspective());

@@ -1,7 +1,4 @@
-/**
- * One round of asking every other voter for its vote or pre-vote, until the outcome is clear or the role that
- * asks ends.
- */
+/** Requests a vote or pre-vote from every other voter, until the election is decided or the role changes. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { findMetadataPartition, type VoteResponse, voteRequest } from './messages.ts';
 import type { QuorumState } from './quorumState.ts';
@@ -9,7 +6,7 @@ import { Votes } from './votes.ts';
 
 export interface VoteListener {
   granted(votes: Votes): void;
-  /** Too many have refused. Called once. */
+  /** Called once when a majority is no longer possible. */
   rejected(): void;
 }
 

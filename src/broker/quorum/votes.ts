@@ -1,11 +1,11 @@
-/** The count of one election among a fixed set of voters. It knows nothing of epochs or messages. */
+/** Counts the votes of one election among a fixed set of voters. */
 import { assert } from '../assert.ts';
 
 export class Votes {
   readonly #voters: readonly number[];
   readonly #votesByVoter = new Map<number, boolean>();
 
-  /** Opens the count with the candidate's vote for itself. */
+  /** Starts with the candidate's vote for itself. */
   constructor(voters: readonly number[], candidateId: number) {
     this.#voters = voters;
     this.record(candidateId, true);
@@ -16,12 +16,12 @@ export class Votes {
     this.#votesByVoter.set(voterId, granted);
   }
 
-  /** A majority of all voters said yes. */
+  /** True if a majority has granted its vote. */
   get isGranted(): boolean {
     return this.grantingVoters.length >= majoritySize(this.#voters.length);
   }
 
-  /** Too many said no for the rest to make a majority. */
+  /** True if the remaining voters can no longer form a majority. */
   get isRejected(): boolean {
     return this.grantingVoters.length + this.unrecordedVoters.length < majoritySize(this.#voters.length);
   }
@@ -35,7 +35,7 @@ export class Votes {
   }
 }
 
-/** The smallest number of voters that is more than half of `count`. */
+/** Returns the smallest number that is more than half of `count`. */
 export function majoritySize(count: number): number {
   return Math.floor(count / 2) + 1;
 }

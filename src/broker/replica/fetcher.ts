@@ -1,7 +1,7 @@
 /**
- * A follower's side of replication: one endless Fetch to one leader for all the partitions that this node
- * follows there, in a session (KIP-227). A fetch names the partitions of which there is something to say:
- * what has been written, which is also the acknowledgement. The leader knows the others from before.
+ * The follower's side of replication: a loop of Fetch requests to one leader, for all partitions that this
+ * broker follows there. It uses a fetch session (KIP-227), so each request lists only the partitions that
+ * changed. Their fetch offsets acknowledge the appended records.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -15,8 +15,8 @@ import type { Timer, Timers } from '../timers.ts';
 import type { Partition } from './partition.ts';
 
 /**
- * The version followers speak: topic ids, diverging epochs, replica epochs, high watermarks (KIP-516, 595,
- * 903, 1166).
+ * The Fetch version of followers. It supports topic IDs, diverging epochs, replica epochs and high watermarks
+ * (KIP-516, 595, 903, 1166).
  */
 const fetchVersion = 18;
 const retryBackoffMs = 100;
@@ -37,38 +37,39 @@ export interface FetcherHost {
 
 interface FollowedPartition {
   readonly partition: Partition;
-  /**
-   * Number of the latest fetch that named it: what an earlier one brings is about another state of the log.
-   */
+  /** The ID of the latest fetch that listed this partition. Responses to earlier fetches are stale. */
   lastListedFetchId: number;
 }
 
-/** What this fetcher knows of its session with the leader. */
+/** The follower's state of its fetch session. */
 interface FetcherSession {
-  /** 0 until the first answer. */
+  /** 0 until the first response. */
   id: number;
-  /** Of the next fetch; 0 opens the session and names every partition. */
+  /** The epoch of the next fetch. Epoch 0 creates the session and lists every partition. */
   epoch: number;
-  /** Of the start that speaks: a leader that has heard of another one counts this no more. */
+  /**
+   * The broker epoch when the session was created. The leader ignores the session once it knows a newer
+   * epoch.
+   */
   readonly brokerEpoch: number;
 }
 
 export class ReplicaFetcher {
   readonly leader: number;
   readonly #host: FetcherHost;
-  /** By the key of the partition. */
+  /** By partition key. */
   readonly #followed = new Map<string, FollowedPartition>();
-  /** What the leader was told of these is not how they are now: the next fetch names them. */
+  /** Partitions that changed since they were last sent. The next fetch lists them. */
   readonly #changed = new Set<FollowedPartition>();
-  /** The leader still believes that they are followed. */
+  /** Partitions that the next fetch removes from the session. */
   readonly #forgotten = new Map<string, Partition>();
-  /** Had an error: left out for a moment, so that the others need not wait. */
+  /** Partitions that are skipped briefly after an error, so that they do not delay the others. */
   readonly #delayed = new Set<FollowedPartition>();
   #session: FetcherSession;
   #lastFetchId = 0;
   /**
-   * Grows with each new loop: a reply of an older loop may still bring its records, but is not followed by a
-   * fetch.
+   * Increases with each restart of the fetch loop. A response from an older loop is applied, but triggers no
+   * further fetch.
    */
   #generation = 0;
   #retryTimer: Timer | undefined;
@@ -83,7 +84,7 @@ export class ReplicaFetcher {
     return this.#followed.size === 0;
   }
 
-  /** Follows a partition from now on; the caller then calls `restart` once for all that it added. */
+  /** Starts following a partition. Call `restart` once after adding all partitions. */
   add(partition: Partition): void {
     this.remove(partition);
     const followed = { partition, namedIn: 0 };
@@ -92,7 +93,7 @@ export class ReplicaFetcher {
     this.#forgotten.delete(partition.key);
   }
 
-  /** @returns whether the partition was followed here */
+  /** Stops following a partition. Returns false if it was not followed. */
   remove(partition: Partition): boolean {
     const followed = this.#followed.get(partition.key);
     if (followed === undefined) return false;
@@ -103,18 +104,18 @@ export class ReplicaFetcher {
     return true;
   }
 
-  /** The log of a partition is another than the leader was told: the next fetch says so. */
+  /** Includes the partition in the next fetch, because its log has changed. */
   markChanged(partition: Partition): void {
     const followed = this.#followed.get(partition.key);
     if (followed !== undefined && !this.#delayed.has(followed)) this.#changed.add(followed);
   }
 
-  /** Fetches at once with the present partitions, so that a new one need not wait for an old long poll. */
+  /** Sends a new fetch immediately, so that added partitions do not wait for the current long poll. */
   restart(): void {
     this.#retryTimer?.cancel();
     this.#retryTimer = undefined;
     this.#generation += 1;
-    // The first answer, which tells the id of the session, is still under way: it is not waited for.
+    // The first response, which has the session ID, has not arrived. Create a new session instead of waiting.
     if (this.#session.id === 0) this.#session = this.#newSession();
     this.#fetch(this.#generation);
   }
@@ -134,11 +135,11 @@ export class ReplicaFetcher {
         if (session.id === 0) session.id = response.sessionId ?? 0;
         this.#apply(fetchId, response);
       } else if (session === this.#session) {
-        // The leader may believe that we know what a lost answer told.
+        // The leader assumes that the lost response was received, so the session is out of sync.
         this.#session = this.#newSession();
       }
       if (generation !== this.#generation) return;
-      // A leader that has forgotten the session is well otherwise.
+      // A session error needs no backoff, because the leader is otherwise healthy.
       if (succeeded || (response !== undefined && body.sessionEpoch > 0)) this.#fetch(generation);
       else this.#retryLater(generation);
     });
@@ -195,7 +196,8 @@ export class ReplicaFetcher {
       for (const fetched of partitions) {
         const followed = this.#followed.get(partitionKey(topicId, fetched.partitionIndex));
         if (followed === undefined || this.#delayed.has(followed)) continue;
-        // The leader forgets what it has told of a partition that a later fetch names, and tells it anew.
+        // The leader sends a partition's data again when a later fetch lists it, so a stale response can be
+        // skipped.
         const isStale = followed.lastListedFetchId > fetchId || this.#changed.has(followed);
         if (isStale) continue;
         this.#changed.add(followed);
@@ -204,7 +206,7 @@ export class ReplicaFetcher {
     }
   }
 
-  /** To ask the same again at once would never end. */
+  /** Backs off a failed partition. An immediate retry would fail in a busy loop. */
   #delayPartition(followed: FollowedPartition): void {
     const { timers } = this.#host;
     if (this.#delayed.size === 0) timers.schedule(timers.now + retryBackoffMs, () => this.#resumeDelayed());
@@ -236,8 +238,8 @@ export class ReplicaFetcher {
     const batches = toBuffers(fetched.records);
     const [first] = batches;
     if (first !== undefined && !canAppend(partition, first)) {
-      // The logs have parted and the leader has deleted what would tell where: it keeps nothing of what ours
-      // has.
+      // The logs have diverged, and the leader has deleted the records that show where. None of the local
+      // records are still on the leader.
       const leaderLogStart = fetched.logStartOffset ?? -1;
       if (leaderLogStart < partition.log.logEndOffset) return true;
       partition.restartAt(leaderLogStart);
@@ -247,22 +249,25 @@ export class ReplicaFetcher {
     return true;
   }
 
-  /** The leader's log parted from ours: keep what both have of that epoch, ask again (KIP-101, 279, 595). */
+  /**
+   * Truncates to the common part of the diverging epoch (KIP-101, 279, 595). Returns true if the log changed.
+   */
   #truncate(partition: Partition, leaderEpoch: number, leaderEndOffset: number): boolean {
     const before = { end: partition.log.logEndOffset, epoch: partition.log.epochs.latestEpoch };
     const localEnd = partition.log.epochs.endOffsetFor(leaderEpoch, partition.log.logEndOffset);
-    // Without an epoch in common that far back, the leader's end is the only mark there is.
+    // If the local log has no such epoch, fall back to the leader's end offset.
     const common =
       localEnd.epoch === leaderEpoch ? Math.min(leaderEndOffset, localEnd.endOffset) : localEnd.endOffset;
     const targetOffset = localEnd.epoch === -1 ? leaderEndOffset : common;
     partition.truncateTo(Math.min(targetOffset, partition.log.logEndOffset));
-    // To ask the same again at once would never end.
+    // Without progress, an immediate retry would be a busy loop.
     return partition.log.logEndOffset < before.end || partition.log.epochs.latestEpoch !== before.epoch;
   }
 
   /**
-   * Ours ends before the leader's log begins, or beyond its end without an epoch that would show where they
-   * part (a log that was emptied, and an unclean election since): there is nothing to keep.
+   * Resets the log to the leader's start offset if no local record can be kept. Either the local log ends
+   * before the leader's starts, or it has no epoch to detect divergence (it was emptied before an unclean
+   * election).
    */
   #resolveOutOfRange(partition: Partition, leaderLogStart: number): void {
     const end = partition.log.logEndOffset;
@@ -285,7 +290,7 @@ function toPartitionRequest(partition: Partition, partitionMaxBytes: number): Fe
   };
 }
 
-/** Neighbours of one topic together, as a request lists them. */
+/** Groups the partitions by topic, as a request lists them. */
 function groupByTopic(
   partitions: readonly Partition[],
 ): readonly { readonly topicId: string; readonly partitions: readonly Partition[] }[] {
@@ -305,8 +310,8 @@ function toBuffers(records: Buffer | readonly Buffer[] | null): readonly Buffer[
 }
 
 /**
- * Compaction may have left a gap in front of the batch. An empty log also takes one that begins before its
- * start: DeleteRecords may have cut the leader's in two.
+ * Returns true if the batch follows the log end, possibly after a gap from compaction. An empty log also
+ * accepts a batch that starts earlier, because DeleteRecords can move the log start into a batch.
  */
 function canAppend({ log }: Partition, batch: Buffer): boolean {
   const baseOffset = readBaseOffset(batch, 0);

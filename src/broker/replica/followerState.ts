@@ -1,24 +1,24 @@
 /**
- * What a leader knows of one follower: how far it has come, and when it was last level (Kafka's
- * ReplicaState). Times are lived time.
+ * The leader's view of one follower: its offsets and when it was last caught up (Kafka's ReplicaState). Times
+ * use the timers' elapsed-time clock, not the wall clock.
  */
 
 export class FollowerState {
   readonly replica: number;
-  /** -1 until the first fetch of this leadership. */
+  /** -1 until the first fetch from the current leader. */
   logEndOffset = -1;
   logStartOffset = -1;
-  /** Of the start that has said so. */
+  /** The broker epoch of the follower's last fetch. */
   brokerEpoch = -1;
   /**
-   * -1 for never, as in the next one: with other numbers than small whole ones each would be an object of its
-   * own.
+   * -1 means never, here and in `#lastFetchMs`. V8 would box a value that is not a small integer, such as
+   * -Infinity.
    */
   #lastCaughtUpMs: number;
   #lastFetchMs: number;
   #leaderEndAtLastFetch = -1;
 
-  /** @param inSync a member of the ISR counts as caught up when a leadership begins, others as never */
+  /** @param inSync true for a member of the ISR, which counts as caught up when a leadership starts */
   constructor(replica: number, now: number, inSync: boolean) {
     this.replica = replica;
     this.#lastCaughtUpMs = inSync ? now : -1;
@@ -26,8 +26,9 @@ export class FollowerState {
   }
 
   /**
-   * A fetch from `offset`: everything before it is on the follower. It is level when it asks for what the
-   * leader ends with now, or for what the leader ended with at its fetch before (it was level then).
+   * Records a fetch, which acknowledges all records before `offset`. The follower is caught up now if it has
+   * reached the leader's log end. It was caught up at its previous fetch if it has reached the log end of
+   * that time.
    */
   recordFetch(offset: number, logStartOffset: number, leaderEnd: number, now: number): void {
     if (offset >= leaderEnd) this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, now);
@@ -41,8 +42,8 @@ export class FollowerState {
   }
 
   /**
-   * It had everything at its latest fetch, whether or not that named the partition (sessions leave out what
-   * stays).
+   * Records that the follower was caught up at its last fetch. An incremental fetch omits unchanged
+   * partitions.
    */
   markCaughtUpAt(lastFetchMs: number): void {
     this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, lastFetchMs);

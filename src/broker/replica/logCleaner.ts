@@ -1,7 +1,6 @@
 /**
- * Compacts the logs of one node, one after the other and the dirtiest first (Kafka's LogCleaner). Every
- * replica cleans its own log, in its own time. It chooses and paces; what is kept is decided in
- * `log/cleaning.ts`.
+ * Schedules the compaction of a broker's logs, one at a time and dirtiest first (Kafka's LogCleaner). Every
+ * replica cleans its own log independently. The compaction itself is in `log/cleaningRound.ts`.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
 import { type CleanableRange, findCleanableRange } from '../log/cleanableRange.ts';
@@ -12,13 +11,13 @@ import type { Partition } from './partition.ts';
 export interface LogCleanerHost {
   readonly timers: Timers;
   readonly configs: BrokerConfigs;
-  /** Every replica of this node. */
+  /** Returns the replicas to consider for cleaning. */
   partitions(): Iterable<Partition>;
-  /** Whether a replica is still this node's. */
+  /** Returns true if the replica is still on this broker. */
   hasPartition(partition: Partition): boolean;
 }
 
-/** Between two steps of a round everybody else has his turn. */
+/** The pause between two steps, which lets other work run. */
 const stepPauseMs = 5;
 
 export class LogCleaner {
@@ -53,7 +52,7 @@ export class LogCleaner {
       this.#schedule(stepPauseMs, () => this.#runStep(partition, range, round));
       return;
     }
-    // A round that came to nothing would be chosen again at once, and again.
+    // Back off after a round without progress, which would otherwise be selected again in a busy loop.
     const madeProgress = partition.log.firstDirtyOffset > range.firstDirtyOffset;
     if (madeProgress) this.#schedule(stepPauseMs, () => this.#cleanDirtiest());
     else this.start();

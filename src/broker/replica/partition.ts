@@ -1,6 +1,6 @@
 /**
- * One replica of one partition: its log, its role, and, while it leads, what it knows of its followers.
- * It decides the high watermark and who is in sync; it sends nothing itself (after Kafka's Partition).
+ * One replica of a partition: its log, its role and, on the leader, the state of its followers. It computes
+ * the high watermark and the ISR, but sends no requests. Modeled on Kafka's Partition.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
@@ -14,28 +14,28 @@ import { FollowerState } from './followerState.ts';
 export interface PartitionHost {
   readonly nodeId: number;
   now(): number;
-  /** How long followers have been behind is a difference of this (`Timers.lived`). */
+  /** Returns the timers' elapsed time, which is used to measure follower lag. */
   lived(): number;
   /** `replica.lag.time.max.ms` */
   readonly replicaLagTimeMaxMs: number;
-  /** Whether a broker may join the in-sync replicas: registered, not fenced, not shutting down. */
+  /** Returns true if the broker may join the ISR: it is registered, not fenced and not shutting down. */
   isEligible(brokerId: number): boolean;
-  /** Of the latest registration that is known of a broker; -1 without one. */
+  /** Returns the epoch of the broker's latest known registration, or -1. */
   getBrokerEpoch(brokerId: number): number;
   /**
-   * When a broker last fetched anything from this one, in lived time, -1 for never: that goes for all that it
-   * is level with.
+   * Returns the elapsed time at the broker's last fetch from this one, or -1. It applies to all partitions on
+   * which that broker is caught up.
    */
   getLastFetchMs(brokerId: number): number;
-  /** Makes room in memory for records, or says why there is none. */
+  /** Frees memory for the records, or returns the reason why they do not fit. */
   admit(bytes: number, origin: 'client' | 'coordinator'): AppendRejection | undefined;
-  /** Whether a broker is registered and not fenced. */
+  /** Returns true if the broker is registered and not fenced. */
   isAlive(brokerId: number): boolean;
-  /** The high watermark moved, records came, or the role changed: whoever waits is tried again. */
+  /** Called when the high watermark, the log or the role changes, to complete delayed operations. */
   onChange(partition: Partition): void;
-  /** To be written down by and by. */
+  /** Marks the high watermark for the next checkpoint. */
   onHighWatermarkChange(partition: Partition): void;
-  /** Asks the controller for another ISR; the partition goes on when the metadata log tells the outcome. */
+  /** Requests an ISR change from the controller. The result arrives through the metadata log. */
   alterIsr(partition: Partition, isr: readonly number[]): void;
 }
 
@@ -46,7 +46,7 @@ type RegistrationState = Pick<
   'leader' | 'leaderEpoch' | 'partitionEpoch' | 'replicas' | 'isr'
 >;
 
-/** Until the metadata log has told. */
+/** The state before the first registration arrives from the metadata log. */
 const notRegistered: RegistrationState = {
   leader: -1,
   leaderEpoch: -1,
@@ -58,17 +58,19 @@ const notRegistered: RegistrationState = {
 export class Partition {
   readonly topic: TopicImage;
   readonly index: number;
-  /** What purgatories watch. */
+  /** The key that delayed operations watch in the purgatory. */
   readonly key: string;
   readonly log: Log;
   role: ReplicaRole = 'none';
-  /** What the metadata log says: one object for all partitions of which it says the same. */
+  /** The state from the metadata log. Partitions with equal state share one object. */
   #registration: RegistrationState = notRegistered;
   readonly #host: PartitionHost;
   #highWatermark: number;
-  /** As leader only: the other replicas. */
+  /** The other replicas. Empty unless this replica is the leader. */
   #followers: readonly FollowerState[] = noFollowers;
-  /** Asked of the controller and not settled: counts for the high watermark, not for min.insync.replicas. */
+  /**
+   * The ISR proposed to the controller. It counts for the high watermark, but not for min.insync.replicas.
+   */
   #pendingIsr: readonly number[] | undefined;
   #epochStartOffset = 0;
 
@@ -105,20 +107,20 @@ export class Partition {
     return this.#highWatermark;
   }
 
-  /** Where read_committed readers stop. */
+  /** The limit for read_committed consumers. */
   get lastStableOffset(): number {
     return this.log.lastStableOffset(this.#highWatermark);
   }
 
   /**
-   * As leader: whether some of what it found when it was elected is not known to be committed yet. Until then
-   * its high watermark may be lower than what the leader before has told (KIP-207).
+   * True on a new leader until the high watermark reaches the start of its epoch. Until then, it may be lower
+   * than the value that the previous leader reported (KIP-207).
    */
   get isHighWatermarkStale(): boolean {
     return this.role === 'leader' && this.#highWatermark < this.#epochStartOffset;
   }
 
-  /** min.insync.replicas, which cannot ask for more replicas than there are. */
+  /** min.insync.replicas, capped at the number of replicas. */
   get effectiveMinIsr(): number {
     return Math.min(this.log.configs.minInsyncReplicas, this.replicas.length);
   }
@@ -132,8 +134,8 @@ export class Partition {
   }
 
   /**
-   * Takes over what the metadata log says of this partition.
-   * @returns whether the leader or its epoch changed
+   * Applies the partition's state from the metadata log. Returns true if the leader epoch or the role
+   * changed.
    */
   applyRegistration(registration: PartitionRegistration): boolean {
     const isNewEpoch = registration.leaderEpoch !== this.leaderEpoch;
@@ -151,16 +153,16 @@ export class Partition {
     return isNewEpoch || previousRole !== this.role;
   }
 
-  /** Other settings hold from now on. Fewer replicas may be enough to commit what waits. */
+  /** Applies new configs. A lower min.insync.replicas can advance the high watermark. */
   updateConfigs(configs: LogConfig): void {
     this.log.updateConfigs(configs);
     this.#advanceHighWatermark();
     if (this.role === 'leader') this.#host.onChange(this);
   }
 
-  /** As leader: appends what a client or a coordinator of this node sent. */
+  /** Appends records from a client or a local coordinator. Leader only. */
   append(records: Buffer, origin: 'client' | 'coordinator'): AppendResult {
-    // The log refuses larger ones by itself: no room is made for them.
+    // The log rejects larger batches, so do not free memory for them.
     const bytes = Math.min(records.length, this.log.configs.maxMessageBytes);
     const rejection = this.#host.admit(bytes, origin);
     if (rejection !== undefined) return rejectedAppend(rejection);
@@ -178,9 +180,9 @@ export class Partition {
   }
 
   /**
-   * What has become of records that this replica appended as leader of `leaderEpoch`.
-   * @param requiredOffset the offset after the last of them
-   * @returns an error number, 0 when enough replicas have them, undefined while they are still on their way
+   * Checks whether records that were appended in `leaderEpoch` are replicated.
+   * @param requiredOffset the offset after the last record
+   * @returns 0 if enough replicas have them, an error code, or undefined while replication is in progress
    */
   checkReplication(leaderEpoch: number, requiredOffset: number): number | undefined {
     if (this.role !== 'leader' || this.leaderEpoch !== leaderEpoch) return errorCodes.NOT_LEADER_OR_FOLLOWER;
@@ -189,9 +191,9 @@ export class Partition {
   }
 
   /**
-   * As leader: a follower asks for records from `fetchOffset`, which says that it holds all before it.
-   * @param brokerEpoch of the start that asks: what an earlier one had may be lost, however late its request
-   * arrives
+   * Records a follower's fetch, which acknowledges all records before `fetchOffset`. Leader only.
+   * @param brokerEpoch the follower's epoch; fetches from before a restart are ignored, because their data
+   * may be lost
    */
   recordFollowerFetch(
     replica: number,
@@ -207,21 +209,21 @@ export class Partition {
     follower.recordFetch(fetchOffset, logStartOffset, this.log.logEndOffset, this.#host.lived());
     this.#maybeExpandIsr(replica);
     this.#advanceHighWatermark();
-    // A request to delete records may have waited for this.
+    // A DeleteRecords request may be waiting for this.
     if (logStartOffset > previousLogStart) this.#host.onChange(this);
   }
 
   /**
-   * As leader: whether it has yet to hear how far a follower is, which may have been one before and said so
-   * then.
+   * Returns true if this leader has not yet recorded the follower's offset. The follower may have sent it
+   * earlier in its session.
    */
   awaitsFirstFetch(replica: number): boolean {
     return this.#follower(replica)?.logEndOffset === -1;
   }
 
   /**
-   * As leader: followers may count otherwise although none of them has said anything new, since a broker came
-   * or went, time passed, or another ISR holds.
+   * Recomputes the ISR and high watermark without a new fetch, after a change of brokers or ISR, or as time
+   * passes. Leader only.
    */
   reevaluateFollowers(): void {
     if (this.role !== 'leader') return;
@@ -230,7 +232,8 @@ export class Partition {
   }
 
   /**
-   * As leader, now and then: drops replicas from the ISR that have not caught up for replica.lag.time.max.ms.
+   * Removes replicas from the ISR that have not caught up within replica.lag.time.max.ms. Called periodically
+   * on the leader.
    */
   maybeShrinkIsr(): void {
     if (this.role !== 'leader' || this.#pendingIsr !== undefined) return;
@@ -240,13 +243,16 @@ export class Partition {
     if (remainingIsr.length < this.isr.length) this.#proposeIsr(remainingIsr);
   }
 
-  /** The controller refused the ISR that was asked for, for good; the next news or check may ask again. */
+  /**
+   * Clears the proposed ISR after the controller has rejected it. A later fetch or check may propose one
+   * again.
+   */
   onIsrRejected(): void {
     this.#pendingIsr = undefined;
     this.#advanceHighWatermark();
   }
 
-  /** As follower: what a fetch brought, and how far the leader's high watermark and log start are. */
+  /** Appends fetched batches, and applies the leader's high watermark and log start offset. Follower only. */
   appendFetched(batches: readonly Buffer[], leaderHighWatermark: number, leaderLogStart: number): void {
     if (batches.length > 0) this.log.appendAsFollower(batches);
     if (leaderLogStart > this.log.logStartOffset) this.log.advanceLogStartOffset(leaderLogStart);
@@ -254,21 +260,24 @@ export class Partition {
     if (batches.length > 0) this.#host.onChange(this);
   }
 
-  /** As follower: removes what the leader does not have. Never by the high watermark (KIP-101). */
+  /**
+   * Removes the records that the leader does not have. Followers never truncate to the high watermark
+   * (KIP-101).
+   */
   truncateTo(offset: number): void {
     this.log.truncateTo(offset);
     this.#moveHighWatermark(Math.min(this.#highWatermark, this.log.logEndOffset));
   }
 
-  /** As follower: the leader no longer has what this log ends with; begin anew where the leader begins. */
+  /** Empties the log and restarts it at the leader's log start offset. Follower only. */
   restartAt(offset: number): void {
     this.log.truncateFullyAndStartAt(offset);
     this.#moveHighWatermark(offset);
   }
 
   /**
-   * As leader: the least log start offset of this replica and of those followers whose broker is alive: all
-   * before it is gone for good. -1 while one of them has not fetched yet.
+   * The lowest log start offset of the leader and its live followers. All earlier records are permanently
+   * deleted. It is -1 until each of these followers has fetched.
    */
   get lowWatermark(): number {
     let lowest = this.log.logStartOffset;
@@ -280,8 +289,8 @@ export class Partition {
   }
 
   /**
-   * As leader: nothing before `offset` is to be read any more. Followers learn it with their next fetch.
-   * @returns an error number; 0 also when the log starts there or later already
+   * Advances the log start offset to `offset`. Followers receive it with their next fetch. Leader only.
+   * @returns an error code, which is also 0 if the log already starts at or after `offset`
    */
   deleteRecordsBefore(offset: number): number {
     const { cleanupPolicy } = this.log.configs;
@@ -294,7 +303,7 @@ export class Partition {
     return errorCodes.NONE;
   }
 
-  /** Whatever the role: records before `offset` go, as far as they are known to be committed. */
+  /** Deletes the committed records before `offset`, in any role. */
   dropBefore(offset: number): void {
     const previousRole = this.log.logStartOffset;
     this.log.advanceLogStartOffset(Math.min(offset, this.#highWatermark));
@@ -307,7 +316,7 @@ export class Partition {
     this.#followers = noFollowers;
   }
 
-  /** A reassignment adds replicas, and takes some away, under a leader that stays. */
+  /** Updates the follower list. A reassignment can add and remove replicas without a leader change. */
   #updateFollowers(): void {
     const now = this.#host.lived();
     this.#followers = this.replicas
@@ -322,8 +331,8 @@ export class Partition {
   }
 
   /**
-   * min(log end offset) over the in-sync replicas and those that are about to be; never back, never below min
-   * ISR.
+   * Advances the high watermark to the lowest log end offset of the ISR and the replicas about to join it. It
+   * never decreases, and does not advance below min ISR.
    */
   #advanceHighWatermark(): void {
     if (this.role !== 'leader' || this.underMinIsr) return;
@@ -354,8 +363,8 @@ export class Partition {
   }
 
   /**
-   * @param fetchingReplica has just fetched; of the others it is not known whether they still do, unless they are
-   * level
+   * @param fetchingReplica the replica that has just fetched; any other replica may have stopped, so it must
+   * not be lagging
    */
   #maybeExpandIsr(fetchingReplica?: number): void {
     if (this.#pendingIsr !== undefined || this.isr.length === this.replicas.length) return;
@@ -364,7 +373,7 @@ export class Partition {
       const caughtUp =
         follower.logEndOffset >= this.#highWatermark && follower.logEndOffset >= this.#epochStartOffset;
       if (this.isr.includes(replica) || !caughtUp || !this.#host.isEligible(replica)) continue;
-      // What an earlier start of the broker had says nothing of this one (KIP-903).
+      // Progress from before the broker's restart does not count (KIP-903).
       if (follower.brokerEpoch !== this.#host.getBrokerEpoch(replica)) continue;
       if (replica !== fetchingReplica && this.#isLagging(replica)) continue;
       this.#proposeIsr([...this.isr, replica]);

@@ -1,6 +1,7 @@
 /**
- * All replicas of one node: made, led, followed and removed as the metadata log says. It owns the fetchers
- * and the periodic checks, and asks the controller for ISR changes; reading and writing is for the handlers.
+ * Manages all replicas of a broker. It creates, removes and changes the role of replicas as the metadata log
+ * specifies. It also owns the fetchers and periodic checks, and sends ISR changes to the controller. The
+ * request handlers do the reading and writing.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterPartitionApi } from '../../protocol/messages/alterPartition.ts';
@@ -21,19 +22,22 @@ export interface ReplicaManagerHost extends FetcherHost {
   readonly image: MetadataImage;
   readonly purgatory: Purgatory;
   readonly memoryLimit: MemoryLimit;
-  /** Sends to the active controller, wherever it is; undefined when it does not answer. */
+  /** Sends a request to the active controller. `reply` receives undefined if there is no response. */
   sendToController<A extends Api>(
     api: A,
     version: number,
     body: Decoded<A['request']>,
     reply: Reply<A>,
   ): void;
-  /** A replica began or ceased to lead, or was removed: coordinators follow their partitions. */
+  /**
+   * Called when a replica changes its role or is removed, so that coordinators can load or unload the
+   * partition.
+   */
   roleChanged(partition: Partition, removed: boolean): void;
 }
 
 const checkpointIntervalMs = 5_000;
-/** How long after a request of unclear outcome the controller is asked again. */
+/** The backoff before an AlterPartition request with an unknown outcome is sent again. */
 const isrRetryMs = 50;
 
 export class ReplicaManager {
@@ -41,15 +45,17 @@ export class ReplicaManager {
   readonly #byTopic = new Map<string, Map<number, Partition>>();
   readonly #fetchers = new Map<number, ReplicaFetcher>();
   readonly #fetchersToRestart = new Set<ReplicaFetcher>();
-  /** By broker: when it last fetched from this one. */
+  /** The time of each broker's last fetch from this one. */
   readonly #lastFetchMsByBroker = new Map<number, number>();
   readonly #partitionHost: PartitionHost;
-  /** Those whose topic is compacted: most of thousands are not, and the cleaner looks every second. */
+  /**
+   * The partitions of compacted topics. The cleaner polls every second, so it should not scan all partitions.
+   */
   readonly #compacted = new Set<Partition>();
-  /** Whose high watermark is another than the disk has. */
+  /** The partitions whose high watermark changed since the last checkpoint. */
   readonly #notCheckpointed = new Set<Partition>();
   #isCheckpointDue = false;
-  /** Of topics that set nothing themselves. */
+  /** The cached config of topics without overrides. */
   #defaultLogConfig: LogConfig | undefined;
 
   constructor(host: ReplicaManagerHost) {
@@ -70,7 +76,7 @@ export class ReplicaManager {
     };
   }
 
-  /** Arms the periodic checks: ISR, high watermark checkpoints, retention, compaction. */
+  /** Starts the periodic tasks: ISR checks, high watermark checkpoints, retention and compaction. */
   start(): void {
     const { configs, timers } = this.#host;
     this.#repeat(this.#partitionHost.replicaLagTimeMaxMs / 2, () =>
@@ -86,7 +92,7 @@ export class ReplicaManager {
     new LogCleaner({ configs, timers, partitions: () => this.#compacted, hasPartition }).start();
   }
 
-  /** The replica of this node, whatever its role. */
+  /** Returns this broker's replica of the partition, in any role. */
   find(topicId: string, partition: number): Partition | undefined {
     return this.#byTopic.get(topicId)?.get(partition);
   }
@@ -95,7 +101,7 @@ export class ReplicaManager {
     for (const partitions of this.#byTopic.values()) yield* partitions.values();
   }
 
-  /** A partition's registration is new or has changed. Call `restartFetchers` after the last of a run of changes. */
+  /** Applies a new or changed partition registration. Call `restartFetchers` after a series of changes. */
   partitionChanged(topic: TopicImage, index: number): void {
     const registration = topic.partitions[index];
     if (registration === undefined) return;
@@ -117,8 +123,8 @@ export class ReplicaManager {
   }
 
   /**
-   * Lets go of the logs of partitions that this node is not known to hold; before it holds any, at a start.
-   * @returns the directories that were put aside
+   * Moves aside the logs of partitions that are not assigned to this broker. Called at startup, before any
+   * replica is created. Returns the moved directories.
    */
   moveStrayLogs(): readonly string[] {
     const { disk, image, nodeId } = this.#host;
@@ -132,25 +138,25 @@ export class ReplicaManager {
     for (const partition of this.#byTopic.get(topic.id)?.values() ?? []) {
       partition.updateConfigs(config);
       this.#updateCompactedSet(partition);
-      // Whoever keeps less from now on waits to see it; Kafka would look within five minutes.
+      // Apply a shorter retention immediately. Kafka would take up to five minutes.
       this.#enforceRetention(partition);
     }
   }
 
-  /** What topics inherit has changed, on this broker or on all. */
+  /** Reapplies the topic defaults after a per-broker or cluster-wide config change. */
   brokerConfigChanged(): void {
     this.#defaultLogConfig = undefined;
     for (const topic of this.#host.image.topicsById.values()) this.topicConfigChanged(topic);
   }
 
-  /** Another broker fetches from this one. */
+  /** Records the time of a fetch from another broker. */
   recordFetchFrom(brokerId: number): void {
     this.#lastFetchMsByBroker.set(brokerId, this.#host.timers.activeMs);
   }
 
   /**
-   * Brokers came or went: who may be in sync is another, and who deletes records waits for those that are
-   * alive only.
+   * Reevaluates all led partitions after brokers join or leave. This affects ISR eligibility and
+   * DeleteRecords, which waits only for live brokers.
    */
   brokersChanged(): void {
     for (const partition of this.all()) {
@@ -160,7 +166,7 @@ export class ReplicaManager {
     }
   }
 
-  /** Fetches anew wherever partitions came or went. */
+  /** Restarts the fetchers whose partitions have changed. */
   restartFetchers(): void {
     for (const fetcher of this.#fetchersToRestart) {
       if (fetcher.isIdle) this.#fetchers.delete(fetcher.leader);
@@ -169,7 +175,7 @@ export class ReplicaManager {
     this.#fetchersToRestart.clear();
   }
 
-  /** Writes down the high watermarks, as a clean stop does. */
+  /** Writes the high watermark checkpoint. Called periodically and on a clean shutdown. */
   checkpointAll(): void {
     const { disk } = this.#host;
     if (this.#notCheckpointed.size === 0 && !this.#isCheckpointDue) return;
@@ -184,7 +190,7 @@ export class ReplicaManager {
     const { disk } = this.#host;
     const partitions = this.#byTopic.get(topic.id) ?? new Map<number, Partition>();
     this.#byTopic.set(topic.id, partitions);
-    // Read once a topic: one may have thousands of partitions.
+    // Parse the config once per topic, which may have thousands of partitions.
     const [sibling] = partitions.values();
     const config = sibling?.log.configs ?? this.#getLogConfig(topic);
     const { log, highWatermark } = disk.openLog(topic, index, config);
@@ -200,7 +206,7 @@ export class ReplicaManager {
     else this.#compacted.delete(partition);
   }
 
-  /** Most topics set nothing themselves: they share one. */
+  /** Returns the topic's log config. Topics without overrides share one object. */
   #getLogConfig(topic: TopicImage): LogConfig {
     const { configs, image } = this.#host;
     const overrides = image.configsOf(topicResource, topic.name);
@@ -210,7 +216,8 @@ export class ReplicaManager {
   }
 
   #remove(topic: TopicImage, index: number): void {
-    // It may have left while this node was away.
+    // Delete the log even without a replica object, because the partition may have moved while this broker
+    // was down.
     this.#host.disk.deleteLog(topic.id, index);
     const partition = this.find(topic.id, index);
     if (partition === undefined) return;
@@ -218,7 +225,7 @@ export class ReplicaManager {
     this.#byTopic.get(topic.id)?.delete(index);
     this.#compacted.delete(partition);
     this.#notCheckpointed.delete(partition);
-    // The next topic of this name must not find the old one's.
+    // A new topic with the same name must not inherit the old high watermark.
     this.#isCheckpointDue = true;
     partition.role = 'none';
     this.#host.roleChanged(partition, true);
@@ -242,8 +249,7 @@ export class ReplicaManager {
 
   #alterIsr(partition: Partition, isr: readonly number[]): void {
     const { getBrokerEpoch } = this.#partitionHost;
-    // Those of this moment, however often it is asked: a broker that starts anew meanwhile has to show again
-    // what it has.
+    // Retries reuse these epochs, so a broker that restarts in the meantime must catch up again.
     const members = isr.map((brokerId) => ({ brokerId, brokerEpoch: getBrokerEpoch(brokerId) }));
     this.#sendAlterPartition(partition, members);
   }
@@ -262,7 +268,7 @@ export class ReplicaManager {
     const topics = [{ topicId: partition.topic.id, partitions: [change] }];
     const body = { brokerId: nodeId, brokerEpoch: brokerEpoch(), topics };
     this.#host.sendToController(alterPartitionApi, alterPartitionApi.maxVersion, body, (response) => {
-      // The metadata log has told what became of it, or of the leadership.
+      // The metadata log has already delivered the result, or a new leader.
       if (partition.partitionEpoch !== requestEpoch || !partition.isrChangePending) return;
       switch (classifyIsrResponse(response)) {
         case 'rejected':
@@ -318,9 +324,9 @@ type IsrMembers = Decoded<
 type AlterPartitionResponse = Encodable<typeof alterPartitionApi.response>;
 
 /**
- * What an answer says of an ISR change. One that was lost may have been made all the same, so only a refusal
- * ends it here; where the controller knows more than the leader, the metadata log will tell (Kafka's
- * Partition).
+ * Classifies an AlterPartition response, as in Kafka's Partition. A change may have been applied even if its
+ * response was lost, so only a rejection cancels it. If the controller has newer state, the metadata log
+ * delivers it.
  */
 function classifyIsrResponse(
   response: AlterPartitionResponse | undefined,
