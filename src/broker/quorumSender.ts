@@ -6,7 +6,7 @@ import { fetchSnapshotApi } from '../protocol/messages/fetchSnapshot.ts';
 import { voteApi } from '../protocol/messages/vote.ts';
 import type { Peers } from './peers.ts';
 import type { QuorumRequest } from './quorum/messages.ts';
-import type { QuorumTransport } from './quorum/requests.ts';
+import type { QuorumTransport } from './quorum/quorumRequestManager.ts';
 
 /** @param timeoutMs the response timeout */
 export function createQuorumSender(peers: Peers, timeoutMs: number): QuorumTransport {

@@ -6,7 +6,7 @@
 import { assert } from '../assert.ts';
 import type { Log } from '../log/log.ts';
 import type { Timers } from '../timers.ts';
-import { CommitNotifier, type QuorumListener } from './commits.ts';
+import { CommitNotifier, type QuorumListener } from './commitNotifier.ts';
 import { handleBeginQuorumEpoch, handleEndQuorumEpoch, handleVote } from './epochHandlers.ts';
 import { FetchHandler } from './fetchHandler.ts';
 import {
@@ -27,9 +27,9 @@ import {
   type VoteResponse,
 } from './messages.ts';
 import { MetadataLog, type SnapshotRetention } from './metadataLog.ts';
+import { QuorumRequestManager, type QuorumTransport } from './quorumRequestManager.ts';
 import { QuorumState, type QuorumStateStore, type Role } from './quorumState.ts';
 import type { VoterState } from './replicaProgress.ts';
-import { QuorumRequestManager, type QuorumTransport } from './requests.ts';
 import { encodeSnapshot, type SnapshotContents } from './snapshot.ts';
 import { handleFetchSnapshot } from './snapshotHandler.ts';
 import type { SnapshotStore } from './snapshotStore.ts';
