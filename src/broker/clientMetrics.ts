@@ -128,7 +128,13 @@ export class ClientMetrics {
     const instance =
       existing?.subscription.id === subscription.id
         ? existing
-        : { subscription, askedAt: 0, pushedAt: 0, isTerminating: false, lastError: errorCodes.NONE };
+        : {
+            subscription,
+            lastGetRequestMs: 0,
+            lastPushMs: 0,
+            isTerminating: false,
+            lastError: errorCodes.NONE,
+          };
     this.#instances.delete(id);
     this.#instances.set(id, instance);
     return instance;

@@ -84,9 +84,9 @@ export class Cluster {
         const disk = new Disk({ compression: options.compression, memory, random: options.random });
         const initialState = {
           connections: new Set<Connection>(),
-          unanswered: new Set<() => void>(),
+          pendingPeerRequests: new Set<() => void>(),
           faults: new RequestFaults(),
-          requests: 0,
+          requestCount: 0,
         };
         return [id, { id, endpoint, disk, state: 'stopped', broker: undefined, ...initialState }];
       }),
