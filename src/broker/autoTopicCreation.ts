@@ -73,7 +73,7 @@ export class AutoTopicCreation {
    * Creates topics with the given settings. A rejected topic is requested again only after `retryAfterMs`.
    * @returns the reasons for recent rejections, by topic name
    */
-  createShaped(
+  createWithSettings(
     topics: readonly AutoCreatedTopic[],
     clientId: string,
     retryAfterMs: number,
@@ -104,7 +104,7 @@ export class AutoTopicCreation {
     this.#inFlight.add(name);
     observer.topicAutoCreated?.(name, clientId);
     const body = { topics: [{ ...topic, assignments: [] }], timeoutMs: 30_000, validateOnly: false };
-    controllerChannel.ask(createTopicsApi, createTopicsApi.maxVersion, body, (response) => {
+    controllerChannel.send(createTopicsApi, createTopicsApi.maxVersion, body, (response) => {
       this.#inFlight.delete(name);
       const [result] = response?.topics ?? [];
       if (result?.errorCode === errorCodes.NONE) return;

@@ -26,7 +26,7 @@ import { ControllerChannel } from './controllerChannel.ts';
 import type { Disk } from './disk.ts';
 import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
-import { contextOfNode } from './handlers/contextOfNode.ts';
+import { createPeerContext } from './handlers/contextOfNode.ts';
 import { allHandlers } from './handlers/table.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
 import type { Peers, Reply } from './peers.ts';
@@ -153,7 +153,7 @@ export class Broker {
       // registration response arrives.
       brokerEpoch: () => this.image.brokers.get(nodeId)?.epoch ?? -1,
       clusterId: () => options.clusterId,
-      sendToController: (api, version, body, reply) => this.controllerChannel.ask(api, version, body, reply),
+      sendToController: (api, version, body, reply) => this.controllerChannel.send(api, version, body, reply),
       roleChanged: (partition, removed) => {
         this.groups.partitionChanged(partition, removed);
         this.transactions.partitionChanged(partition, removed);
@@ -196,14 +196,14 @@ export class Broker {
    */
   shutdown(done: () => void): void {
     this.#lifecycle.beginControlledShutdown(() => {
-      this.leaveInOrder();
+      this.saveShutdownState();
       this.quorum.shutdown();
       done();
     });
   }
 
   /** Writes the checkpoints and the clean shutdown marker. A crash skips this step. */
-  leaveInOrder(): void {
+  saveShutdownState(): void {
     this.replicas.checkpointAll();
     if (this.brokerEpoch !== -1) this.#options.disk.saveCleanShutdown(this.brokerEpoch);
   }
@@ -224,7 +224,7 @@ export class Broker {
       reply(undefined);
       return;
     }
-    const context = contextOfNode(version, client);
+    const context = createPeerContext(version, client);
     handler.handle(this, body, context, reply as Reply<Api>);
   }
 
@@ -313,7 +313,7 @@ export class Broker {
   }
 
   #applyChanges(changes: readonly MetadataChange[]): void {
-    this.purgatory.together(() => {
+    this.purgatory.batch(() => {
       if (this.#joined) for (const change of changes) this.#applyChange(change);
       else {
         // Topic deletions are permanent, so it is safe to apply them before the node has joined.

@@ -78,7 +78,7 @@ export class BrokerLifecycle {
 
   #register(): void {
     const { controllerChannel, registration } = this.#options;
-    controllerChannel.ask(
+    controllerChannel.send(
       brokerRegistrationApi,
       brokerRegistrationApi.maxVersion,
       registration,
@@ -106,7 +106,7 @@ export class BrokerLifecycle {
       offlineLogDirs: [],
       cordonedLogDirs: null,
     };
-    controllerChannel.ask(brokerHeartbeatApi, brokerHeartbeatApi.maxVersion, body, (response) => {
+    controllerChannel.send(brokerHeartbeatApi, brokerHeartbeatApi.maxVersion, body, (response) => {
       if (response?.shouldShutDown === true) {
         this.#finishShutdown();
         return;

@@ -51,7 +51,7 @@ export class ClientMetrics {
   }
 
   /** @throws an error with THROTTLING_QUOTA_EXCEEDED if the client repeats the request too soon */
-  ask(
+  getSubscriptions(
     instanceId: string,
     client: ClientFacts,
     now: number,

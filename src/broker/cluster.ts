@@ -252,7 +252,7 @@ export class Cluster {
   close(): void {
     for (const node of this.#nodes.values()) {
       if (node.broker === undefined) continue;
-      node.broker.leaveInOrder();
+      node.broker.saveShutdownState();
       this.#takeDown(node, 'stopped');
       node.disk.close();
     }

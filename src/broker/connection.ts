@@ -133,7 +133,7 @@ export class Connection {
     while (this.#canStartRequest()) {
       // Retry delayed operations once for all these requests. That may complete some of them, which lets more
       // requests start.
-      this.#host.broker.purgatory.together(() => {
+      this.#host.broker.purgatory.batch(() => {
         while (this.#canStartRequest()) this.#startRequest(this.#backlog.shift() as Buffer);
       });
     }
@@ -297,17 +297,17 @@ export class Connection {
     if (!this.#isProcessing && this.#backlog.length > 0) this.#host.defer(() => this.#processBacklog());
   }
 
-  #createContext(header: RequestHeader, slot: ResponseSlot, workMs: () => number): RequestContext {
+  #createContext(header: RequestHeader, slot: ResponseSlot, processingMs: () => number): RequestContext {
     return {
       apiVersion: header.apiVersion,
-      askedBy: 'client',
+      origin: 'client',
       clientId: header.clientId ?? '',
       clientHost: this.#client.host,
-      clientFacts: () => this.#clientAttributes(header),
+      clientAttributes: () => this.#clientAttributes(header),
       authenticator: this.#host.authenticator,
-      rights: this.#permissions(),
+      permissions: this.#permissions(),
       user: this.#user,
-      workMs,
+      processingMs,
       onClose: (cancel) => {
         slot.cancel = cancel;
       },
@@ -348,7 +348,7 @@ export class Connection {
     const { quotaManager, timers } = this.#host.broker;
     const bandwidthThrottleMs =
       api === produceApi ? quotaManager.produced(context, requestBytes, timers.now) : 0;
-    return Math.max(bandwidthThrottleMs, quotaManager.worked(context, context.workMs(), timers.now));
+    return Math.max(bandwidthThrottleMs, quotaManager.worked(context, context.processingMs(), timers.now));
   }
 
   /**

@@ -26,7 +26,7 @@ export class ControllerChannel {
    * Sends a request once. The response is undefined if no controller is known, the request times out, or the
    * node is no longer the controller.
    */
-  ask<A extends Api>(
+  send<A extends Api>(
     api: A,
     version: number,
     body: Decoded<A['request']>,
@@ -43,7 +43,7 @@ export class ControllerChannel {
    * Retries a request until a controller responds. The response is undefined if `deadline` passes first.
    * @param client the original client, if the request is forwarded
    */
-  askUntil<A extends Api>(
+  sendWithRetries<A extends Api>(
     api: A,
     version: number,
     body: Decoded<A['request']>,
@@ -52,11 +52,11 @@ export class ControllerChannel {
     client?: QuotaClient,
   ): void {
     const { timers } = this.#options;
-    const retry = (): void => this.askUntil(api, version, body, deadline, reply, client);
+    const retry = (): void => this.sendWithRetries(api, version, body, deadline, reply, client);
     const onResponse = (response: Encodable<A['response']> | undefined): void => {
       if (response !== undefined || timers.now >= deadline) reply(response);
       else timers.schedule(timers.now + retryBackoffMs, retry);
     };
-    this.ask(api, version, body, onResponse, client);
+    this.send(api, version, body, onResponse, client);
   }
 }

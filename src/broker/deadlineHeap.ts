@@ -68,7 +68,7 @@ export class DeadlineHeap {
     return top;
   }
 
-  putOff(ms: number): void {
+  postponeAll(ms: number): void {
     this.#originMs += ms;
   }
 

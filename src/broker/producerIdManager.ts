@@ -38,7 +38,7 @@ export class ProducerIdManager {
     const { controllerChannel, timers, nodeId, brokerEpoch } = this.#host;
     const body = { brokerId: nodeId, brokerEpoch };
     const deadline = timers.now + allocationTimeoutMs;
-    controllerChannel.askUntil(allocateProducerIdsApi, 0, body, deadline, (response) => {
+    controllerChannel.sendWithRetries(allocateProducerIdsApi, 0, body, deadline, (response) => {
       if (response !== undefined && response.errorCode === errorCodes.NONE) {
         this.#nextId = response.producerIdStart;
         this.#blockEnd = response.producerIdStart + response.producerIdLen;

@@ -105,7 +105,7 @@ export class Purgatory {
    * Defers all retries until `run` returns, and then retries each affected operation once. Otherwise a fetch
    * that watches a thousand partitions would complete and be sent again for each of them.
    */
-  together(run: () => void): void {
+  batch(run: () => void): void {
     if (this.#touched !== undefined) {
       run();
       return;

@@ -60,7 +60,7 @@ export class Timers {
 
   /** Advances the clock by `ms` and postpones all deadlines by the same amount. */
   skip(ms: number): void {
-    this.#expiries.putOff(ms);
+    this.#expiries.postponeAll(ms);
     this.leap(ms);
   }
 
@@ -68,7 +68,7 @@ export class Timers {
   leap(ms: number): void {
     this.#now += ms;
     this.#activeOriginMs += ms;
-    this.#timeouts.putOff(ms);
+    this.#timeouts.postponeAll(ms);
   }
 
   /** Sets the current time without running any callbacks. */

@@ -32,7 +32,7 @@ export function makeTopics(
     run(() => {
       const { maxVersion } = createTopicsApi;
       const deadline = broker.timers.now + timeoutMs;
-      broker.controllerChannel.askUntil(createTopicsApi, maxVersion, body, deadline, (response) => {
+      broker.controllerChannel.sendWithRetries(createTopicsApi, maxVersion, body, deadline, (response) => {
         const refused = response?.topics.find(({ errorCode }) => !madeOrThere.has(errorCode));
         if (response === undefined) reject(new RangeError('No controller responded.'));
         else if (refused !== undefined) reject(new RangeError(`${refused.name}: ${refused.errorMessage}`));

@@ -8,8 +8,13 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { fetchApi } from '../../protocol/messages/fetch.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { endpointsOf } from '../handlers/brokerList.ts';
-import { currentLeader, type Found, leaderPartition, topicOf } from '../handlers/leaderPartition.ts';
+import { brokerEndpoints } from '../handlers/brokerList.ts';
+import {
+  findLeaderPartition,
+  findTopic,
+  type LeaderLookup,
+  leaderHint,
+} from '../handlers/leaderPartition.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { Rights } from '../security/rights.ts';
 import type { FetchedPartition, FetchRequest, FetchSession, PartitionRequest } from './fetchSession.ts';
@@ -56,7 +61,7 @@ export class FetchRead {
     const updated = session.update(request, broker.timers.now);
     if (!this.#isFollower) return;
     broker.replicas.recordFetchFrom(session.replicaId);
-    broker.purgatory.together(() => {
+    broker.purgatory.batch(() => {
       for (const fetched of updated) this.#acknowledge(fetched);
     });
   }
@@ -118,7 +123,7 @@ export class FetchRead {
       if (last?.topic === topic && last.topicId === topicId) last.partitions.push(response);
       else responses.push({ topic, topicId, partitions: [response] });
     }
-    const nodeEndpoints = endpointsOf(this.#broker.image, leaders);
+    const nodeEndpoints = brokerEndpoints(this.#broker.image, leaders);
     return { errorCode: errorCodes.NONE, sessionId: this.#session.id, responses, nodeEndpoints };
   }
 
@@ -127,13 +132,13 @@ export class FetchRead {
   }
 
   /** Looks up the partition. Authorizes on every fetch, because ACLs can change during a session. */
-  #findPartition({ topic: name, topicId, request }: FetchedPartition): Found {
-    const topic = topicOf(this.#broker, name, topicId);
+  #findPartition({ topic: name, topicId, request }: FetchedPartition): LeaderLookup {
+    const topic = findTopic(this.#broker, name, topicId);
     const mayRead = this.#isFollower || this.#permissions.may('read', 'topic', topic?.name ?? name);
     const isNameKnown = topic !== undefined || topicId === zeroUuid;
     if (isNameKnown && !mayRead)
       return { partition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
-    return leaderPartition(this.#broker, topic, topicId, request.partition, request.currentLeaderEpoch);
+    return findLeaderPartition(this.#broker, topic, topicId, request.partition, request.currentLeaderEpoch);
   }
 
   /**
@@ -196,8 +201,8 @@ export class FetchRead {
   }
 
   #errorResponse({ topic: name, topicId, request }: FetchedPartition, errorCode: number): PartitionResponse {
-    const topic = topicOf(this.#broker, name, topicId);
-    const leader = this.#includesLeaderHints ? currentLeader(topic, request.partition, errorCode) : undefined;
+    const topic = findTopic(this.#broker, name, topicId);
+    const leader = this.#includesLeaderHints ? leaderHint(topic, request.partition, errorCode) : undefined;
     return {
       partitionIndex: request.partition,
       errorCode,

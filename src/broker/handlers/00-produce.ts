@@ -21,30 +21,30 @@ import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import { on, onTopic } from '../security/needs.ts';
 import type { Refusals, TransactionalWrite } from '../transaction/transactionalWrites.ts';
-import { endpointsOf } from './brokerList.ts';
+import { brokerEndpoints } from './brokerList.ts';
 import { handler, type RequestContext } from './handler.ts';
-import { currentLeader, leaderPartition, topicOf } from './leaderPartition.ts';
+import { findLeaderPartition, findTopic, leaderHint } from './leaderPartition.ts';
 
 type Request = Decoded<typeof produceApi.request>;
 type Response = Encodable<typeof produceApi.response>;
 type PartitionResponse = Response['responses'][number]['partitionResponses'][number];
 
-interface Terms {
+interface AppendOptions {
   readonly acks: number;
   readonly apiVersion: number;
-  readonly refusals: Refusals;
+  readonly rejections: Refusals;
 }
 
-const none: Refusals = new Map();
+const noRejections: Refusals = new Map();
 /**
  * The first version whose clients leave it to the leader to add a partition to their transaction (KIP-890).
  */
-const firstThatAdds = 12;
+const implicitAddVersion = 12;
 /** The first version that says whom to turn to instead. */
 const leaderHintVersion = 10;
 
 /** One partition of the request: what it comes to so far, and, after an append, what it waits for. */
-interface Outcome {
+interface PartitionStatus {
   readonly topic: TopicImage | undefined;
   response: PartitionResponse;
   /** Set while acks=all waits: the partition, and the offset that the high watermark must reach. */
@@ -55,31 +55,35 @@ interface Outcome {
 
 export const produce = handler({
   api: produceApi,
-  needs: {
+  acls: {
     whole: ({ transactionalId }) =>
       transactionalId === null ? [] : [on('transactionalId', 'write', transactionalId)],
     each: [
-      { asked: 'topicData', answered: 'responses', need: (topic, nameOf) => onTopic('write', topic, nameOf) },
+      {
+        asked: 'topicData',
+        answered: 'responses',
+        need: (topic, resolveTopicName) => onTopic('write', topic, resolveTopicName),
+      },
     ],
   },
   handle(broker, request, context, respond) {
-    const write = transactionalWriteOf(broker, request, context.apiVersion);
+    const write = toTransactionalWrite(broker, request, context.apiVersion);
     if (write === undefined) {
-      appendAll(broker, request, context, respond, none);
+      appendAll(broker, request, context, respond, noRejections);
       return;
     }
-    let kept = request;
+    let retained = request;
     const keep = (): void => {
-      kept = copyOf(kept);
+      retained = copyRequest(retained);
     };
-    broker.transactionalWrites.admit({ ...write, keep }, (refusals) =>
-      appendAll(broker, kept, context, respond, refusals),
+    broker.transactionalWrites.admit({ ...write, keep }, (rejections) =>
+      appendAll(broker, retained, context, respond, rejections),
     );
   },
   failed: failedProduce,
 });
 
-function copyOf(request: Request): Request {
+function copyRequest(request: Request): Request {
   const topicData = request.topicData.map((topic) => ({
     ...topic,
     partitionData: topic.partitionData.map(({ index, records }) => ({
@@ -95,35 +99,39 @@ function appendAll(
   request: Request,
   context: RequestContext,
   respond: (response: Response | undefined) => void,
-  refusals: Refusals,
+  rejections: Refusals,
 ): void {
   const { acks } = request;
-  const terms = { acks, apiVersion: context.apiVersion, refusals };
-  const outcomes = request.topicData.map((topicData) => {
-    const topic = topicOf(broker, topicData.name, topicData.topicId);
+  const options = { acks, apiVersion: context.apiVersion, refusals: rejections };
+  const statuses = request.topicData.map((topicData) => {
+    const topic = findTopic(broker, topicData.name, topicData.topicId);
     return topicData.partitionData.map(({ index, records }) =>
-      append(broker, terms, topic, topicData.topicId, index, records),
+      append(broker, options, topic, topicData.topicId, index, records),
     );
   });
-  const flat = outcomes.flat();
-  const tellsLeaders = context.apiVersion >= leaderHintVersion;
-  const answer = (): void => respond(responseOf(broker, request, outcomes, tellsLeaders));
+  const allStatuses = statuses.flat();
+  const includeLeaderHints = context.apiVersion >= leaderHintVersion;
+  const sendResponse = (): void => respond(buildResponse(broker, request, statuses, includeLeaderHints));
   if (acks === 0) {
     // There is nobody to tell of a failure: only a lost connection makes the producer look again.
-    if (flat.some(({ response }) => response.errorCode !== errorCodes.NONE)) context.closeConnection();
+    if (allStatuses.some(({ response }) => response.errorCode !== errorCodes.NONE)) context.closeConnection();
     else respond(undefined);
-  } else if (acks === 1 || flat.every(({ pending }) => pending === undefined)) {
-    answer();
+  } else if (acks === 1 || allStatuses.every(({ pending }) => pending === undefined)) {
+    sendResponse();
   } else {
-    const keys = flat.flatMap(({ pending }) => (pending === undefined ? [] : [pending.partition.key]));
+    const keys = allStatuses.flatMap(({ pending }) => (pending === undefined ? [] : [pending.partition.key]));
     const deadline = broker.timers.now + request.timeoutMs;
-    const forget = broker.purgatory.tryCompleteElseWatch(delayedProduce(flat, answer), keys, deadline);
-    context.onClose(forget);
+    const cancel = broker.purgatory.tryCompleteElseWatch(
+      delayedProduce(allStatuses, sendResponse),
+      keys,
+      deadline,
+    );
+    context.onClose(cancel);
   }
 }
 
 /** undefined unless it has batches of a transaction; all are of one producer. */
-function transactionalWriteOf(
+function toTransactionalWrite(
   broker: Broker,
   { transactionalId, topicData }: Request,
   apiVersion: number,
@@ -142,37 +150,38 @@ function transactionalWriteOf(
   const producerEpoch = readProducerEpoch(first.records, 0);
   const partitions = (): readonly Partition[] =>
     batches.flatMap(({ name, topicId, index }) => {
-      const { partition } = leaderPartition(broker, topicOf(broker, name, topicId), topicId, index);
-      const isKnown = partition?.log.producers.hasOngoingTransaction(producerId, producerEpoch) === true;
-      return partition === undefined || isKnown ? [] : [partition];
+      const { partition } = findLeaderPartition(broker, findTopic(broker, name, topicId), topicId, index);
+      const isInTransaction =
+        partition?.log.producers.hasOngoingTransaction(producerId, producerEpoch) === true;
+      return partition === undefined || isInTransaction ? [] : [partition];
     });
-  return { transactionalId, producerId, producerEpoch, partitions, adds: apiVersion >= firstThatAdds };
+  return { transactionalId, producerId, producerEpoch, partitions, adds: apiVersion >= implicitAddVersion };
 }
 
 function append(
   broker: Broker,
-  { acks, apiVersion, refusals }: Terms,
+  { acks, apiVersion, rejections }: AppendOptions,
   topic: TopicImage | undefined,
   topicId: string,
   index: number,
   records: Buffer | null,
-): Outcome {
-  const fail = (errorCode: number, errorMessage: string | null = null): Outcome => ({
+): PartitionStatus {
+  const fail = (errorCode: number, errorMessage: string | null = null): PartitionStatus => ({
     topic,
     response: { index, errorCode, baseOffset: -1, errorMessage },
     pending: undefined,
   });
   if (acks !== -1 && acks !== 0 && acks !== 1) return fail(errorCodes.INVALID_REQUIRED_ACKS);
-  const { partition, error } = leaderPartition(broker, topic, topicId, index);
+  const { partition, error } = findLeaderPartition(broker, topic, topicId, index);
   if (partition === undefined) return fail(error);
   if (isInternalTopic(partition.topic.name)) return fail(errorCodes.INVALID_TOPIC_EXCEPTION);
-  const refusal = refusals.get(partition.key);
-  if (refusal !== undefined) return fail(refusal);
+  const rejection = rejections.get(partition.key);
+  if (rejection !== undefined) return fail(rejection);
   if (acks === -1 && partition.underMinIsr) return fail(errorCodes.NOT_ENOUGH_REPLICAS);
   if (apiVersion < zstdVersion && records !== null && isZstd(records)) {
     return fail(errorCodes.UNSUPPORTED_COMPRESSION_TYPE);
   }
-  const result = partition.append(records ?? nothing, 'client');
+  const result = partition.append(records ?? emptyRecords, 'client');
   if (result.error !== errorCodes.NONE) return fail(result.error, result.errorMessage ?? null);
   const response: PartitionResponse = {
     index,
@@ -181,9 +190,11 @@ function append(
     logAppendTimeMs: result.logAppendTime,
     logStartOffset: partition.log.logStartOffset,
   };
-  const waits = acks === -1;
+  const awaitsReplication = acks === -1;
   const { leaderEpoch } = partition;
-  const pending = waits ? { partition, leaderEpoch, requiredOffset: result.lastOffset + 1 } : undefined;
+  const pending = awaitsReplication
+    ? { partition, leaderEpoch, requiredOffset: result.lastOffset + 1 }
+    : undefined;
   return { topic, response, pending };
 }
 
@@ -192,62 +203,62 @@ function isZstd(records: Buffer): boolean {
   return hasBatchAt(records, 0) && (readAttributes(records, 0) & compressionMask) === zstd;
 }
 
-function delayedProduce(outcomes: readonly Outcome[], answer: () => void): DelayedOperation {
-  const settle = (): boolean => {
-    for (const outcome of outcomes) settleOutcome(outcome);
-    return outcomes.every(({ pending }) => pending === undefined);
+function delayedProduce(statuses: readonly PartitionStatus[], sendResponse: () => void): DelayedOperation {
+  const updateAll = (): boolean => {
+    for (const status of statuses) updateStatus(status);
+    return statuses.every(({ pending }) => pending === undefined);
   };
   return {
     tryComplete() {
-      const complete = settle();
-      if (complete) answer();
+      const complete = updateAll();
+      if (complete) sendResponse();
       return complete;
     },
     expire() {
-      for (const outcome of outcomes) {
-        if (outcome.pending !== undefined) failOutcome(outcome, errorCodes.REQUEST_TIMED_OUT);
+      for (const status of statuses) {
+        if (status.pending !== undefined) failPartition(status, errorCodes.REQUEST_TIMED_OUT);
       }
-      answer();
+      sendResponse();
     },
   };
 }
 
-function settleOutcome(outcome: Outcome): void {
-  const { pending } = outcome;
+function updateStatus(status: PartitionStatus): void {
+  const { pending } = status;
   if (pending === undefined) return;
   const error = pending.partition.checkReplication(pending.leaderEpoch, pending.requiredOffset);
-  if (error === errorCodes.NONE) outcome.pending = undefined;
-  else if (error !== undefined) failOutcome(outcome, error);
+  if (error === errorCodes.NONE) status.pending = undefined;
+  else if (error !== undefined) failPartition(status, error);
 }
 
-function failOutcome(outcome: Outcome, errorCode: number): void {
-  const { index } = outcome.response;
-  outcome.pending = undefined;
-  outcome.response = { index, errorCode, baseOffset: -1 };
+function failPartition(status: PartitionStatus, errorCode: number): void {
+  const { index } = status.response;
+  status.pending = undefined;
+  status.response = { index, errorCode, baseOffset: -1 };
 }
 
-function responseOf(
+function buildResponse(
   broker: Broker,
   request: Request,
-  outcomes: readonly (readonly Outcome[])[],
-  tellsLeaders: boolean,
+  statuses: readonly (readonly PartitionStatus[])[],
+  includeLeaderHints: boolean,
 ): Response {
-  const answers = outcomes.map((ofTopic) =>
-    ofTopic.map((each) => (tellsLeaders ? hinted(each) : each.response)),
+  const partitionResponses = statuses.map((topicStatuses) =>
+    topicStatuses.map((status) => (includeLeaderHints ? withLeaderHint(status) : status.response)),
   );
-  const leaders = answers.flat().flatMap(({ currentLeader: leader }) => leader?.leaderId ?? []);
+  const leaders = partitionResponses.flat().flatMap(({ currentLeader: leader }) => leader?.leaderId ?? []);
   return {
     responses: request.topicData.map(({ name, topicId }, topicIndex) => ({
       name,
       topicId,
-      partitionResponses: answers[topicIndex] ?? [],
+      partitionResponses: partitionResponses[topicIndex] ?? [],
     })),
-    nodeEndpoints: endpointsOf(broker.image, leaders),
+    nodeEndpoints: brokerEndpoints(broker.image, leaders),
   };
 }
 
-function hinted({ topic, response }: Outcome): PartitionResponse {
-  const leader = currentLeader(topic, response.index, response.errorCode);
+function withLeaderHint({ topic, response }: PartitionStatus): PartitionResponse {
+  const leader = leaderHint(topic, response.index, response.errorCode);
   return leader === undefined ? response : { ...response, currentLeader: leader };
 }
 
@@ -265,4 +276,4 @@ function failedProduce({ acks, topicData }: Request, errorCode: number): Respons
 /** Clients that speak older versions cannot know zstd (KIP-110). */
 const zstdVersion = 7;
 const zstd = 4;
-const nothing = Buffer.alloc(0);
+const emptyRecords = Buffer.alloc(0);

@@ -20,7 +20,7 @@ const leaderHintVersion = 16;
 
 export const fetch = handler({
   api: fetchApi,
-  needs: {
+  acls: {
     // What only brokers fetch: as a replica, and from the metadata's own log.
     whole: ({ replicaId, replicaState, topics }) =>
       Math.max(replicaId, replicaState.replicaId) >= 0 ||
@@ -40,18 +40,18 @@ export const fetch = handler({
     }
     const { session } = opened;
     const { epoch } = session;
-    const most = broker.quotaManager.mostBytesAtOnce(context);
-    const maxBytes = Math.min(request.maxBytes, most);
+    const quotaMaxBytes = broker.quotaManager.mostBytesAtOnce(context);
+    const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
     const bounded = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
     const read = new FetchRead(broker, bounded, session, {
       includesLeaderHints: context.apiVersion >= leaderHintVersion,
-      rights: context.rights,
+      rights: context.permissions,
     });
-    const answer = (): void => {
-      const findings = read.readAll();
-      const throttleTimeMs = waitMs(broker, context, findings.bytes);
-      if (throttleTimeMs > 0) respond(throttled(broker, request, session, throttleTimeMs));
-      else respond(read.response(findings));
+    const sendResponse = (): void => {
+      const result = read.readAll();
+      const throttleTimeMs = recordQuotaUsage(broker, context, result.bytes);
+      if (throttleTimeMs > 0) respond(throttledResponse(broker, request, session, throttleTimeMs));
+      else respond(read.response(result));
       if (session.id === 0) session.close();
     };
     const operation = {
@@ -59,16 +59,16 @@ export const fetch = handler({
         if (session.isClosed) respond({ errorCode: errorCodes.FETCH_SESSION_ID_NOT_FOUND, responses: [] });
         else if (session.epoch !== epoch)
           respond({ errorCode: errorCodes.NONE, sessionId: session.id, responses: [] });
-        else if (read.isSatisfied()) answer();
+        else if (read.isSatisfied()) sendResponse();
         else return false;
         return true;
       },
-      expire: answer,
+      expire: sendResponse,
     };
     const deadline = broker.timers.now + request.maxWaitMs;
-    const forget = broker.purgatory.tryCompleteElseWatch(operation, [session], deadline);
+    const cancel = broker.purgatory.tryCompleteElseWatch(operation, [session], deadline);
     context.onClose(() => {
-      forget();
+      cancel();
       if (session.id === 0) session.close();
     });
   },
@@ -78,7 +78,7 @@ export const fetch = handler({
 /**
  * What is beyond a quota is fetched when the wait is over: before, nothing is told, and no session begins.
  */
-function throttled(
+function throttledResponse(
   { fetchSessions }: Broker,
   { sessionEpoch }: FetchRequest,
   session: FetchSession,
@@ -92,9 +92,9 @@ function throttled(
 }
 
 /** For how long the client is not to be served. */
-function waitMs({ quotaManager, timers }: Broker, context: RequestContext, bytes: number): number {
-  const forWork = quotaManager.worked(context, context.workMs(), timers.now);
-  return forWork > 0 ? forWork : quotaManager.fetches(context, bytes, timers.now);
+function recordQuotaUsage({ quotaManager, timers }: Broker, context: RequestContext, bytes: number): number {
+  const requestThrottleMs = quotaManager.worked(context, context.processingMs(), timers.now);
+  return requestThrottleMs > 0 ? requestThrottleMs : quotaManager.fetches(context, bytes, timers.now);
 }
 
 /**

@@ -11,7 +11,7 @@ import type { Broker } from '../broker.ts';
 import type { Partition } from '../replica/partition.ts';
 import { on } from '../security/needs.ts';
 import { handler } from './handler.ts';
-import { leaderPartition, topicOf } from './leaderPartition.ts';
+import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
 type Request = Decoded<typeof listOffsetsApi.request>;
 type PartitionRequest = Request['topics'][number]['partitions'][number];
@@ -26,7 +26,7 @@ const earliestPendingUpload = -6;
 
 export const listOffsets = handler({
   api: listOffsetsApi,
-  needs: {
+  acls: {
     each: [{ asked: 'topics', answered: 'topics', need: ({ name }) => on('topic', 'describe', name) }],
   },
   handle(broker, request, context, respond) {
@@ -51,25 +51,25 @@ function listPartition(
   request: Request,
   apiVersion: number,
   name: string,
-  asked: PartitionRequest,
+  partitionRequest: PartitionRequest,
 ): PartitionResponse {
-  const { partitionIndex, currentLeaderEpoch, timestamp } = asked;
-  const topic = topicOf(broker, name, zeroUuid);
-  const found = leaderPartition(broker, topic, zeroUuid, partitionIndex, currentLeaderEpoch);
-  if (found.partition === undefined) return { partitionIndex, errorCode: found.error };
-  const bound = upperBound(found.partition, request);
+  const { partitionIndex, currentLeaderEpoch, timestamp } = partitionRequest;
+  const topic = findTopic(broker, name, zeroUuid);
+  const lookup = findLeaderPartition(broker, topic, zeroUuid, partitionIndex, currentLeaderEpoch);
+  if (lookup.partition === undefined) return { partitionIndex, errorCode: lookup.error };
+  const bound = upperBound(lookup.partition, request);
   const isClient = request.replicaId < 0;
   const {
     offset = -1,
     timestamp: foundTimestamp = -1,
     leaderEpoch,
-  } = lookUp(found.partition, timestamp, bound);
-  if (isClient && found.partition.isHighWatermarkStale && (timestamp === latest || offset === -1)) {
+  } = findOffset(lookup.partition, timestamp, bound);
+  if (isClient && lookup.partition.isHighWatermarkStale && (timestamp === latest || offset === -1)) {
     const errorCode = apiVersion >= 5 ? errorCodes.OFFSET_NOT_AVAILABLE : errorCodes.LEADER_NOT_AVAILABLE;
     return { partitionIndex, errorCode };
   }
-  const answer = { partitionIndex, errorCode: errorCodes.NONE, offset, timestamp: foundTimestamp };
-  return apiVersion >= 4 ? { ...answer, leaderEpoch } : answer;
+  const response = { partitionIndex, errorCode: errorCodes.NONE, offset, timestamp: foundTimestamp };
+  return apiVersion >= 4 ? { ...response, leaderEpoch } : response;
 }
 
 function upperBound(partition: Partition, { replicaId, isolationLevel }: Request): number {
@@ -77,7 +77,7 @@ function upperBound(partition: Partition, { replicaId, isolationLevel }: Request
   return isolationLevel === 1 ? partition.lastStableOffset : partition.highWatermark;
 }
 
-function lookUp(
+function findOffset(
   partition: Partition,
   timestamp: number,
   bound: number,

@@ -23,26 +23,31 @@ type TopicResponse = Encodable<typeof metadataApi.response>['topics'][number];
 
 export const metadata = handler({
   api: metadataApi,
-  needs: {},
+  acls: {},
   handle(broker, request, context, respond) {
     const { image } = broker;
-    const all = request.topics === null || (context.apiVersion === 0 && request.topics.length === 0);
-    const asked = request.topics ?? [];
-    const { rights } = context;
-    const hasIds = asked.some(({ name, topicId }) => name === null || topicId !== zeroUuid);
+    const isAllTopics = request.topics === null || (context.apiVersion === 0 && request.topics.length === 0);
+    const requested = request.topics ?? [];
+    const { permissions } = context;
+    const hasIds = requested.some(({ name, topicId }) => name === null || topicId !== zeroUuid);
     if (hasIds && context.apiVersion < lookupByIdVersion) {
       respond(failed(request, errorCodes.INVALID_REQUEST));
       return;
     }
-    const topics = all
+    const topics = isAllTopics
       ? [...image.topicsByName.values()]
-          .filter(({ name }) => rights.may('describe', 'topic', name))
-          .map((topic) => described(broker, topic))
-      : asked.map(({ name, topicId }) =>
+          .filter(({ name }) => permissions.may('describe', 'topic', name))
+          .map((topic) => describeTopic(broker, topic))
+      : requested.map(({ name, topicId }) =>
           // The Java client leaves the name empty, and not null, when it asks by id.
           name === null || topicId !== zeroUuid
-            ? byId(broker, rights, topicId)
-            : byName(broker, rights, name, request.allowAutoTopicCreation ? context.clientId : undefined),
+            ? describeById(broker, permissions, topicId)
+            : describeByName(
+                broker,
+                permissions,
+                name,
+                request.allowAutoTopicCreation ? context.clientId : undefined,
+              ),
         );
     respond({
       throttleTimeMs: 0,
@@ -50,14 +55,14 @@ export const metadata = handler({
       clusterId: broker.clusterId,
       controllerId: broker.quorum.leaderId,
       topics: topics.map((topic) => {
-        const isTold =
+        const includeOperations =
           request.includeTopicAuthorizedOperations &&
           topic.errorCode !== errorCodes.TOPIC_AUTHORIZATION_FAILED;
         const { name } = topic;
-        if (!isTold || name === null) return topic;
-        return { ...topic, topicAuthorizedOperations: authorizedOperations(rights, 'topic', name) };
+        if (!includeOperations || name === null) return topic;
+        return { ...topic, topicAuthorizedOperations: authorizedOperations(permissions, 'topic', name) };
       }),
-      clusterAuthorizedOperations: clusterOperations(rights, request.includeClusterAuthorizedOperations),
+      clusterAuthorizedOperations: clusterOperations(permissions, request.includeClusterAuthorizedOperations),
       errorCode: errorCodes.NONE,
     });
   },
@@ -79,44 +84,50 @@ function failed(
   };
 }
 
-/** @param creator the client that the topic is created for; undefined when it is not to be */
-function byName(broker: Broker, rights: Rights, name: string, creator: string | undefined): TopicResponse {
-  const refused = {
+/** @param autoCreateClientId the client that the topic is created for; undefined when it is not to be */
+function describeByName(
+  broker: Broker,
+  rights: Rights,
+  name: string,
+  autoCreateClientId: string | undefined,
+): TopicResponse {
+  const unauthorized = {
     ...failedTopic(name, zeroUuid, errorCodes.TOPIC_AUTHORIZATION_FAILED),
     isInternal: false,
   };
-  if (!rights.may('describe', 'topic', name)) return refused;
+  if (!rights.may('describe', 'topic', name)) return unauthorized;
   const topic = broker.image.topicsByName.get(name);
-  if (topic !== undefined) return described(broker, topic);
+  if (topic !== undefined) return describeTopic(broker, topic);
   if (illegalTopicNameReason(name) !== undefined) {
     return failedTopic(name, zeroUuid, errorCodes.INVALID_TOPIC_EXCEPTION);
   }
-  if (creator !== undefined && broker.autoTopics.allows(name)) {
-    if (!rights.may('create', 'cluster', clusterName) && !rights.may('create', 'topic', name)) return refused;
-    broker.autoTopics.create(name, creator);
+  if (autoCreateClientId !== undefined && broker.autoTopics.allows(name)) {
+    if (!rights.may('create', 'cluster', clusterName) && !rights.may('create', 'topic', name))
+      return unauthorized;
+    broker.autoTopics.create(name, autoCreateClientId);
   }
   return failedTopic(name, zeroUuid, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
 }
 
-function byId(broker: Broker, rights: Rights, topicId: string): TopicResponse {
+function describeById(broker: Broker, rights: Rights, topicId: string): TopicResponse {
   const topic = broker.image.topicsById.get(topicId);
   if (topic === undefined) return failedTopic(null, topicId, errorCodes.UNKNOWN_TOPIC_ID);
   return rights.may('describe', 'topic', topic.name)
-    ? described(broker, topic)
+    ? describeTopic(broker, topic)
     : failedTopic(null, topicId, errorCodes.TOPIC_AUTHORIZATION_FAILED);
 }
 
-function described(broker: Broker, topic: TopicImage): TopicResponse {
+function describeTopic(broker: Broker, topic: TopicImage): TopicResponse {
   return {
     errorCode: errorCodes.NONE,
     name: topic.name,
     topicId: topic.id,
     isInternal: isInternalTopic(topic.name),
-    partitions: topic.partitions.map((partition, index) => describedPartition(broker, partition, index)),
+    partitions: topic.partitions.map((partition, index) => describePartition(broker, partition, index)),
   };
 }
 
-function describedPartition(
+function describePartition(
   broker: Broker,
   partition: PartitionRegistration,
   partitionIndex: number,

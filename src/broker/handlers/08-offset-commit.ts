@@ -6,9 +6,15 @@ import { handler } from './handler.ts';
 
 export const offsetCommit = handler({
   api: offsetCommitApi,
-  needs: {
+  acls: {
     whole: ({ groupId }) => [on('group', 'read', groupId)],
-    each: [{ asked: 'topics', answered: 'topics', need: (topic, nameOf) => onTopic('read', topic, nameOf) }],
+    each: [
+      {
+        asked: 'topics',
+        answered: 'topics',
+        need: (topic, resolveTopicName) => onTopic('read', topic, resolveTopicName),
+      },
+    ],
   },
   handle(broker, request, context, respond) {
     const { shard, error } = broker.groups.find(request.groupId);

@@ -12,7 +12,7 @@ import { handler } from './handler.ts';
 
 export const offsetFetch = handler({
   api: offsetFetchApi,
-  needs: {
+  acls: {
     whole: ({ groupId }, version) => (version < 8 ? [on('group', 'describe', groupId)] : []),
     each: [{ asked: 'groups', answered: 'groups', need: ({ groupId }) => on('group', 'describe', groupId) }],
     shown: offsetsShown,
@@ -27,7 +27,7 @@ export const offsetFetch = handler({
         if (shard === undefined) done(offsetFetchError(error, group, apiVersion));
         else shard.fetchOffsets(group, options, done);
       },
-      (answers) => respond(offsetFetchResponse(answers, apiVersion)),
+      (results) => respond(offsetFetchResponse(results, apiVersion)),
     );
   },
   failed(request, errorCode, version) {

@@ -17,34 +17,36 @@ import { handler, type RequestContext } from './handler.ts';
 type Coordinator = NonNullable<Encodable<typeof findCoordinatorApi.response>['coordinators']>[number];
 
 /** The key type of how far a share group is in a partition. */
-const shareState = 2;
-const firstWithShares = 6;
+const shareKeyType = 2;
+const shareKeyVersion = 6;
 /** By key type, the topic whose partitions have the coordinators. */
-const coordinated = new Map([
+const topicByKeyType = new Map([
   [0, offsetsTopicName],
   [1, transactionTopicName],
-  [shareState, shareStateTopicName],
+  [shareKeyType, shareStateTopicName],
 ]);
 
 export const findCoordinator = handler({
   api: findCoordinatorApi,
-  needs: {
-    whole: ({ keyType, key }, version) => (version < 4 ? [needOf(keyType, key)] : []),
+  acls: {
+    whole: ({ keyType, key }, version) => (version < 4 ? [requiredAclFor(keyType, key)] : []),
     each: [
       {
         asked: 'coordinatorKeys',
         answered: 'coordinators',
-        need: (key, _nameOf, { keyType }) => needOf(keyType, key),
+        need: (key, _resolveTopicName, { keyType }) => requiredAclFor(keyType, key),
       },
     ],
   },
   handle(broker, request, context, respond) {
     if (context.apiVersion >= 4) {
-      const coordinators = request.coordinatorKeys.map((key) => find(broker, context, request.keyType, key));
+      const coordinators = request.coordinatorKeys.map((key) =>
+        lookUpCoordinator(broker, context, request.keyType, key),
+      );
       respond({ coordinators });
       return;
     }
-    const { errorCode, errorMessage, nodeId, host, port } = find(
+    const { errorCode, errorMessage, nodeId, host, port } = lookUpCoordinator(
       broker,
       context,
       request.keyType,
@@ -54,25 +56,25 @@ export const findCoordinator = handler({
     respond({ errorCode, errorMessage: errorMessage || 'NONE', nodeId, host, port });
   },
   failed(request, errorCode, version) {
-    const nobody = {
+    const noCoordinator = {
       errorCode,
       errorMessage: errorByCode(errorCode).message,
       nodeId: -1,
       host: '',
       port: -1,
     };
-    if (version < 4) return nobody;
-    return { coordinators: request.coordinatorKeys.map((key) => ({ key, ...nobody })) };
+    if (version < 4) return noCoordinator;
+    return { coordinators: request.coordinatorKeys.map((key) => ({ key, ...noCoordinator })) };
   },
 });
 
 /** Of a group, of a transaction, and of what only brokers look for. */
-function needOf(keyType: number, key: string): Need {
+function requiredAclFor(keyType: number, key: string): Need {
   if (keyType === 0) return on('group', 'describe', key);
   return keyType === 1 ? on('transactionalId', 'describe', key) : onCluster('clusterAction');
 }
 
-function find(
+function lookUpCoordinator(
   broker: Broker,
   { clientId, apiVersion }: RequestContext,
   keyType: number,
@@ -87,10 +89,10 @@ function find(
     errorCode,
     errorMessage,
   });
-  const name = coordinated.get(keyType);
-  const isOfBrokers = keyType === shareState;
-  const isWrong = isOfBrokers && (apiVersion < firstWithShares || parseCoordinatorKey(key) === undefined);
-  if (name === undefined || isWrong) {
+  const name = topicByKeyType.get(keyType);
+  const isShareKey = keyType === shareKeyType;
+  const isInvalid = isShareKey && (apiVersion < shareKeyVersion || parseCoordinatorKey(key) === undefined);
+  if (name === undefined || isInvalid) {
     return fail(errorCodes.INVALID_REQUEST, errorByCode(errorCodes.INVALID_REQUEST).message);
   }
   const topic = image.topicsByName.get(name);

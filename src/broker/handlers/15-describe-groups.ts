@@ -7,17 +7,17 @@ import { handler } from './handler.ts';
 
 export const describeGroups = handler({
   api: describeGroupsApi,
-  needs: {
+  acls: {
     each: [{ asked: 'groups', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
   },
-  handle(broker, request, { apiVersion, rights }, respond) {
+  handle(broker, request, { apiVersion, permissions }, respond) {
     const options = { apiVersion, includeAuthorizedOperations: request.includeAuthorizedOperations };
     const groups = request.groups.flatMap((groupId) => {
       const { shard, error } = broker.groups.find(groupId);
       if (shard === undefined) return [describedGroupError(error, groupId)];
       return shard.describeGroups([groupId], options);
     });
-    respond({ groups: groups.map((group) => withOperations(group, rights)) });
+    respond({ groups: groups.map((group) => withOperations(group, permissions)) });
   },
   failed: (request, errorCode) => ({
     groups: request.groups.map((groupId) => describedGroupError(errorCode, groupId)),

@@ -6,7 +6,7 @@ import { handler } from './handler.ts';
 
 export const listGroups = handler({
   api: listGroupsApi,
-  needs: {
+  acls: {
     shown: (response, rights) => ({
       ...response,
       groups: response.groups.filter(

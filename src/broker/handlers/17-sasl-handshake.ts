@@ -5,16 +5,16 @@ import { handler } from './handler.ts';
 
 export const saslHandshake = handler({
   api: saslHandshakeApi,
-  needs: {},
+  acls: {},
   handle(_broker, request, context, respond) {
     const { authenticator } = context;
     if (authenticator === undefined) {
       respond({ errorCode: errorCodes.ILLEGAL_SASL_STATE, mechanisms: [] });
       return;
     }
-    const answer = authenticator.handshake(request.mechanism, context.apiVersion);
-    respond(answer);
-    if (answer.errorCode !== errorCodes.NONE) context.closeConnection('the login was refused');
+    const response = authenticator.handshake(request.mechanism, context.apiVersion);
+    respond(response);
+    if (response.errorCode !== errorCodes.NONE) context.closeConnection('the login was refused');
   },
   failed: (_request, errorCode) => ({ errorCode, mechanisms: [] }),
 });

@@ -10,28 +10,29 @@ import { supportedFeatures } from '../controller/features.ts';
 import { type Handler, handler } from './handler.ts';
 
 /** Client names and versions that Kafka takes (KIP-511). */
-const softwareName = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
+const softwareNamePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-/** @param served what clients may call; asked for with each request, since this handler is among them */
-export function apiVersions(served: () => Iterable<Handler>): Handler {
+/** @param getHandlers what clients may call; asked for with each request, since this handler is among them */
+export function apiVersions(getHandlers: () => Iterable<Handler>): Handler {
   return handler({
     api: apiVersionsApi,
-    needs: {},
+    acls: {},
     handle(broker, request, context, respond) {
-      const named =
-        context.apiVersion < 3 || isLegal(request.clientSoftwareName, request.clientSoftwareVersion);
-      if (!named) {
+      const isValidSoftware =
+        context.apiVersion < 3 ||
+        isValidNameAndVersion(request.clientSoftwareName, request.clientSoftwareVersion);
+      if (!isValidSoftware) {
         respond(failed(request, errorCodes.INVALID_REQUEST));
         return;
       }
-      const elsewhere =
+      const isWrongNode =
         (request.clusterId !== null && request.clusterId !== broker.clusterId) ||
         (request.nodeId !== -1 && request.nodeId !== broker.nodeId);
       respond({
-        errorCode: elsewhere ? errorCodes.REBOOTSTRAP_REQUIRED : errorCodes.NONE,
-        apiKeys: apiKeys(served()),
+        errorCode: isWrongNode ? errorCodes.REBOOTSTRAP_REQUIRED : errorCodes.NONE,
+        apiKeys: listApiKeys(getHandlers()),
         throttleTimeMs: 0,
-        ...features(broker, context.apiVersion),
+        ...describeFeatures(broker, context.apiVersion),
       });
     },
     failed,
@@ -42,12 +43,14 @@ function failed(_request: unknown, errorCode: number): Encodable<typeof apiVersi
   return { errorCode, apiKeys: [] };
 }
 
-function isLegal(name: string, version: string): boolean {
-  return softwareName.test(name) && softwareName.test(version);
+function isValidNameAndVersion(name: string, version: string): boolean {
+  return softwareNamePattern.test(name) && softwareNamePattern.test(version);
 }
 
-function apiKeys(served: Iterable<Handler>): { apiKey: number; minVersion: number; maxVersion: number }[] {
-  return [...served]
+function listApiKeys(
+  getHandlers: Iterable<Handler>,
+): { apiKey: number; minVersion: number; maxVersion: number }[] {
+  return [...getHandlers]
     .filter(({ isUnlisted }) => isUnlisted !== true)
     .map(({ api }) => ({
       apiKey: api.key,
@@ -58,7 +61,7 @@ function apiKeys(served: Iterable<Handler>): { apiKey: number; minVersion: numbe
 }
 
 /** Finalized features are the ones the metadata log names, as of its offset; one at level 0 is off. */
-function features({ image }: Broker, apiVersion: number) {
+function describeFeatures({ image }: Broker, apiVersion: number) {
   return {
     // Clients that ask in version 3 cannot read that a feature may be off (KIP-1022).
     supportedFeatures: [...supportedFeatures]

@@ -9,7 +9,7 @@ import { on, onCluster } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 /** To whom the configs are not to be shown. */
-const configsNotTold = {
+const hiddenConfigs = {
   topicConfigErrorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED,
   numPartitions: -1,
   replicationFactor: -1,
@@ -31,12 +31,12 @@ export const createTopics = controllerHandler({
       topics: response.topics.map((topic) =>
         topic.errorCode !== errorCodes.NONE || rights.may('describeConfigs', 'topic', topic.name)
           ? topic
-          : { ...topic, ...configsNotTold },
+          : { ...topic, ...hiddenConfigs },
       ),
     }),
   },
   forClients: true,
-  strictQuotaSince: 6,
+  strictQuotaVersion: 6,
   decide,
   failed: (request, errorCode) => ({
     topics: request.topics.map(({ name }) => ({
@@ -46,7 +46,7 @@ export const createTopics = controllerHandler({
       errorMessage: errorByCode(errorCode).message,
     })),
   }),
-  withoutController: (request, errorCode) => ({
+  failedWithoutController: (request, errorCode) => ({
     topics: request.topics.map(({ name }) => ({
       name,
       topicId: zeroUuid,

@@ -11,34 +11,34 @@ export const deleteTopics = controllerHandler({
   api: deleteTopicsApi,
   needs: {
     each: [
-      { asked: 'topicNames', answered: 'responses', need: deletionOf },
+      { asked: 'topicNames', answered: 'responses', need: requiredAclToDelete },
       {
         asked: 'topics',
         answered: 'responses',
-        need: (topic, nameOf) => {
-          const name = topic.topicId === zeroUuid ? topic.name : nameOf(topic.topicId);
-          return name === undefined || name === null ? undefined : deletionOf(name);
+        need: (topic, resolveTopicName) => {
+          const name = topic.topicId === zeroUuid ? topic.name : resolveTopicName(topic.topicId);
+          return name === undefined || name === null ? undefined : requiredAclToDelete(name);
         },
       },
     ],
   },
   forClients: true,
-  strictQuotaSince: 5,
+  strictQuotaVersion: 5,
   decide,
   failed(request, errorCode) {
     const errorMessage = errorByCode(errorCode).message;
-    return { responses: eachTopic(request).map((topic) => ({ ...topic, errorCode, errorMessage })) };
+    return { responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode, errorMessage })) };
   },
-  withoutController: (request, errorCode) => ({
-    responses: eachTopic(request).map((topic) => ({ ...topic, errorCode })),
+  failedWithoutController: (request, errorCode) => ({
+    responses: requestedTopics(request).map((topic) => ({ ...topic, errorCode })),
   }),
 });
 
-function deletionOf(name: string): Need {
+function requiredAclToDelete(name: string): Need {
   return [...on('topic', 'delete', name), ...onCluster('delete')];
 }
 
 /** By name alone before v6. */
-function eachTopic({ topicNames, topics }: Decoded<typeof deleteTopicsApi.request>) {
+function requestedTopics({ topicNames, topics }: Decoded<typeof deleteTopicsApi.request>) {
   return [...topicNames.map((name) => ({ name, topicId: zeroUuid })), ...topics];
 }

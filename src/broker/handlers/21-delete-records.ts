@@ -11,10 +11,10 @@ import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import { on } from '../security/needs.ts';
 import { handler } from './handler.ts';
-import { leaderPartition, topicOf } from './leaderPartition.ts';
+import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
 /** One partition of the request: what it comes to so far, and what it waits for. */
-interface Outcome {
+interface PartitionStatus {
   readonly partitionIndex: number;
   /** -1 on error. */
   lowWatermark: number;
@@ -25,7 +25,7 @@ interface Outcome {
 
 export const deleteRecords = handler({
   api: deleteRecordsApi,
-  needs: {
+  acls: {
     each: [{ asked: 'topics', answered: 'topics', need: ({ name }) => on('topic', 'delete', name) }],
   },
   handle(broker, request, context, respond) {
@@ -35,8 +35,8 @@ export const deleteRecords = handler({
         deleteBefore(broker, name, partitionIndex, offset),
       ),
     }));
-    const outcomes = topics.flatMap(({ partitions }) => partitions);
-    const answer = (): void =>
+    const statuses = topics.flatMap(({ partitions }) => partitions);
+    const sendResponse = (): void =>
       respond({
         topics: topics.map(({ name, partitions }) => ({
           name,
@@ -47,11 +47,11 @@ export const deleteRecords = handler({
           })),
         })),
       });
-    const keys = outcomes.flatMap(({ pending }) => (pending === undefined ? [] : [pending.partition.key]));
+    const keys = statuses.flatMap(({ pending }) => (pending === undefined ? [] : [pending.partition.key]));
     const deadline = broker.timers.now + request.timeoutMs;
-    const operation = delayedDeleteRecords(broker, outcomes, answer);
-    const forget = broker.purgatory.tryCompleteElseWatch(operation, keys, deadline);
-    context.onClose(forget);
+    const operation = delayedDeleteRecords(broker, statuses, sendResponse);
+    const cancel = broker.purgatory.tryCompleteElseWatch(operation, keys, deadline);
+    context.onClose(cancel);
   },
   failed: (request, errorCode) => ({
     topics: request.topics.map(({ name, partitions }) => ({
@@ -61,61 +61,61 @@ export const deleteRecords = handler({
   }),
 });
 
-function deleteBefore(broker: Broker, name: string, partitionIndex: number, offset: number): Outcome {
-  const fail = (errorCode: number): Outcome => ({
+function deleteBefore(broker: Broker, name: string, partitionIndex: number, offset: number): PartitionStatus {
+  const fail = (errorCode: number): PartitionStatus => ({
     partitionIndex,
     lowWatermark: -1,
     errorCode,
     pending: undefined,
   });
-  const topic = topicOf(broker, name, zeroUuid);
+  const topic = findTopic(broker, name, zeroUuid);
   // What brokers keep for themselves goes by their own rules (Kafka's GroupCoordinator deletes there, clients
   // do not).
-  const isClosed = isInternalTopic(name) && topic?.partitions[partitionIndex] !== undefined;
-  if (isClosed) return fail(errorCodes.INVALID_TOPIC_EXCEPTION);
-  const { partition, error } = leaderPartition(broker, topic, zeroUuid, partitionIndex);
+  const isProtected = isInternalTopic(name) && topic?.partitions[partitionIndex] !== undefined;
+  if (isProtected) return fail(errorCodes.INVALID_TOPIC_EXCEPTION);
+  const { partition, error } = findLeaderPartition(broker, topic, zeroUuid, partitionIndex);
   if (partition === undefined) return fail(error);
   const requiredOffset = offset === highWatermarkOffset ? partition.highWatermark : offset;
-  const refusal = partition.deleteRecordsBefore(requiredOffset);
-  if (refusal !== errorCodes.NONE) return fail(refusal);
+  const deleteError = partition.deleteRecordsBefore(requiredOffset);
+  if (deleteError !== errorCodes.NONE) return fail(deleteError);
   const { lowWatermark } = partition;
   return { partitionIndex, lowWatermark, errorCode: errorCodes.NONE, pending: { partition, requiredOffset } };
 }
 
 function delayedDeleteRecords(
   broker: Broker,
-  outcomes: readonly Outcome[],
-  answer: () => void,
+  statuses: readonly PartitionStatus[],
+  sendResponse: () => void,
 ): DelayedOperation {
   return {
     tryComplete() {
-      for (const outcome of outcomes) settle(broker, outcome);
-      const complete = outcomes.every(({ pending }) => pending === undefined);
-      if (complete) answer();
+      for (const status of statuses) updateStatus(broker, status);
+      const complete = statuses.every(({ pending }) => pending === undefined);
+      if (complete) sendResponse();
       return complete;
     },
     expire() {
-      for (const outcome of outcomes) {
-        if (outcome.pending !== undefined) outcome.errorCode = errorCodes.REQUEST_TIMED_OUT;
+      for (const status of statuses) {
+        if (status.pending !== undefined) status.errorCode = errorCodes.REQUEST_TIMED_OUT;
       }
-      answer();
+      sendResponse();
     },
   };
 }
 
-function settle(broker: Broker, outcome: Outcome): void {
-  if (outcome.pending === undefined) return;
-  const { partition, requiredOffset } = outcome.pending;
+function updateStatus(broker: Broker, status: PartitionStatus): void {
+  if (status.pending === undefined) return;
+  const { partition, requiredOffset } = status.pending;
   if (partition.role === 'leader') {
     const { lowWatermark } = partition;
     if (lowWatermark < requiredOffset) return;
-    outcome.lowWatermark = lowWatermark;
+    status.lowWatermark = lowWatermark;
   } else {
-    const isHere = broker.replicas.find(partition.topic.id, partition.index) !== undefined;
-    outcome.errorCode = isHere ? errorCodes.NOT_LEADER_OR_FOLLOWER : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
-    outcome.lowWatermark = -1;
+    const hasReplica = broker.replicas.find(partition.topic.id, partition.index) !== undefined;
+    status.errorCode = hasReplica ? errorCodes.NOT_LEADER_OR_FOLLOWER : errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+    status.lowWatermark = -1;
   }
-  outcome.pending = undefined;
+  status.pending = undefined;
 }
 
 const highWatermarkOffset = -1;

@@ -5,11 +5,11 @@ import { on, onCluster } from '../security/needs.ts';
 import { errorForVersion } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
-const firstWithFenced = 4;
+const producerFencedVersion = 4;
 
 export const initProducerId = handler({
   api: initProducerIdApi,
-  needs: {
+  acls: {
     whole: ({ transactionalId }) => [
       transactionalId === null
         ? [...onCluster('idempotentWrite'), { operation: 'write', type: 'topic', name: undefined }]
@@ -17,26 +17,29 @@ export const initProducerId = handler({
     ],
   },
   handle(broker, request, { apiVersion }, respond) {
-    const refuse = (errorCode: number): void => respond({ errorCode, producerId: -1, producerEpoch: -1 });
+    const fail = (errorCode: number): void => respond({ errorCode, producerId: -1, producerEpoch: -1 });
     const { transactionalId, transactionTimeoutMs: timeoutMs, producerId, producerEpoch } = request;
     if (transactionalId === null) {
       broker.producerIds.allocate((allocated) => {
-        if (allocated === undefined) refuse(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+        if (allocated === undefined) fail(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
         else respond({ errorCode: errorCodes.NONE, producerId: allocated, producerEpoch: 0 });
       });
       return;
     }
     // One without the other says nothing.
     if (transactionalId === '' || (producerId === -1) !== (producerEpoch === -1)) {
-      refuse(errorCodes.INVALID_REQUEST);
+      fail(errorCodes.INVALID_REQUEST);
       return;
     }
     const { shard, error } = broker.transactions.find(transactionalId);
     const expected = producerId === -1 ? undefined : { producerId, producerEpoch };
-    if (shard === undefined) refuse(error);
+    if (shard === undefined) fail(error);
     else {
-      shard.initialise({ transactionalId, timeoutMs, expected }, (answer) =>
-        respond({ ...answer, errorCode: errorForVersion(answer.errorCode, apiVersion, firstWithFenced) }),
+      shard.initialise({ transactionalId, timeoutMs, expected }, (result) =>
+        respond({
+          ...result,
+          errorCode: errorForVersion(result.errorCode, apiVersion, producerFencedVersion),
+        }),
       );
     }
   },

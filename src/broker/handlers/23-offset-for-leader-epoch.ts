@@ -9,14 +9,18 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { on, onCluster } from '../security/needs.ts';
 import { handler } from './handler.ts';
-import { leaderPartition, topicOf } from './leaderPartition.ts';
+import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
-type Asked = Decoded<typeof offsetForLeaderEpochApi.request>['topics'][number]['partitions'][number];
-type Answer = Encodable<typeof offsetForLeaderEpochApi.response>['topics'][number]['partitions'][number];
+type PartitionRequest = Decoded<
+  typeof offsetForLeaderEpochApi.request
+>['topics'][number]['partitions'][number];
+type PartitionResponse = Encodable<
+  typeof offsetForLeaderEpochApi.response
+>['topics'][number]['partitions'][number];
 
 export const offsetForLeaderEpoch = handler({
   api: offsetForLeaderEpochApi,
-  needs: {
+  acls: {
     each: [
       {
         asked: 'topics',
@@ -29,7 +33,7 @@ export const offsetForLeaderEpoch = handler({
     respond({
       topics: request.topics.map(({ topic, partitions }) => ({
         topic,
-        partitions: partitions.map((asked) => endOf(broker, topic, asked)),
+        partitions: partitions.map((requested) => findEpochEnd(broker, topic, requested)),
       })),
     });
   },
@@ -41,11 +45,17 @@ export const offsetForLeaderEpoch = handler({
   }),
 });
 
-function endOf(broker: Broker, name: string, asked: Asked): Answer {
-  const topic = topicOf(broker, name, zeroUuid);
-  const found = leaderPartition(broker, topic, zeroUuid, asked.partition, asked.currentLeaderEpoch);
-  if (found.partition === undefined) return { partition: asked.partition, errorCode: found.error };
-  const { log } = found.partition;
-  const { epoch, endOffset } = log.epochs.endOffsetFor(asked.leaderEpoch, log.logEndOffset);
-  return { partition: asked.partition, errorCode: errorCodes.NONE, leaderEpoch: epoch, endOffset };
+function findEpochEnd(broker: Broker, name: string, requested: PartitionRequest): PartitionResponse {
+  const topic = findTopic(broker, name, zeroUuid);
+  const lookup = findLeaderPartition(
+    broker,
+    topic,
+    zeroUuid,
+    requested.partition,
+    requested.currentLeaderEpoch,
+  );
+  if (lookup.partition === undefined) return { partition: requested.partition, errorCode: lookup.error };
+  const { log } = lookup.partition;
+  const { epoch, endOffset } = log.epochs.endOffsetFor(requested.leaderEpoch, log.logEndOffset);
+  return { partition: requested.partition, errorCode: errorCodes.NONE, leaderEpoch: epoch, endOffset };
 }

@@ -11,17 +11,17 @@ import { on, onCluster } from '../security/needs.ts';
 import { errorForVersion } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
-type Asked = Decoded<typeof addPartitionsToTxnApi.request>['transactions'][number];
+type TransactionRequest = Decoded<typeof addPartitionsToTxnApi.request>['transactions'][number];
 type TopicResults = NonNullable<Encodable<typeof addPartitionsToTxnApi.response>['resultsByTopicV3AndBelow']>;
 
-const firstWithFenced = 2;
-const firstOfBrokers = 4;
+const producerFencedVersion = 2;
+const brokerOnlyVersion = 4;
 
 export const addPartitionsToTxn = handler({
   api: addPartitionsToTxnApi,
-  needs: {
+  acls: {
     whole: ({ v3AndBelowTransactionalId: id }, version) => [
-      version < firstOfBrokers ? on('transactionalId', 'write', id) : onCluster('clusterAction'),
+      version < brokerOnlyVersion ? on('transactionalId', 'write', id) : onCluster('clusterAction'),
     ],
     each: [
       {
@@ -33,7 +33,7 @@ export const addPartitionsToTxn = handler({
     ],
   },
   handle(broker, request, { apiVersion }, respond) {
-    if (apiVersion < firstOfBrokers) {
+    if (apiVersion < brokerOnlyVersion) {
       const transaction = {
         transactionalId: request.v3AndBelowTransactionalId,
         producerId: request.v3AndBelowProducerId,
@@ -41,14 +41,14 @@ export const addPartitionsToTxn = handler({
         verifyOnly: false,
         topics: request.v3AndBelowTopics,
       };
-      add(broker, transaction, apiVersion, (resultsByTopicV3AndBelow) =>
+      addPartitions(broker, transaction, apiVersion, (resultsByTopicV3AndBelow) =>
         respond({ resultsByTopicV3AndBelow }),
       );
       return;
     }
     const resultsByTransaction: { transactionalId: string; topicResults: TopicResults }[] = [];
     for (const transaction of request.transactions) {
-      add(broker, transaction, apiVersion, (topicResults) => {
+      addPartitions(broker, transaction, apiVersion, (topicResults) => {
         resultsByTransaction.push({ transactionalId: transaction.transactionalId, topicResults });
         if (resultsByTransaction.length === request.transactions.length) respond({ resultsByTransaction });
       });
@@ -56,40 +56,45 @@ export const addPartitionsToTxn = handler({
     if (request.transactions.length === 0) respond({ resultsByTransaction });
   },
   failed: ({ v3AndBelowTopics, transactions }, errorCode, version) =>
-    version < firstOfBrokers
-      ? { resultsByTopicV3AndBelow: resultsOf(v3AndBelowTopics, () => errorCode) }
+    version < brokerOnlyVersion
+      ? { resultsByTopicV3AndBelow: buildResults(v3AndBelowTopics, () => errorCode) }
       : {
           errorCode,
           resultsByTransaction: transactions.map(({ transactionalId, topics }) => ({
             transactionalId,
-            topicResults: resultsOf(topics, () => errorCode),
+            topicResults: buildResults(topics, () => errorCode),
           })),
         },
 });
 
-type ErrorOf = (name: string, index: number) => number;
+type GetErrorCode = (name: string, index: number) => number;
 
-function resultsOf(topics: Asked['topics'], errorOf: ErrorOf): TopicResults {
+function buildResults(topics: TransactionRequest['topics'], getErrorCode: GetErrorCode): TopicResults {
   return topics.map(({ name, partitions }) => ({
     name,
     resultsByPartition: partitions.map((partitionIndex) => ({
       partitionIndex,
-      partitionErrorCode: errorOf(name, partitionIndex),
+      partitionErrorCode: getErrorCode(name, partitionIndex),
     })),
   }));
 }
 
 /** All of them or none: a client that is told of an unknown one adds the others again. */
-function add(broker: Broker, asked: Asked, apiVersion: number, done: (results: TopicResults) => void): void {
-  const { transactionalId, topics, verifyOnly } = asked;
-  const results = (errorOf: ErrorOf): TopicResults => resultsOf(topics, errorOf);
+function addPartitions(
+  broker: Broker,
+  transaction: TransactionRequest,
+  apiVersion: number,
+  done: (results: TopicResults) => void,
+): void {
+  const { transactionalId, topics, verifyOnly } = transaction;
+  const results = (getErrorCode: GetErrorCode): TopicResults => buildResults(topics, getErrorCode);
   const { shard, error } = broker.transactions.find(transactionalId);
   if (shard === undefined) {
     done(results(() => error));
     return;
   }
   if (verifyOnly) {
-    done(results((name, index) => shard.verify(transactionalId, asked, name, index)));
+    done(results((name, index) => shard.verify(transactionalId, transaction, name, index)));
     return;
   }
   const exists = (name: string, index: number): boolean =>
@@ -102,8 +107,8 @@ function add(broker: Broker, asked: Asked, apiVersion: number, done: (results: T
     return;
   }
   const added = new Map(topics.map(({ name, partitions }) => [name, new Set(partitions)]));
-  const version = apiVersion < firstOfBrokers ? 0 : 2;
-  shard.addPartitions(transactionalId, asked, added, version, (errorCode) =>
-    done(results(() => errorForVersion(errorCode, apiVersion, firstWithFenced))),
+  const version = apiVersion < brokerOnlyVersion ? 0 : 2;
+  shard.addPartitions(transactionalId, transaction, added, version, (errorCode) =>
+    done(results(() => errorForVersion(errorCode, apiVersion, producerFencedVersion))),
   );
 }

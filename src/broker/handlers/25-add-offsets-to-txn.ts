@@ -9,27 +9,27 @@ import { on } from '../security/needs.ts';
 import { errorForVersion } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
-const firstWithFenced = 2;
+const producerFencedVersion = 2;
 
 export const addOffsetsToTxn = handler({
   api: addOffsetsToTxnApi,
-  needs: {
+  acls: {
     whole: ({ transactionalId, groupId }) => [
       on('transactionalId', 'write', transactionalId),
       on('group', 'read', groupId),
     ],
   },
   handle(broker, request, { apiVersion }, respond) {
-    const answer = (errorCode: number): void =>
-      respond({ errorCode: errorForVersion(errorCode, apiVersion, firstWithFenced) });
+    const sendResponse = (errorCode: number): void =>
+      respond({ errorCode: errorForVersion(errorCode, apiVersion, producerFencedVersion) });
     const { transactionalId, groupId } = request;
     const { shard, error } = broker.transactions.find(transactionalId);
     const offsets = broker.image.topicsByName.get(offsetsTopicName);
-    if (shard === undefined) return answer(error);
-    if (offsets === undefined) return answer(errorCodes.COORDINATOR_NOT_AVAILABLE);
+    if (shard === undefined) return sendResponse(error);
+    if (offsets === undefined) return sendResponse(errorCodes.COORDINATOR_NOT_AVAILABLE);
     const partition = coordinatorPartition(groupId, offsets.partitions.length);
     const added = new Map([[offsetsTopicName, new Set([partition])]]);
-    shard.addPartitions(transactionalId, request, added, 0, answer);
+    shard.addPartitions(transactionalId, request, added, 0, sendResponse);
   },
   failed: (_request, errorCode) => ({ errorCode }),
 });

@@ -7,20 +7,23 @@ import { on } from '../security/needs.ts';
 import { errorForVersion } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
-const firstWithFenced = 2;
-const firstWithEpochs = 5;
+const producerFencedVersion = 2;
+const epochBumpVersion = 5;
 
 export const endTxn = handler({
   api: endTxnApi,
-  needs: { whole: ({ transactionalId }) => [on('transactionalId', 'write', transactionalId)] },
+  acls: { whole: ({ transactionalId }) => [on('transactionalId', 'write', transactionalId)] },
   handle(broker, request, { apiVersion }, respond) {
     const { transactionalId, producerId, producerEpoch, committed: isCommit } = request;
     const { shard, error } = broker.transactions.find(transactionalId);
-    const version = apiVersion >= firstWithEpochs ? 2 : 0;
+    const version = apiVersion >= epochBumpVersion ? 2 : 0;
     if (shard === undefined) respond({ errorCode: error });
     else {
-      shard.end(transactionalId, { producerId, producerEpoch, isCommit, version }, (answer) =>
-        respond({ ...answer, errorCode: errorForVersion(answer.errorCode, apiVersion, firstWithFenced) }),
+      shard.end(transactionalId, { producerId, producerEpoch, isCommit, version }, (result) =>
+        respond({
+          ...result,
+          errorCode: errorForVersion(result.errorCode, apiVersion, producerFencedVersion),
+        }),
       );
     }
   },

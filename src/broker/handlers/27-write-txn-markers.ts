@@ -14,44 +14,44 @@ import type { Partition } from '../replica/partition.ts';
 import { onCluster } from '../security/needs.ts';
 import { whenReplicated } from '../whenReplicated.ts';
 import { handler } from './handler.ts';
-import { leaderPartition } from './leaderPartition.ts';
+import { findLeaderPartition } from './leaderPartition.ts';
 
 type Marker = Decoded<typeof writeTxnMarkersApi.request>['markers'][number];
 
-interface Written {
+interface PartitionResult {
   readonly partitionIndex: number;
   errorCode: number;
 }
 
 /** Long enough for followers that are slow, and shorter than coordinators wait. */
-const patienceMs = 4_000;
+const replicationTimeoutMs = 4_000;
 
 export const writeTxnMarkers = handler({
   api: writeTxnMarkersApi,
-  needs: { whole: () => [[...onCluster('alter'), ...onCluster('clusterAction')]] },
+  acls: { whole: () => [[...onCluster('alter'), ...onCluster('clusterAction')]] },
   handle(broker, request, _context, respond) {
     // One more than there are, so that nothing is answered before all are asked.
-    let waiting = 1;
-    const settle = (): void => {
-      waiting -= 1;
-      if (waiting === 0) respond({ markers });
+    let remaining = 1;
+    const countDown = (): void => {
+      remaining -= 1;
+      if (remaining === 0) respond({ markers });
     };
     const markers = request.markers.map((marker) => ({
       producerId: marker.producerId,
       topics: marker.topics.map(({ name, partitionIndexes }) => ({
         name,
-        partitions: partitionIndexes.map((partitionIndex): Written => {
-          const written: Written = { partitionIndex, errorCode: errorCodes.NONE };
-          waiting += 1;
-          write(broker, marker, name, partitionIndex, (errorCode) => {
+        partitions: partitionIndexes.map((partitionIndex): PartitionResult => {
+          const written: PartitionResult = { partitionIndex, errorCode: errorCodes.NONE };
+          remaining += 1;
+          writeMarker(broker, marker, name, partitionIndex, (errorCode) => {
             written.errorCode = errorCode;
-            settle();
+            countDown();
           });
           return written;
         }),
       })),
     }));
-    settle();
+    countDown();
   },
   failed: ({ markers }, errorCode) => ({
     markers: markers.map(({ producerId, topics }) => ({
@@ -64,7 +64,7 @@ export const writeTxnMarkers = handler({
   }),
 });
 
-function write(
+function writeMarker(
   broker: Broker,
   marker: Marker,
   name: string,
@@ -72,7 +72,7 @@ function write(
   done: (errorCode: number) => void,
 ): void {
   const topic = broker.image.topicsByName.get(name);
-  const { partition, error } = leaderPartition(broker, topic, zeroUuid, index);
+  const { partition, error } = findLeaderPartition(broker, topic, zeroUuid, index);
   if (partition === undefined) {
     done(error);
     return;
@@ -90,8 +90,8 @@ function write(
   }
   transactionalWrites.ended(partition, producerId);
   const written = { leaderEpoch, lastOffset: result.lastOffset };
-  whenReplicated(broker, partition, written, patienceMs, (outcome) => {
-    if (outcome === errorCodes.NONE) endOffsets(broker, partition, producerId, isCommit);
+  whenReplicated(broker, partition, written, replicationTimeoutMs, (outcome) => {
+    if (outcome === errorCodes.NONE) completeOffsetCommits(broker, partition, producerId, isCommit);
     done(outcome);
   });
 }
@@ -100,7 +100,7 @@ function write(
  * Offsets that were committed in the transaction count from now on; one that is still being loaded reads it
  * in the log.
  */
-function endOffsets(
+function completeOffsetCommits(
   broker: Broker,
   { topic, index }: Partition,
   producerId: number,

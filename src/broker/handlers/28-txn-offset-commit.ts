@@ -10,20 +10,26 @@ import type { OffsetCommitRequest } from '../group/messageTypes.ts';
 import { on, onTopic } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
-const firstThatAdds = 5;
-const firstWithTopicIds = 6;
+const implicitAddVersion = 5;
+const topicIdVersion = 6;
 
 export const txnOffsetCommit = handler({
   api: txnOffsetCommitApi,
-  needs: {
+  acls: {
     whole: ({ transactionalId, groupId }) => [
       on('transactionalId', 'write', transactionalId),
       on('group', 'read', groupId),
     ],
-    each: [{ asked: 'topics', answered: 'topics', need: (topic, nameOf) => onTopic('read', topic, nameOf) }],
+    each: [
+      {
+        asked: 'topics',
+        answered: 'topics',
+        need: (topic, resolveTopicName) => onTopic('read', topic, resolveTopicName),
+      },
+    ],
   },
   handle(broker, request, context, respond) {
-    const commit = commitOf(request);
+    const commit = toOffsetCommit(request);
     const { producerId, producerEpoch, transactionalId, groupId } = request;
     const { shard, error } = broker.groups.find(groupId);
     if (shard === undefined) return respond(offsetCommitError(error, commit));
@@ -34,25 +40,25 @@ export const txnOffsetCommit = handler({
       transactionalId,
       producerId,
       producerEpoch,
-      adds: context.apiVersion >= firstThatAdds,
+      adds: context.apiVersion >= implicitAddVersion,
       partitions: () =>
         partition === undefined || partition.log.producers.hasOngoingTransaction(producerId, producerEpoch)
           ? []
           : [partition],
     };
-    broker.transactionalWrites.admit(write, (refusals) => {
-      const refusal = refusals.get(partition?.key ?? '');
-      if (refusal !== undefined) return respond(offsetCommitError(refusal, commit));
+    broker.transactionalWrites.admit(write, (rejections) => {
+      const rejection = rejections.get(partition?.key ?? '');
+      if (rejection !== undefined) return respond(offsetCommitError(rejection, commit));
       // The group's own versions differ: what matters is whether topics have ids.
-      const apiVersion = context.apiVersion >= firstWithTopicIds ? 10 : 9;
+      const apiVersion = context.apiVersion >= topicIdVersion ? 10 : 9;
       shard.commitOffsets(commit, { ...context, apiVersion }, respond, { producerId, producerEpoch });
     });
   },
-  failed: (request, errorCode) => offsetCommitError(errorCode, commitOf(request)),
+  failed: (request, errorCode) => offsetCommitError(errorCode, toOffsetCommit(request)),
 });
 
 /** The same as a consumer's own commit. */
-function commitOf(request: Decoded<typeof txnOffsetCommitApi.request>): OffsetCommitRequest {
+function toOffsetCommit(request: Decoded<typeof txnOffsetCommitApi.request>): OffsetCommitRequest {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch, topics } = request;
   return { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch, topics, retentionTimeMs: -1 };
 }

@@ -12,14 +12,14 @@ type Resources = Encodable<typeof describeAclsApi.response>['resources'];
 
 export const describeAcls = handler({
   api: describeAclsApi,
-  needs: { whole: () => [onCluster('describe')] },
+  acls: { whole: () => [onCluster('describe')] },
   handle({ authorizer, image }, request, _context, respond) {
     if (authorizer === undefined) {
       const errorMessage = 'No Authorizer is configured on the broker';
       respond({ throttleTimeMs: 0, errorCode: errorCodes.SECURITY_DISABLED, errorMessage, resources: [] });
       return;
     }
-    const resources = byResource(image.acls.matching(request));
+    const resources = groupByResource(image.acls.matching(request));
     respond({ throttleTimeMs: 0, errorCode: errorCodes.NONE, errorMessage: null, resources });
   },
   failed: (_request, errorCode) => ({
@@ -30,14 +30,14 @@ export const describeAcls = handler({
   }),
 });
 
-function byResource(acls: readonly Acl[]): Resources {
+function groupByResource(acls: readonly Acl[]): Resources {
   const resources = new Map<string, Resources[number] & { readonly acls: Acl[] }>();
   for (const acl of acls) {
     const { resourceType, patternType, resourceName } = acl;
     const key = JSON.stringify([resourceType, patternType, resourceName]);
-    const known = resources.get(key);
-    if (known === undefined) resources.set(key, { resourceType, patternType, resourceName, acls: [acl] });
-    else known.acls.push(acl);
+    const existing = resources.get(key);
+    if (existing === undefined) resources.set(key, { resourceType, patternType, resourceName, acls: [acl] });
+    else existing.acls.push(acl);
   }
   return [...resources.values()];
 }

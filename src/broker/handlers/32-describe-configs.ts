@@ -35,54 +35,62 @@ type Result = Encodable<typeof describeConfigsApi.response>['results'][number];
 
 export const describeConfigs = handler({
   api: describeConfigsApi,
-  needs: {
+  acls: {
     each: [
       { asked: 'resources', answered: 'results', need: (resource) => onConfigs('describeConfigs', resource) },
     ],
   },
   handle(broker, request, _context, respond) {
     // Kafka refuses the request as a whole when it holds a type that it has never heard of.
-    const understood = request.resources.every(({ resourceType }) => resourceTypes.has(resourceType));
+    const areTypesKnown = request.resources.every(({ resourceType }) => resourceTypes.has(resourceType));
     respond({
       throttleTimeMs: 0,
       results: request.resources.map((resource) => {
         try {
-          if (!understood)
+          if (!areTypesKnown)
             throw new Refusal(errorCodes.INVALID_REQUEST, 'The request asks for an unknown resource type.');
-          return result(resource, errorCodes.NONE, '', shown(configsOf(broker, resource), resource, request));
+          return buildResult(
+            resource,
+            errorCodes.NONE,
+            '',
+            selectConfigs(describeResource(broker, resource), resource, request),
+          );
         } catch (error) {
           const { code, message } = Refusal.from(error);
-          return result(resource, code, message, []);
+          return buildResult(resource, code, message, []);
         }
       }),
     });
   },
   failed: (request, errorCode) => ({
     results: request.resources.map((resource) =>
-      result(resource, errorCode, errorByCode(errorCode).message, []),
+      buildResult(resource, errorCode, errorByCode(errorCode).message, []),
     ),
   }),
 });
 
 /** @throws Refusal */
-function configsOf(broker: Broker, { resourceType, resourceName }: Resource): readonly DescribedConfig[] {
+function describeResource(
+  broker: Broker,
+  { resourceType, resourceName }: Resource,
+): readonly DescribedConfig[] {
   const { configs, image, nodeId } = broker;
   switch (resourceType) {
     case topicResource: {
-      const illegal = illegalTopicNameReason(resourceName);
-      if (illegal !== undefined) throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, illegal);
+      const nameProblem = illegalTopicNameReason(resourceName);
+      if (nameProblem !== undefined) throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, nameProblem);
       if (!image.topicsByName.has(resourceName)) throw new Refusal(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, '');
       return describeTopicConfigs(configs, image.configsOf(topicResource, resourceName));
     }
     case brokerResource: {
-      const ofAll = image.configsOf(brokerResource, '');
-      if (resourceName === '') return describeDefaultBrokerConfigs(ofAll);
+      const clusterDefaults = image.configsOf(brokerResource, '');
+      if (resourceName === '') return describeDefaultBrokerConfigs(clusterDefaults);
       checkBrokerId(resourceName, nodeId, 'Broker id', `${nodeId} or empty string,`);
-      const set = image.configsOf(brokerResource, String(nodeId));
-      return describeBrokerConfigs(configs, [...set.keys(), ...ofAll.keys()]);
+      const brokerOverrides = image.configsOf(brokerResource, String(nodeId));
+      return describeBrokerConfigs(configs, [...brokerOverrides.keys(), ...clusterDefaults.keys()]);
     }
     case groupResource:
-      checkNamed('Group name', resourceName);
+      checkNameNotEmpty('Group name', resourceName);
       return describeOwnConfigs(
         groupConfigs,
         configSource.group,
@@ -90,7 +98,7 @@ function configsOf(broker: Broker, { resourceType, resourceName }: Resource): re
         image.configsOf(groupResource, resourceName),
       );
     case clientMetricsResource:
-      checkNamed('Client metrics subscription name', resourceName);
+      checkNameNotEmpty('Client metrics subscription name', resourceName);
       return describeOwnConfigs(
         clientMetricsConfigs,
         configSource.clientMetrics,
@@ -98,7 +106,7 @@ function configsOf(broker: Broker, { resourceType, resourceName }: Resource): re
         image.configsOf(clientMetricsResource, resourceName),
       );
     case loggerResource:
-      checkNamed('Broker id', resourceName);
+      checkNameNotEmpty('Broker id', resourceName);
       checkBrokerId(resourceName, nodeId, 'Broker id', `${nodeId}`);
       return [describeLogLevel(broker.logLevel)];
     default:
@@ -106,11 +114,11 @@ function configsOf(broker: Broker, { resourceType, resourceName }: Resource): re
   }
 }
 
-function checkNamed(what: string, name: string): void {
-  if (name === '') throw new Refusal(errorCodes.INVALID_REQUEST, `${what} must not be empty`);
+function checkNameNotEmpty(label: string, name: string): void {
+  if (name === '') throw new Refusal(errorCodes.INVALID_REQUEST, `${label} must not be empty`);
 }
 
-function result(
+function buildResult(
   resource: Resource,
   errorCode: number,
   errorMessage: string,
@@ -121,7 +129,7 @@ function result(
 }
 
 /** Of a resource's configs those that were asked for; no names ask for all. */
-function shown(
+function selectConfigs(
   configs: readonly DescribedConfig[],
   { configurationKeys }: Resource,
   { includeSynonyms, includeDocumentation }: Request,

@@ -7,7 +7,7 @@ import type { Decoded } from '../../protocol/schema.ts';
 import { alterConfigs as decide } from '../controller/configChanges.ts';
 import { setOperation } from '../controller/configOperation.ts';
 import { onConfigs } from '../security/needs.ts';
-import { alterConfigsHandler, notAltered } from './alterConfigsHandler.ts';
+import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 type Resource = Decoded<typeof alterConfigsApi.request>['resources'][number];
@@ -26,7 +26,7 @@ export const alterConfigs = alterConfigsHandler(
     },
     forClients: true,
     decide,
-    failed: notAltered,
+    failed: alterConfigsErrorResponse,
   }),
   ({ resourceType, resourceName, configs }: Resource) => ({
     resourceType,

@@ -14,14 +14,19 @@ type Response = Encodable<typeof alterReplicaLogDirsApi.response>;
 
 export const alterReplicaLogDirs = handler({
   api: alterReplicaLogDirsApi,
-  needs: { whole: () => [onCluster('alter')] },
+  acls: { whole: () => [onCluster('alter')] },
   handle(broker, request, _context, respond) {
-    respond(answer(request, (path, name, index) => errorOf(broker, path, name, index)));
+    respond(buildResponse(request, (path, name, index) => validateMove(broker, path, name, index)));
   },
-  failed: (request, errorCode) => answer(request, () => errorCode),
+  failed: (request, errorCode) => buildResponse(request, () => errorCode),
 });
 
-function errorOf({ image, logDir, replicas }: Broker, path: string, name: string, index: number): number {
+function validateMove(
+  { image, logDir, replicas }: Broker,
+  path: string,
+  name: string,
+  index: number,
+): number {
   if (path !== logDir) return errorCodes.LOG_DIR_NOT_FOUND;
   const topic = image.topicsByName.get(name);
   const replica = topic && replicas.find(topic.id, index);
@@ -29,15 +34,15 @@ function errorOf({ image, logDir, replicas }: Broker, path: string, name: string
 }
 
 /** By topic; of a partition that is to go to two directories the last counts. */
-function answer(
+function buildResponse(
   { dirs }: Request,
-  errorCodeOf: (path: string, topic: string, partition: number) => number,
+  getErrorCode: (path: string, topic: string, partition: number) => number,
 ): Response {
   const topics = new Map<string, Map<number, number>>();
   for (const { path, topics: moved } of dirs) {
     for (const { name, partitions } of moved) {
       const errors = topics.get(name) ?? new Map<number, number>();
-      for (const index of partitions) errors.set(index, errorCodeOf(path, name, index));
+      for (const index of partitions) errors.set(index, getErrorCode(path, name, index));
       topics.set(name, errors);
     }
   }

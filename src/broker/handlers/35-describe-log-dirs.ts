@@ -14,23 +14,23 @@ type Directory = Encodable<typeof describeLogDirsApi.response>['results'][number
 
 export const describeLogDirs = handler({
   api: describeLogDirsApi,
-  needs: { whole: () => [onCluster('describe')] },
+  acls: { whole: () => [onCluster('describe')] },
   handle(broker, request, _context, respond) {
-    const asked =
+    const requested =
       request.topics === null
         ? undefined
         : new Set(
             request.topics.flatMap(({ topic, partitions }) => partitions.map((index) => `${topic}-${index}`)),
           );
     const partitions = [...broker.replicas.all()].filter(
-      ({ topic, index }) => asked === undefined || asked.has(`${topic.name}-${index}`),
+      ({ topic, index }) => requested === undefined || requested.has(`${topic.name}-${index}`),
     );
-    respond({ errorCode: errorCodes.NONE, results: [directory(broker, partitions)] });
+    respond({ errorCode: errorCodes.NONE, results: [describeDirectory(broker, partitions)] });
   },
   failed: (_request, errorCode) => ({ errorCode, results: [] }),
 });
 
-function directory(broker: Broker, partitions: readonly Partition[]): Directory {
+function describeDirectory(broker: Broker, partitions: readonly Partition[]): Directory {
   const { limitBytes, heldBytes } = broker.memoryLimit.usage;
   const isLimited = limitBytes < Number.POSITIVE_INFINITY;
   const byTopic = new Map<string, Partition[]>();

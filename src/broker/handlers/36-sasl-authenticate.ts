@@ -8,7 +8,7 @@ import { handler } from './handler.ts';
 
 export const saslAuthenticate = handler({
   api: saslAuthenticateApi,
-  needs: {},
+  acls: {},
   handle(broker, request, context, respond) {
     const { authenticator } = context;
     if (authenticator === undefined) {
@@ -16,16 +16,16 @@ export const saslAuthenticate = handler({
       respond({ errorCode: errorCodes.ILLEGAL_SASL_STATE, errorMessage, authBytes: Buffer.alloc(0) });
       return;
     }
-    const answer = authenticator.authenticate(request.authBytes, broker.timers.now);
-    if (answer.errorCode === errorCodes.NONE) {
-      respond(answer);
+    const response = authenticator.authenticate(request.authBytes, broker.timers.now);
+    if (response.errorCode === errorCodes.NONE) {
+      respond(response);
       return;
     }
     broker.timers.schedule(
       broker.timers.now + broker.configs.number('connection.failed.authentication.delay.ms'),
       () => {
-        respond(answer);
-        context.closeConnection(answer.reason ?? 'the login was refused');
+        respond(response);
+        context.closeConnection(response.reason ?? 'the login was refused');
       },
     );
   },

@@ -10,7 +10,7 @@ export const createPartitions = controllerHandler({
     each: [{ asked: 'topics', answered: 'results', need: ({ name }) => on('topic', 'alter', name) }],
   },
   forClients: true,
-  strictQuotaSince: 3,
+  strictQuotaVersion: 3,
   decide,
   failed: (request, errorCode) => ({
     throttleTimeMs: 0,

@@ -1,8 +1,8 @@
 /** CreateDelegationToken: there are no delegation tokens here. */
 import { createDelegationTokenApi } from '../../protocol/messages/createDelegationToken.ts';
-import { withoutTokens } from './withoutTokens.ts';
+import { delegationTokenHandler } from './withoutTokens.ts';
 
-export const createDelegationToken = withoutTokens({
+export const createDelegationToken = delegationTokenHandler({
   api: createDelegationTokenApi,
   failed: (_request, errorCode) => ({
     errorCode,

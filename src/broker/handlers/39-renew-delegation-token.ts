@@ -1,8 +1,8 @@
 /** RenewDelegationToken: there are no delegation tokens here. */
 import { renewDelegationTokenApi } from '../../protocol/messages/renewDelegationToken.ts';
-import { withoutTokens } from './withoutTokens.ts';
+import { delegationTokenHandler } from './withoutTokens.ts';
 
-export const renewDelegationToken = withoutTokens({
+export const renewDelegationToken = delegationTokenHandler({
   api: renewDelegationTokenApi,
   failed: (_request, errorCode) => ({ errorCode, expiryTimestampMs: -1 }),
 });

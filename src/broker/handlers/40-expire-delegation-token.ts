@@ -1,8 +1,8 @@
 /** ExpireDelegationToken: there are no delegation tokens here. */
 import { expireDelegationTokenApi } from '../../protocol/messages/expireDelegationToken.ts';
-import { withoutTokens } from './withoutTokens.ts';
+import { delegationTokenHandler } from './withoutTokens.ts';
 
-export const expireDelegationToken = withoutTokens({
+export const expireDelegationToken = delegationTokenHandler({
   api: expireDelegationTokenApi,
   failed: (_request, errorCode) => ({ errorCode, expiryTimestampMs: -1 }),
 });

@@ -1,8 +1,8 @@
 /** DescribeDelegationToken: there are no delegation tokens here. */
 import { describeDelegationTokenApi } from '../../protocol/messages/describeDelegationToken.ts';
-import { withoutTokens } from './withoutTokens.ts';
+import { delegationTokenHandler } from './withoutTokens.ts';
 
-export const describeDelegationToken = withoutTokens({
+export const describeDelegationToken = delegationTokenHandler({
   api: describeDelegationTokenApi,
   failed: (_request, errorCode) => ({ errorCode, tokens: [] }),
 });

@@ -8,7 +8,7 @@ import { handler } from './handler.ts';
 
 export const deleteGroups = handler({
   api: deleteGroupsApi,
-  needs: {
+  acls: {
     each: [{ asked: 'groupsNames', answered: 'results', need: (groupId) => on('group', 'delete', groupId) }],
   },
   handle(broker, request, _context, respond) {
@@ -19,7 +19,7 @@ export const deleteGroups = handler({
         if (shard === undefined) done([deletedGroup(groupId, error)]);
         else shard.deleteGroups([groupId], done);
       },
-      (answers) => respond({ results: answers.flat() }),
+      (results) => respond({ results: results.flat() }),
     );
   },
   failed: (request, errorCode) => ({

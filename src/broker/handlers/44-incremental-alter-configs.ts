@@ -3,7 +3,7 @@ import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalA
 import type { Decoded } from '../../protocol/schema.ts';
 import { incrementalAlterConfigs as decide } from '../controller/configChanges.ts';
 import { onConfigs } from '../security/needs.ts';
-import { alterConfigsHandler, notAltered } from './alterConfigsHandler.ts';
+import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 type Resource = Decoded<typeof incrementalAlterConfigsApi.request>['resources'][number];
@@ -22,7 +22,7 @@ export const incrementalAlterConfigs = alterConfigsHandler(
     },
     forClients: true,
     decide,
-    failed: notAltered,
+    failed: alterConfigsErrorResponse,
   }),
   (resource: Resource) => ({ ...resource, replaces: false }),
 );

@@ -8,16 +8,16 @@ import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeClientQuotasApi.request>;
 
-const exactly = 0;
-const byDefault = 1;
-const any = 2;
+const matchExact = 0;
+const matchDefault = 1;
+const matchAny = 2;
 const entityTypes = ['user', 'client-id', 'ip'];
 
 export const describeClientQuotas = handler({
   api: describeClientQuotasApi,
-  needs: { whole: () => [onCluster('describeConfigs')] },
+  acls: { whole: () => [onCluster('describeConfigs')] },
   handle({ image }, request, _context, respond) {
-    const errorMessage = illegalReason(request);
+    const errorMessage = validateFilter(request);
     if (errorMessage !== undefined) {
       respond({ errorCode: errorCodes.INVALID_REQUEST, errorMessage, entries: null });
       return;
@@ -37,23 +37,25 @@ export const describeClientQuotas = handler({
   }),
 });
 
-function illegalReason({ components }: Request): string | undefined {
+function validateFilter({ components }: Request): string | undefined {
   const types = components.map(({ entityType }) => entityType);
   const unknown = types.find((type) => !entityTypes.includes(type));
   if (unknown !== undefined) return `Unsupported entity type ${unknown}`;
   if (new Set(types).size < types.length) return 'An entity type cannot appear more than once in the filter.';
   if (types.includes('ip') && types.length > 1) return 'Invalid entity filter component combination.';
-  const isLegal = components.every(
+  const isValid = components.every(
     ({ matchType, match }) =>
-      (matchType === exactly && match !== null) ||
-      ((matchType === byDefault || matchType === any) && match === null),
+      (matchType === matchExact && match !== null) ||
+      ((matchType === matchDefault || matchType === matchAny) && match === null),
   );
-  return isLegal ? undefined : 'A match type does not go with its match.';
+  return isValid ? undefined : 'A match type does not go with its match.';
 }
 
 function matches({ components, strict }: Request, entity: Entity): boolean {
-  const areThere = components.every(({ entityType, matchType, match }) =>
-    entity.some((part) => part.entityType === entityType && (matchType === any || part.entityName === match)),
+  const hasAllComponents = components.every(({ entityType, matchType, match }) =>
+    entity.some(
+      (part) => part.entityType === entityType && (matchType === matchAny || part.entityName === match),
+    ),
   );
-  return areThere && (!strict || components.length === entity.length);
+  return hasAllComponents && (!strict || components.length === entity.length);
 }

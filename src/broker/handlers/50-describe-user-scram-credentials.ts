@@ -6,20 +6,20 @@ import { handler } from './handler.ts';
 
 export const describeUserScramCredentials = handler({
   api: describeUserScramCredentialsApi,
-  needs: { whole: () => [onCluster('describe')] },
+  acls: { whole: () => [onCluster('describe')] },
   handle({ image: { scramUsers } }, { users }, _context, respond) {
-    const asked =
+    const requested =
       users === null || users.length === 0 ? [...scramUsers.names()] : users.map(({ name }) => name);
-    const results = [...new Set(asked)].map((user) => {
+    const results = [...new Set(requested)].map((user) => {
       const fail = (errorCode: number, errorMessage: string) => ({
         user,
         errorCode,
         errorMessage: `${errorMessage}: ${user}`,
         credentialInfos: [],
       });
-      if (asked.indexOf(user) !== asked.lastIndexOf(user)) {
-        const why = 'Cannot describe SCRAM credentials for the same user twice in a single request';
-        return fail(errorCodes.DUPLICATE_RESOURCE, why);
+      if (requested.indexOf(user) !== requested.lastIndexOf(user)) {
+        const message = 'Cannot describe SCRAM credentials for the same user twice in a single request';
+        return fail(errorCodes.DUPLICATE_RESOURCE, message);
       }
       const credentialInfos = scramUsers.of(user);
       if (credentialInfos.length === 0) {

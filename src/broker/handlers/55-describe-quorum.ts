@@ -15,34 +15,39 @@ type Response = Encodable<typeof describeQuorumApi.response>;
 
 export const describeQuorum = handler({
   api: describeQuorumApi,
-  needs: { whole: () => [onCluster('describe')] },
+  acls: { whole: () => [onCluster('describe')] },
   handle(broker, request, context, respond) {
     const { quorum, controllerChannel, timers } = broker;
     if (quorum.isLeader) {
       respond({
-        ...common(broker, context.apiVersion),
+        ...commonFields(broker, context.apiVersion),
         topics: request.topics.map((topic) => describeTopic(broker, topic)),
       });
-    } else if (context.askedBy === 'broker') {
+    } else if (context.origin === 'broker') {
       respond(undefined);
     } else {
       // Only the leader knows the others' progress, so the request is passed on, as Kafka's brokers do.
       const deadline = timers.now + 10_000;
-      controllerChannel.askUntil(describeQuorumApi, context.apiVersion, request, deadline, (response) =>
-        respond(
-          response ?? {
-            ...common(broker, context.apiVersion),
-            errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER,
-            topics: [],
-          },
-        ),
+      controllerChannel.sendWithRetries(
+        describeQuorumApi,
+        context.apiVersion,
+        request,
+        deadline,
+        (response) =>
+          respond(
+            response ?? {
+              ...commonFields(broker, context.apiVersion),
+              errorCode: errorCodes.NOT_LEADER_OR_FOLLOWER,
+              topics: [],
+            },
+          ),
       );
     }
   },
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null, topics: [] }),
 });
 
-function common(broker: Broker, apiVersion: number): Omit<Response, 'topics'> {
+function commonFields(broker: Broker, apiVersion: number): Omit<Response, 'topics'> {
   const status = { errorCode: errorCodes.NONE, errorMessage: null };
   if (apiVersion < nodesVersion) return status;
   const brokers = [...broker.image.brokers.values()];
@@ -58,12 +63,13 @@ function describeTopic(
   topic: { readonly topicName: string; readonly partitions: readonly { readonly partitionIndex: number }[] },
 ): Response['topics'][number] {
   const { leaderId, epoch, highWatermark, voters } = broker.quorum.describe();
-  const known = topic.topicName === metadataTopic;
+  const isMetadataTopic = topic.topicName === metadataTopic;
   return {
     topicName: topic.topicName,
     partitions: topic.partitions.map(({ partitionIndex }) => ({
       partitionIndex,
-      errorCode: known && partitionIndex === 0 ? errorCodes.NONE : errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
+      errorCode:
+        isMetadataTopic && partitionIndex === 0 ? errorCodes.NONE : errorCodes.UNKNOWN_TOPIC_OR_PARTITION,
       errorMessage: null,
       leaderId,
       leaderEpoch: epoch,

@@ -8,8 +8,8 @@ const endpointTypeBrokers = 1;
 
 export const describeCluster = handler({
   api: describeClusterApi,
-  needs: {},
-  handle(broker, request, { rights }, respond) {
+  acls: {},
+  handle(broker, request, { permissions }, respond) {
     const wrongType = request.endpointType !== endpointTypeBrokers;
     const brokers = [...broker.image.brokers.values()].filter(
       ({ fenced }) => request.includeFencedBrokers || !fenced,
@@ -19,7 +19,7 @@ export const describeCluster = handler({
       errorMessage: wrongType ? 'The request was sent to an endpoint of the wrong type.' : null,
       endpointType: endpointTypeBrokers,
       clusterId: broker.clusterId,
-      clusterAuthorizedOperations: clusterOperations(rights, request.includeClusterAuthorizedOperations),
+      clusterAuthorizedOperations: clusterOperations(permissions, request.includeClusterAuthorizedOperations),
       controllerId: wrongType ? -1 : broker.quorum.leaderId,
       brokers: wrongType
         ? []

@@ -8,14 +8,14 @@ import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { on } from '../security/needs.ts';
 import { handler } from './handler.ts';
-import { topicOf } from './leaderPartition.ts';
+import { findTopic } from './leaderPartition.ts';
 
 type Topic = Encodable<typeof describeProducersApi.response>['topics'][number];
-type Answer = Topic['partitions'][number];
+type PartitionResponse = Topic['partitions'][number];
 
 export const describeProducers = handler({
   api: describeProducersApi,
-  needs: {
+  acls: {
     each: [{ asked: 'topics', answered: 'topics', need: ({ name }) => on('topic', 'read', name) }],
   },
   handle(broker, request, _context, respond) {
@@ -38,9 +38,9 @@ export const describeProducers = handler({
   }),
 });
 
-function describe(broker: Broker, name: string, partitionIndex: number): Answer {
-  const fail = (errorCode: number): Answer => ({ partitionIndex, errorCode, activeProducers: [] });
-  const topic = topicOf(broker, name, zeroUuid);
+function describe(broker: Broker, name: string, partitionIndex: number): PartitionResponse {
+  const fail = (errorCode: number): PartitionResponse => ({ partitionIndex, errorCode, activeProducers: [] });
+  const topic = findTopic(broker, name, zeroUuid);
   if (topic?.partitions[partitionIndex] === undefined) return fail(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
   const partition = broker.replicas.find(topic.id, partitionIndex);
   if (partition === undefined) return fail(errorCodes.NOT_LEADER_OR_FOLLOWER);

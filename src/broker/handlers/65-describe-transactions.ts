@@ -10,7 +10,7 @@ type State = Encodable<typeof describeTransactionsApi.response>['transactionStat
 
 export const describeTransactions = handler({
   api: describeTransactionsApi,
-  needs: {
+  acls: {
     each: [
       {
         asked: 'transactionalIds',
@@ -39,17 +39,20 @@ function describe(broker: Broker, transactionalId: string): State {
   if (transactionalId === '') return fail(errorCodes.INVALID_REQUEST);
   const { shard, error } = broker.transactions.find(transactionalId);
   if (shard === undefined) return fail(error);
-  const known = shard.transaction(transactionalId);
-  if (known === undefined) return fail(errorCodes.TRANSACTIONAL_ID_NOT_FOUND);
+  const transaction = shard.transaction(transactionalId);
+  if (transaction === undefined) return fail(errorCodes.TRANSACTIONAL_ID_NOT_FOUND);
   return {
     errorCode: errorCodes.NONE,
     transactionalId,
-    transactionState: known.state,
-    transactionTimeoutMs: known.timeoutMs,
-    transactionStartTimeMs: known.startedAt,
-    producerId: known.producerId,
-    producerEpoch: known.producerEpoch,
-    topics: [...known.partitions].map(([topic, partitions]) => ({ topic, partitions: [...partitions] })),
+    transactionState: transaction.state,
+    transactionTimeoutMs: transaction.timeoutMs,
+    transactionStartTimeMs: transaction.startedAt,
+    producerId: transaction.producerId,
+    producerEpoch: transaction.producerEpoch,
+    topics: [...transaction.partitions].map(([topic, partitions]) => ({
+      topic,
+      partitions: [...partitions],
+    })),
   };
 }
 

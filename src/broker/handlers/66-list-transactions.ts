@@ -10,7 +10,7 @@ import { handler } from './handler.ts';
 
 export const listTransactions = handler({
   api: listTransactionsApi,
-  needs: {
+  acls: {
     shown: (response, rights) => ({
       ...response,
       transactionStates: response.transactionStates.filter(({ transactionalId }) =>
@@ -23,7 +23,7 @@ export const listTransactions = handler({
     const fail = (errorCode: number): void =>
       respond({ errorCode, unknownStateFilters: [], transactionStates: [] });
     if (broker.transactions.isLoading) return fail(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
-    const pattern = patternOf(transactionalIdPattern);
+    const pattern = compilePattern(transactionalIdPattern);
     if (pattern === undefined) return fail(errorCodes.INVALID_REGULAR_EXPRESSION);
     const all = [...broker.transactions.shards()].flatMap((shard) => [...shard.transactions]);
     const listed = all.filter(
@@ -49,7 +49,7 @@ export const listTransactions = handler({
 });
 
 /** As Kafka reads it; undefined when it is none. */
-function patternOf(text: string | null): RE2JS | undefined {
+function compilePattern(text: string | null): RE2JS | undefined {
   try {
     return RE2JS.compile(text || '.*', RE2JS.DOTALL);
   } catch {

@@ -12,7 +12,7 @@ export const consumerGroupHeartbeat = groupHandler({
       ...(subscribedTopicNames ?? []).map((name) => on('topic', 'describe', name)),
     ],
   },
-  refusal: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),
+  validate: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),
   handle: (shard, request, context, respond) => shard.consumerHeartbeat(request, context, respond),
   failed: (_request, errorCode) => consumerHeartbeatError(errorCode),
 });

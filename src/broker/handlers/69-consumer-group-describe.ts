@@ -9,17 +9,17 @@ import { handler } from './handler.ts';
 
 export const consumerGroupDescribe = handler({
   api: consumerGroupDescribeApi,
-  needs: {
+  acls: {
     each: [{ asked: 'groupIds', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
   },
-  handle(broker, { groupIds, includeAuthorizedOperations }, { rights }, respond) {
+  handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
       const { shard, error } = broker.groups.find(groupId);
       if (shard === undefined) return describedModernGroupError(error, groupId);
       const group = shard.describeConsumerGroup(groupId, includeAuthorizedOperations);
-      return readsHiddenTopics(group, rights)
-        ? describedModernGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics)
-        : withOperations(group, rights);
+      return hasUnauthorizedTopics(group, permissions)
+        ? describedModernGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, unauthorizedTopicsMessage)
+        : withOperations(group, permissions);
     });
     respond({ groups });
   },
@@ -28,9 +28,10 @@ export const consumerGroupDescribe = handler({
   }),
 });
 
-export const hiddenTopics = 'The group has described topic(s) that the client is not authorized to describe.';
+export const unauthorizedTopicsMessage =
+  'The group has described topic(s) that the client is not authorized to describe.';
 
-function readsHiddenTopics({ members }: DescribedConsumerGroup, rights: Rights): boolean {
+function hasUnauthorizedTopics({ members }: DescribedConsumerGroup, rights: Rights): boolean {
   return members
     .flatMap(({ assignment, targetAssignment }) => [assignment, targetAssignment])
     .flatMap(({ topicPartitions }) => topicPartitions)

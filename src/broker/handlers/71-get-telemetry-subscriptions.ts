@@ -6,18 +6,18 @@ import { unlistedHandler } from './handler.ts';
 
 export const getTelemetrySubscriptions = unlistedHandler({
   api: getTelemetrySubscriptionsApi,
-  needs: {},
-  handle({ clientMetrics, timers }, { clientInstanceId }, { clientFacts }, respond) {
+  acls: {},
+  handle({ clientMetrics, timers }, { clientInstanceId }, { clientAttributes }, respond) {
     try {
-      respond(clientMetrics.ask(clientInstanceId, clientFacts(), timers.now));
+      respond(clientMetrics.getSubscriptions(clientInstanceId, clientAttributes(), timers.now));
     } catch (error) {
-      respond(refused(Refusal.from(error).code));
+      respond(errorResponse(Refusal.from(error).code));
     }
   },
-  failed: (_request, errorCode) => refused(errorCode),
+  failed: (_request, errorCode) => errorResponse(errorCode),
 });
 
-function refused(errorCode: number) {
+function errorResponse(errorCode: number) {
   return {
     throttleTimeMs: 0,
     errorCode,

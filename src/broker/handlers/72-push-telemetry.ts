@@ -6,11 +6,11 @@ import { unlistedHandler } from './handler.ts';
 
 export const pushTelemetry = unlistedHandler({
   api: pushTelemetryApi,
-  needs: {},
-  handle({ clientMetrics, timers }, request, { clientFacts }, respond) {
+  acls: {},
+  handle({ clientMetrics, timers }, request, { clientAttributes }, respond) {
     let errorCode: number = errorCodes.NONE;
     try {
-      clientMetrics.push(request, clientFacts(), timers.now);
+      clientMetrics.push(request, clientAttributes(), timers.now);
     } catch (error) {
       errorCode = Refusal.from(error).code;
     }

@@ -17,23 +17,23 @@ import { handler } from './handler.ts';
 
 export const listConfigResources = handler({
   api: listConfigResourcesApi,
-  needs: { whole: () => [onCluster('describeConfigs')] },
+  acls: { whole: () => [onCluster('describeConfigs')] },
   handle({ image }, request, { apiVersion }, respond) {
     if (request.resourceTypes.some((type) => !resourceTypes.has(type))) {
       respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, configResources: [] });
       return;
     }
-    const asksFor = (type: number): boolean =>
+    const isRequested = (type: number): boolean =>
       apiVersion === 0
         ? type === clientMetricsResource
         : request.resourceTypes.length === 0 || request.resourceTypes.includes(type);
     const brokers = [...image.brokers.keys()].filter((id) => image.isActive(id)).map(String);
-    const set = [...image.allConfigs()];
-    const named = (type: number): string[] =>
-      set.filter(({ resourceType }) => resourceType === type).map(({ resourceName }) => resourceName);
+    const configured = [...image.allConfigs()];
+    const namesOfType = (type: number): string[] =>
+      configured.filter(({ resourceType }) => resourceType === type).map(({ resourceName }) => resourceName);
     const resources = [
-      { resourceType: groupResource, names: named(groupResource) },
-      { resourceType: clientMetricsResource, names: named(clientMetricsResource) },
+      { resourceType: groupResource, names: namesOfType(groupResource) },
+      { resourceType: clientMetricsResource, names: namesOfType(clientMetricsResource) },
       { resourceType: loggerResource, names: brokers },
       { resourceType: brokerResource, names: brokers },
       { resourceType: topicResource, names: [...image.topicsByName.keys()] },
@@ -41,7 +41,7 @@ export const listConfigResources = handler({
     respond({
       errorCode: errorCodes.NONE,
       configResources: resources
-        .filter(({ resourceType }) => asksFor(resourceType))
+        .filter(({ resourceType }) => isRequested(resourceType))
         .flatMap(({ resourceType, names }) => names.map((resourceName) => ({ resourceName, resourceType }))),
     });
   },

@@ -20,36 +20,44 @@ type TopicResponse = Response['topics'][number];
 
 export const describeTopicPartitions = handler({
   api: describeTopicPartitionsApi,
-  needs: {},
-  handle(broker, request, { rights }, respond) {
-    respond(isLegal(request) ? page(broker, rights, request) : failed(request, errorCodes.INVALID_REQUEST));
+  acls: {},
+  handle(broker, request, { permissions }, respond) {
+    respond(
+      hasValidCursor(request)
+        ? buildPage(broker, permissions, request)
+        : failed(request, errorCodes.INVALID_REQUEST),
+    );
   },
   failed,
 });
 
 /** The page goes on inside the topics that are asked for. */
-function isLegal({ topics, cursor }: Request): boolean {
+function hasValidCursor({ topics, cursor }: Request): boolean {
   if (cursor === null) return true;
-  const named = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
-  return named && cursor.partitionIndex >= 0;
+  const isCursorTopicRequested = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
+  return isCursorTopicRequested && cursor.partitionIndex >= 0;
 }
 
 function failed({ topics }: Pick<Request, 'topics'>, errorCode: number): Response {
-  const answer = { errorCode, topicAuthorizedOperations: operationsNotTold };
-  return { topics: topics.map(({ name }) => ({ ...unknownTopic(name), ...answer, isInternal: false })) };
+  const errorFields = { errorCode, topicAuthorizedOperations: operationsNotTold };
+  return { topics: topics.map(({ name }) => ({ ...unknownTopic(name), ...errorFields, isInternal: false })) };
 }
 
-function page(broker: Broker, rights: Rights, { topics, cursor, responsePartitionLimit }: Request): Response {
+function buildPage(
+  broker: Broker,
+  rights: Rights,
+  { topics, cursor, responsePartitionLimit }: Request,
+): Response {
   const { topicsByName } = broker.image;
   const isVisible = (name: string): boolean => rights.may('describe', 'topic', name);
-  const asked =
+  const requested =
     topics.length === 0 ? [...topicsByName.keys()].filter(isVisible) : topics.map(({ name }) => name);
-  const names = [...new Set(asked)].filter((name) => name >= (cursor?.topicName ?? '')).sort();
+  const names = [...new Set(requested)].filter((name) => name >= (cursor?.topicName ?? '')).sort();
   const limit = broker.configs.number('max.request.partition.size.limit');
-  let room = Math.max(1, Math.min(limit, responsePartitionLimit));
+  let remaining = Math.max(1, Math.min(limit, responsePartitionLimit));
   const described: TopicResponse[] = [];
   for (const name of names) {
-    if (room === 0) return { topics: described, nextCursor: { topicName: name, partitionIndex: 0 } };
+    if (remaining === 0) return { topics: described, nextCursor: { topicName: name, partitionIndex: 0 } };
     if (!isVisible(name)) {
       described.push(...failed({ topics: [{ name }] }, errorCodes.TOPIC_AUTHORIZATION_FAILED).topics);
       continue;
@@ -61,12 +69,12 @@ function page(broker: Broker, rights: Rights, { topics, cursor, responsePartitio
       continue;
     }
     const first = name === cursor?.topicName ? cursor.partitionIndex : 0;
-    const end = Math.min(topic.partitions.length, first + room);
+    const end = Math.min(topic.partitions.length, first + remaining);
     described.push({ ...describe(broker, topic, first, end), topicAuthorizedOperations });
     if (end < topic.partitions.length) {
       return { topics: described, nextCursor: { topicName: name, partitionIndex: end } };
     }
-    room -= Math.max(0, end - first);
+    remaining -= Math.max(0, end - first);
   }
   return { topics: described };
 }

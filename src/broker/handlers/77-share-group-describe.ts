@@ -4,23 +4,27 @@ import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescrib
 import { describedModernGroupError } from '../group/errorResponses.ts';
 import { on } from '../security/needs.ts';
 import { withOperations } from '../security/rights.ts';
-import { hiddenTopics } from './69-consumer-group-describe.ts';
+import { unauthorizedTopicsMessage } from './69-consumer-group-describe.ts';
 import { handler } from './handler.ts';
 
 export const shareGroupDescribe = handler({
   api: shareGroupDescribeApi,
-  needs: {
+  acls: {
     each: [{ asked: 'groupIds', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
   },
-  handle(broker, { groupIds, includeAuthorizedOperations }, { rights }, respond) {
+  handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
       const { shard, error } = broker.groups.find(groupId);
       if (shard === undefined) return describedModernGroupError(error, groupId);
       const group = shard.describeShareGroup(groupId, includeAuthorizedOperations);
       const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
-      return topics.every(({ topicName }) => rights.may('describe', 'topic', topicName))
-        ? withOperations(group, rights)
-        : describedModernGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics);
+      return topics.every(({ topicName }) => permissions.may('describe', 'topic', topicName))
+        ? withOperations(group, permissions)
+        : describedModernGroupError(
+            errorCodes.TOPIC_AUTHORIZATION_FAILED,
+            groupId,
+            unauthorizedTopicsMessage,
+          );
     });
     respond({ groups });
   },

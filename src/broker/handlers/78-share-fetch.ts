@@ -23,58 +23,58 @@ import { handler, type RequestContext } from './handler.ts';
 type Request = Decoded<typeof shareFetchApi.request>;
 type Response = Encodable<typeof shareFetchApi.response>;
 
-const exact = 1;
+const recordLimitMode = 1;
 
 export const shareFetch = handler({
   api: shareFetchApi,
-  needs: { whole: needsOfMember },
+  acls: { whole: needsOfMember },
   handle(broker, request, context, respond) {
-    const refuse = (error: unknown): void => {
+    const reject = (error: unknown): void => {
       const { code, message } = Refusal.from(error);
-      const answer = (): void => respond(refused(code, message));
+      const sendResponse = (): void => respond(errorResponse(code, message));
       // As in Kafka: whoever finds no room would ask again at once.
       const isFull = code === errorCodes.SHARE_SESSION_LIMIT_REACHED;
-      if (isFull) broker.timers.schedule(broker.timers.now + request.maxWaitMs, answer);
-      else answer();
+      if (isFull) broker.timers.schedule(broker.timers.now + request.maxWaitMs, sendResponse);
+      else sendResponse();
     };
     try {
       const member = checkMember(request);
       checkRenewal(request);
       const session = openSession(broker, request, member, context);
-      const said = topicsWithWord(request);
+      const topicsToAcknowledge = topicsWithAcknowledgements(request);
       let acknowledged: readonly AcknowledgedPartition[] | undefined;
-      let taken: readonly TakenPartition[] | undefined;
+      let acquired: readonly TakenPartition[] | undefined;
       let throttleTimeMs = 0;
-      const answer = (): void => {
-        if (acknowledged === undefined || taken === undefined) return;
+      const sendResponse = (): void => {
+        if (acknowledged === undefined || acquired === undefined) return;
         if (member.epoch === finalEpoch) broker.shareGroups.partitions.leave(session);
-        respond({ throttleTimeMs, ...responseOf(broker, member.groupId, taken, acknowledged) });
+        respond({ throttleTimeMs, ...buildResponse(broker, member.groupId, acquired, acknowledged) });
       };
-      acknowledge(broker, { ...request, ...member, topics: said }, context, (partitions) => {
+      acknowledge(broker, { ...request, ...member, topics: topicsToAcknowledge }, context, (partitions) => {
         acknowledged = partitions;
-        answer();
+        sendResponse();
       });
-      take(broker, request, session, context, (partitions, waitMs) => {
-        taken = partitions;
+      acquireRecords(broker, request, session, context, (partitions, waitMs) => {
+        acquired = partitions;
         throttleTimeMs = waitMs;
-        answer();
+        sendResponse();
       });
     } catch (error) {
-      refuse(error);
+      reject(error);
     }
   },
-  failed: (_request, errorCode) => refused(errorCode, errorByCode(errorCode).message),
+  failed: (_request, errorCode) => errorResponse(errorCode, errorByCode(errorCode).message),
 });
 
 /** @throws Refusal when nothing may be taken with renewed locks (KIP-1222), but is asked for */
 function checkRenewal({ isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs }: Request): void {
   if (!isRenewAck) return;
-  const wrong = Object.entries({ maxBytes, minBytes, maxRecords, maxWaitMs }).filter(
+  const nonZeroFields = Object.entries({ maxBytes, minBytes, maxRecords, maxWaitMs }).filter(
     ([, value]) => value !== 0,
   );
-  if (wrong.length === 0) return;
-  const why = wrong.map(([name]) => `${name} must be set to 0, `).join('');
-  throw new Refusal(errorCodes.INVALID_REQUEST, `${why}if isRenewAck is true.`);
+  if (nonZeroFields.length === 0) return;
+  const details = nonZeroFields.map(([name]) => `${name} must be set to 0, `).join('');
+  throw new Refusal(errorCodes.INVALID_REQUEST, `${details}if isRenewAck is true.`);
 }
 
 /** @throws Refusal */
@@ -87,16 +87,17 @@ function openSession(
   const { shareGroups, configs } = broker;
   const { partitions } = shareGroups;
   const { sessions } = partitions;
-  const opens = member.epoch === 0;
-  if (opens && topicsWithWord(request).length > 0) {
+  const isNewSession = member.epoch === 0;
+  if (isNewSession && topicsWithAcknowledgements(request).length > 0) {
     throw new Refusal(errorCodes.INVALID_REQUEST, errorByCode(errorCodes.INVALID_REQUEST).message);
   }
-  const session = opens
+  const session = isNewSession
     ? sessions.open(member, configs.number('group.share.max.share.sessions'))
     : sessions.next(member);
-  if (opens) session.unwatch = context.watchConnection(() => partitions.leave(session));
+  if (isNewSession) session.unwatch = context.watchConnection(() => partitions.leave(session));
   if (member.epoch === finalEpoch) return session;
-  for (const asked of partitionsIn(request.topics)) session.partitions.set(keyOf(asked), asked);
+  for (const requested of listPartitions(request.topics))
+    session.partitions.set(toPartitionKey(requested), requested);
   for (const { topicId, partitions } of request.forgottenTopicsData) {
     for (const partition of partitions) session.partitions.delete(partitionKey(topicId, partition));
   }
@@ -106,7 +107,7 @@ function openSession(
 /**
  * Calls back with the records that the member has from now on, or with how long it has to wait for its quota.
  */
-function take(
+function acquireRecords(
   broker: Broker,
   request: Request,
   session: ShareSession,
@@ -125,11 +126,11 @@ function take(
     done([], 0);
     return;
   }
-  const most = broker.quotaManager.mostBytesAtOnce(context);
-  const maxBytes = Math.min(request.maxBytes, most);
+  const quotaMaxBytes = broker.quotaManager.mostBytesAtOnce(context);
+  const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
   const { groupId, memberId } = session;
   const minBytes = Math.min(request.minBytes, maxBytes);
-  const isExact = request.shareAcquireMode === exact;
+  const isExact = request.shareAcquireMode === recordLimitMode;
   const bounded = {
     groupId,
     memberId,
@@ -142,7 +143,7 @@ function take(
   // Each request begins with another partition, so that none starves.
   const first = Math.max(0, epoch) % partitions.length;
   const order = [...partitions.slice(first), ...partitions.slice(0, first)];
-  const read = new ShareRead(broker, bounded, order, context.rights);
+  const read = new ShareRead(broker, bounded, order, context.permissions);
   const finish = (): void => {
     const throttleTimeMs = broker.quotaManager.fetches(context, read.bytes, broker.timers.now);
     done(throttleTimeMs > 0 ? [] : read.take(), throttleTimeMs);
@@ -159,7 +160,7 @@ function take(
   context.onClose(broker.purgatory.tryCompleteElseWatch(operation, read.watched, deadline));
 }
 
-function topicsWithWord({ topics }: Request): Request['topics'] {
+function topicsWithAcknowledgements({ topics }: Request): Request['topics'] {
   return topics
     .map(({ topicId, partitions }) => ({
       topicId,
@@ -168,39 +169,39 @@ function topicsWithWord({ topics }: Request): Request['topics'] {
     .filter(({ partitions }) => partitions.length > 0);
 }
 
-function partitionsIn(topics: Request['topics']): readonly SessionPartition[] {
+function listPartitions(topics: Request['topics']): readonly SessionPartition[] {
   return topics.flatMap(({ topicId, partitions }) =>
     partitions.map(({ partitionIndex: partition }) => ({ topicId, partition })),
   );
 }
 
-function keyOf({ topicId, partition }: SessionPartition): string {
+function toPartitionKey({ topicId, partition }: SessionPartition): string {
   return partitionKey(topicId, partition);
 }
 
-function responseOf(
+function buildResponse(
   broker: Broker,
   groupId: string,
-  taken: readonly TakenPartition[],
+  acquired: readonly TakenPartition[],
   acknowledged: readonly AcknowledgedPartition[],
 ): Response {
   const leaders = new Leaders(broker);
-  const words = new Map(acknowledged.map((partition) => [keyOf(partition), partition]));
-  const records = new Map(taken.map((partition) => [keyOf(partition), partition]));
-  const all = new Map<string, SessionPartition>([...words, ...records]);
+  const acknowledgements = new Map(acknowledged.map((partition) => [toPartitionKey(partition), partition]));
+  const records = new Map(acquired.map((partition) => [toPartitionKey(partition), partition]));
+  const all = new Map<string, SessionPartition>([...acknowledgements, ...records]);
   const responses = byTopicId([...all.values()], (partition) => {
-    const found = records.get(keyOf(partition));
-    const word = words.get(keyOf(partition));
-    const errorCode = found?.errorCode ?? errorCodes.NONE;
+    const fetched = records.get(toPartitionKey(partition));
+    const acknowledgement = acknowledgements.get(toPartitionKey(partition));
+    const errorCode = fetched?.errorCode ?? errorCodes.NONE;
     return {
       partitionIndex: partition.partition,
       errorCode,
       errorMessage: errorMessageOf(errorCode),
-      acknowledgeErrorCode: word?.errorCode ?? errorCodes.NONE,
-      acknowledgeErrorMessage: word?.errorMessage ?? null,
+      acknowledgeErrorCode: acknowledgement?.errorCode ?? errorCodes.NONE,
+      acknowledgeErrorMessage: acknowledgement?.errorMessage ?? null,
       currentLeader: leaders.of(partition, errorCode),
-      records: found?.records ?? [],
-      acquiredRecords: found?.acquiredRecords ?? [],
+      records: fetched?.records ?? [],
+      acquiredRecords: fetched?.acquiredRecords ?? [],
     };
   });
   const { lockMs } = shareGroupConfigs(broker, groupId);
@@ -208,6 +209,6 @@ function responseOf(
   return { errorCode: errorCodes.NONE, acquisitionLockTimeoutMs: lockMs, responses, nodeEndpoints };
 }
 
-function refused(errorCode: number, errorMessage: string): Response {
+function errorResponse(errorCode: number, errorMessage: string): Response {
   return { errorCode, errorMessage, acquisitionLockTimeoutMs: 0, responses: [], nodeEndpoints: [] };
 }

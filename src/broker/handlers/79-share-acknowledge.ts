@@ -14,7 +14,7 @@ import { handler } from './handler.ts';
 
 export const shareAcknowledge = handler({
   api: shareAcknowledgeApi,
-  needs: { whole: needsOfMember },
+  acls: { whole: needsOfMember },
   handle(broker, request, context, respond) {
     const sharePartitions = broker.shareGroups.partitions;
     try {
@@ -38,12 +38,15 @@ export const shareAcknowledge = handler({
       });
     } catch (error) {
       const { code, message } = Refusal.from(error);
-      respond(refused(code, message));
+      respond(errorResponse(code, message));
     }
   },
-  failed: (_request, errorCode) => refused(errorCode, errorByCode(errorCode).message),
+  failed: (_request, errorCode) => errorResponse(errorCode, errorByCode(errorCode).message),
 });
 
-function refused(errorCode: number, errorMessage: string): Encodable<typeof shareAcknowledgeApi.response> {
+function errorResponse(
+  errorCode: number,
+  errorMessage: string,
+): Encodable<typeof shareAcknowledgeApi.response> {
   return { errorCode, errorMessage, acquisitionLockTimeoutMs: 0, responses: [], nodeEndpoints: [] };
 }

@@ -1,9 +1,9 @@
 /** AddRaftVoter: who votes is fixed here. */
 import { addRaftVoterApi } from '../../protocol/messages/addRaftVoter.ts';
-import { withFixedVoters } from './withFixedVoters.ts';
+import { staticVotersHandler } from './withFixedVoters.ts';
 
-export const addRaftVoter = withFixedVoters({
+export const addRaftVoter = staticVotersHandler({
   api: addRaftVoterApi,
   change: 'adding',
-  invalid: "Add voter request didn't include a valid voter",
+  invalidVoterMessage: "Add voter request didn't include a valid voter",
 });

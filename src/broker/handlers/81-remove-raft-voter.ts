@@ -1,9 +1,9 @@
 /** RemoveRaftVoter: who votes is fixed here. */
 import { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter.ts';
-import { withFixedVoters } from './withFixedVoters.ts';
+import { staticVotersHandler } from './withFixedVoters.ts';
 
-export const removeRaftVoter = withFixedVoters({
+export const removeRaftVoter = staticVotersHandler({
   api: removeRaftVoterApi,
   change: 'removing',
-  invalid: "Remove voter request didn't include a valid voter",
+  invalidVoterMessage: "Remove voter request didn't include a valid voter",
 });

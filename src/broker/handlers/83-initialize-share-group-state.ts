@@ -4,6 +4,6 @@ import { shareStateHandler } from './shareStateHandler.ts';
 
 export const initializeShareGroupState = shareStateHandler({
   api: initializeShareGroupStateApi,
-  nothing: {},
-  ask: (shard, id, asked, done) => shard.initialize(id, asked, done),
+  emptyState: {},
+  handle: (shard, id, request, done) => shard.initialize(id, request, done),
 });

@@ -7,6 +7,6 @@ import { shareStateHandler } from './shareStateHandler.ts';
 
 export const readShareGroupState = shareStateHandler({
   api: readShareGroupStateApi,
-  nothing: { stateEpoch: 0, startOffset: 0, stateBatches: [] },
-  ask: (shard, id, { leaderEpoch }, done, found) => shard.read(id, leaderEpoch, done, found),
+  emptyState: { stateEpoch: 0, startOffset: 0, stateBatches: [] },
+  handle: (shard, id, { leaderEpoch }, done, onState) => shard.read(id, leaderEpoch, done, onState),
 });

@@ -4,6 +4,6 @@ import { shareStateHandler } from './shareStateHandler.ts';
 
 export const writeShareGroupState = shareStateHandler({
   api: writeShareGroupStateApi,
-  nothing: {},
-  ask: (shard, id, asked, done) => shard.write(id, asked, done),
+  emptyState: {},
+  handle: (shard, id, request, done) => shard.write(id, request, done),
 });

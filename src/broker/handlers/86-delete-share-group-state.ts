@@ -4,6 +4,6 @@ import { shareStateHandler } from './shareStateHandler.ts';
 
 export const deleteShareGroupState = shareStateHandler({
   api: deleteShareGroupStateApi,
-  nothing: {},
-  ask: (shard, id, _asked, done) => shard.delete(id, done),
+  emptyState: {},
+  handle: (shard, id, _request, done) => shard.delete(id, done),
 });

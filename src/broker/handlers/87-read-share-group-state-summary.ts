@@ -2,10 +2,11 @@
 import { readShareGroupStateSummaryApi } from '../../protocol/messages/readShareGroupStateSummary.ts';
 import { shareStateHandler } from './shareStateHandler.ts';
 
-const unknown = { stateEpoch: 0, leaderEpoch: 0, startOffset: -1, deliveryCompleteCount: -1 };
+const emptySummary = { stateEpoch: 0, leaderEpoch: 0, startOffset: -1, deliveryCompleteCount: -1 };
 
 export const readShareGroupStateSummary = shareStateHandler({
   api: readShareGroupStateSummaryApi,
-  nothing: unknown,
-  ask: (shard, id, _asked, done, found) => shard.summary(id, done, (state) => found(state ?? unknown)),
+  emptyState: emptySummary,
+  handle: (shard, id, _request, done, onState) =>
+    shard.summary(id, done, (state) => onState(state ?? emptySummary)),
 });

@@ -16,7 +16,7 @@ export const streamsGroupHeartbeat = groupHandler({
       ...(topology === null ? [] : namedTopics(topology)).map((name) => on('topic', 'describe', name)),
     ],
   },
-  refusal: (request) => heartbeatRefusal(request),
+  validate: (request) => heartbeatRefusal(request),
   handle: (shard, request, context, respond) => shard.streamsHeartbeat(request, context, respond),
   failed: (_request, errorCode) => heartbeatError(errorCode),
 });

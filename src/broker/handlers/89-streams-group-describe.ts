@@ -11,17 +11,17 @@ import { handler } from './handler.ts';
 
 export const streamsGroupDescribe = handler({
   api: streamsGroupDescribeApi,
-  needs: {
+  acls: {
     each: [{ asked: 'groupIds', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
   },
-  handle(broker, request, { rights }, respond) {
+  handle(broker, request, { permissions }, respond) {
     const groups = request.groupIds.map((groupId) => {
       const { shard, error } = broker.groups.find(groupId);
       if (shard === undefined) return streamsGroupError(error, groupId);
       const group = shard.describeStreamsGroup(groupId, request);
-      return usesHiddenTopics(group, rights)
-        ? streamsGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, hiddenTopics)
-        : withOperations(group, rights);
+      return hasUnauthorizedTopics(group, permissions)
+        ? streamsGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, unauthorizedTopicsMessage)
+        : withOperations(group, permissions);
     });
     respond({ groups });
   },
@@ -30,9 +30,10 @@ export const streamsGroupDescribe = handler({
   }),
 });
 
-const hiddenTopics = 'The described group uses topics that the client is not authorized to describe.';
+const unauthorizedTopicsMessage =
+  'The described group uses topics that the client is not authorized to describe.';
 
-function usesHiddenTopics({ topology }: DescribedStreamsGroup, rights: Rights): boolean {
+function hasUnauthorizedTopics({ topology }: DescribedStreamsGroup, rights: Rights): boolean {
   return namedTopics({ subtopologies: topology?.subtopologies ?? [] }).some(
     (name) => !rights.may('describe', 'topic', name),
   );

@@ -12,19 +12,19 @@ import type { Rights } from '../security/rights.ts';
 import type { DescribedShareOffset } from '../share/shareOffsets.ts';
 import { handler } from './handler.ts';
 
-type Asked = Decoded<typeof describeShareGroupOffsetsApi.request>['groups'][number];
-type Described = Encodable<typeof describeShareGroupOffsetsApi.response>['groups'][number];
-type Topic = Described['topics'][number];
+type GroupRequest = Decoded<typeof describeShareGroupOffsetsApi.request>['groups'][number];
+type GroupResponse = Encodable<typeof describeShareGroupOffsetsApi.response>['groups'][number];
+type TopicResponse = GroupResponse['topics'][number];
 
 export const describeShareGroupOffsets = handler({
   api: describeShareGroupOffsetsApi,
-  needs: {
+  acls: {
     each: [{ asked: 'groups', answered: 'groups', need: ({ groupId }) => on('group', 'describe', groupId) }],
   },
-  handle(broker, { groups }, { rights }, respond) {
-    gather<Asked, Described>(
+  handle(broker, { groups }, { permissions }, respond) {
+    gather<GroupRequest, GroupResponse>(
       groups,
-      (asked, done) => describe(broker, asked, rights, done),
+      (requested, done) => describeGroup(broker, requested, permissions, done),
       (described) => respond({ groups: described }),
     );
   },
@@ -33,29 +33,29 @@ export const describeShareGroupOffsets = handler({
   }),
 });
 
-function failedGroup(groupId: string, errorCode: number): Described {
+function failedGroup(groupId: string, errorCode: number): GroupResponse {
   return { groupId, topics: [], errorCode, errorMessage: errorByCode(errorCode).message };
 }
 
-function describe(
+function describeGroup(
   broker: Broker,
-  { groupId, topics }: Asked,
+  { groupId, topics }: GroupRequest,
   rights: Rights,
-  done: (described: Described) => void,
+  done: (described: GroupResponse) => void,
 ): void {
-  const maySee = (name: string): boolean => rights.may('describe', 'topic', name);
+  const canDescribe = (name: string): boolean => rights.may('describe', 'topic', name);
   const { shard, error } = broker.groups.find(groupId);
   if (shard === undefined) {
     done(failedGroup(groupId, error));
     return;
   }
   // Of all that there is, what may not be seen is not told; who names a topic hears why not.
-  const asked = topics ?? shard.shareTopics(groupId).filter(({ topicName }) => maySee(topicName));
-  gather<(typeof asked)[number], Topic>(
-    asked,
-    (topic, settled) => {
-      if (maySee(topic.topicName)) describeTopic(broker, groupId, topic, settled);
-      else settled(failedTopic(topic, errorCodes.TOPIC_AUTHORIZATION_FAILED));
+  const requested = topics ?? shard.shareTopics(groupId).filter(({ topicName }) => canDescribe(topicName));
+  gather<(typeof requested)[number], TopicResponse>(
+    requested,
+    (topic, onResult) => {
+      if (canDescribe(topic.topicName)) describeTopic(broker, groupId, topic, onResult);
+      else onResult(failedTopic(topic, errorCodes.TOPIC_AUTHORIZATION_FAILED));
     },
     (described) => done({ groupId, topics: described, errorCode: errorCodes.NONE }),
   );
@@ -64,25 +64,25 @@ function describe(
 function describeTopic(
   broker: Broker,
   groupId: string,
-  asked: NonNullable<Asked['topics']>[number],
-  done: (topic: Topic) => void,
+  requested: NonNullable<GroupRequest['topics']>[number],
+  done: (topic: TopicResponse) => void,
 ): void {
-  const topicId = broker.image.topicsByName.get(asked.topicName)?.id;
+  const topicId = broker.image.topicsByName.get(requested.topicName)?.id;
   if (topicId === undefined) {
-    done(failedTopic(asked, errorCodes.UNKNOWN_TOPIC_OR_PARTITION));
+    done(failedTopic(requested, errorCodes.UNKNOWN_TOPIC_OR_PARTITION));
     return;
   }
   gather<number, DescribedShareOffset>(
-    asked.partitions,
-    (partition, settled) => broker.shareGroups.offsets.describe({ groupId, topicId, partition }, settled),
-    (partitions) => done({ topicName: asked.topicName, topicId, partitions }),
+    requested.partitions,
+    (partition, onResult) => broker.shareGroups.offsets.describe({ groupId, topicId, partition }, onResult),
+    (partitions) => done({ topicName: requested.topicName, topicId, partitions }),
   );
 }
 
 function failedTopic(
-  { topicName, partitions }: NonNullable<Asked['topics']>[number],
+  { topicName, partitions }: NonNullable<GroupRequest['topics']>[number],
   errorCode: number,
-): Topic {
+): TopicResponse {
   const errorMessage = errorByCode(errorCode).message;
   return {
     topicName,

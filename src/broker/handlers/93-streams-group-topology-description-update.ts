@@ -10,7 +10,7 @@ import { handler } from './handler.ts';
 
 export const streamsGroupTopologyDescriptionUpdate = handler({
   api: streamsGroupTopologyDescriptionUpdateApi,
-  needs: { whole: ({ groupId }) => [on('group', 'read', groupId)] },
+  acls: { whole: ({ groupId }) => [on('group', 'read', groupId)] },
   handle(_broker, _request, _context, respond) {
     const errorMessage = 'The broker has no streams group topology description plugin configured.';
     respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage });

@@ -9,7 +9,7 @@ import { handler } from './handler.ts';
 
 export const unregisterController = handler({
   api: unregisterControllerApi,
-  needs: { whole: () => [onCluster('alter')] },
+  acls: { whole: () => [onCluster('alter')] },
   handle(broker, { controllerId }, _context, respond) {
     const { leaderId, voters } = broker.quorum.describe();
     if (controllerId === leaderId) {

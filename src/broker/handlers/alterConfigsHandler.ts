@@ -17,47 +17,49 @@ interface Resource {
 }
 
 /**
- * @param atController what passes the request on and answers for the controller
- * @param changeOf a resource of the request, as the checks want it
+ * @param forwardingHandler what passes the request on and answers for the controller
+ * @param toChange a resource of the request, as the checks want it
  */
 export function alterConfigsHandler<R extends Resource>(
-  atController: Handler,
-  changeOf: (resource: R) => ResourceChange,
+  forwardingHandler: Handler,
+  toChange: (resource: R) => ResourceChange,
 ): Handler {
   return {
-    ...atController,
+    ...forwardingHandler,
     handle(broker, body, context, respond) {
-      if (context.askedBy === 'broker') {
+      if (context.origin === 'broker') {
         // Another broker has looked at it before it passed it on.
-        atController.handle(broker, body, context, respond);
+        forwardingHandler.handle(broker, body, context, respond);
         return;
       }
       const request = body as { readonly resources: readonly R[]; readonly validateOnly: boolean };
-      const changes = request.resources.map(changeOf);
-      const refusals = refusalsOf(changes, broker);
-      const levels = changes.filter((change, index) => refusals[index] === undefined && isLogger(change));
-      const level = levels.flatMap(({ configs }) => configs).at(-1)?.value;
+      const changes = request.resources.map(toChange);
+      const errors = refusalsOf(changes, broker);
+      const loggerChanges = changes.filter(
+        (change, index) => errors[index] === undefined && isLogger(change),
+      );
+      const level = loggerChanges.flatMap(({ configs }) => configs).at(-1)?.value;
       if (typeof level === 'string' && !request.validateOnly) broker.logLevel = level;
-      const answer = (decided: Response['responses']): void => {
-        const left = [...decided];
+      const sendResponse = (controllerResults: Response['responses']): void => {
+        const remaining = [...controllerResults];
         const responses = request.resources.map(({ resourceType, resourceName }, index) => {
-          const refusal = refusals[index];
-          if (refusal === undefined && isLogger({ resourceType })) {
+          const error = errors[index];
+          if (error === undefined && isLogger({ resourceType })) {
             return { errorCode: errorCodes.NONE, errorMessage: null, resourceType, resourceName };
           }
-          if (refusal === undefined) return left.shift() as Response['responses'][number];
-          const { code: errorCode, message: errorMessage } = refusal;
+          if (error === undefined) return remaining.shift() as Response['responses'][number];
+          const { code: errorCode, message: errorMessage } = error;
           return { errorCode, errorMessage, resourceType, resourceName };
         });
         respond({ responses } as Encodable<Api['response']>);
       };
-      const passed = request.resources.filter(
-        (resource, index) => refusals[index] === undefined && !isLogger(resource),
+      const forwarded = request.resources.filter(
+        (resource, index) => errors[index] === undefined && !isLogger(resource),
       );
-      if (passed.length === 0) answer([]);
+      if (forwarded.length === 0) sendResponse([]);
       else {
-        atController.handle(broker, { ...request, resources: passed }, context, (response) =>
-          answer((response as Response).responses),
+        forwardingHandler.handle(broker, { ...request, resources: forwarded }, context, (response) =>
+          sendResponse((response as Response).responses),
         );
       }
     },
@@ -70,7 +72,7 @@ function isLogger({ resourceType }: Pick<Resource, 'resourceType'>): boolean {
 }
 
 /** The answer when no controller could be reached. */
-export function notAltered(
+export function alterConfigsErrorResponse(
   { resources }: { readonly resources: readonly Resource[] },
   errorCode: number,
 ): Response {

@@ -13,18 +13,18 @@ export function activeBrokers(image: MetadataImage): ListedBroker[] {
   return [...image.brokers.values()]
     .filter((broker) => !broker.fenced)
     .sort((a, b) => a.id - b.id)
-    .map(listed);
+    .map(toListedBroker);
 }
 
 /**
  * Those of the given ids that are known, each once: where the leaders named in a response can be reached
  * (KIP-951).
  */
-export function endpointsOf(image: MetadataImage, ids: Iterable<number>): ListedBroker[] {
+export function brokerEndpoints(image: MetadataImage, ids: Iterable<number>): ListedBroker[] {
   const brokers = [...new Set(ids)].map((id) => image.brokers.get(id));
-  return brokers.filter((broker) => broker !== undefined).map(listed);
+  return brokers.filter((broker) => broker !== undefined).map(toListedBroker);
 }
 
-function listed({ id, endpoint, rack }: BrokerRegistration): ListedBroker {
+function toListedBroker({ id, endpoint, rack }: BrokerRegistration): ListedBroker {
   return { nodeId: id, host: endpoint.host, port: endpoint.port, rack };
 }

@@ -4,17 +4,17 @@ import { everyRight } from '../security/rights.ts';
 import type { RequestContext } from './handler.ts';
 
 /** @param client whom the node asks for; itself when left out */
-export function contextOfNode(apiVersion: number, client?: QuotaClient): RequestContext {
+export function createPeerContext(apiVersion: number, client?: QuotaClient): RequestContext {
   return {
     apiVersion,
-    askedBy: 'broker',
+    origin: 'broker',
     clientId: client?.clientId ?? '',
     clientHost: '',
-    clientFacts: () => ({}),
+    clientAttributes: () => ({}),
     authenticator: undefined,
-    rights: everyRight,
+    permissions: everyRight,
     user: client?.user ?? '',
-    workMs: () => 0,
+    processingMs: () => 0,
     onClose: () => {},
     watchConnection: () => () => {},
     closeConnection: () => {},

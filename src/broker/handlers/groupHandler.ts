@@ -6,16 +6,16 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { GroupCoordinatorShard } from '../group/shard.ts';
 import { type Needs, on } from '../security/needs.ts';
-import { type Handler, type HandlerOf, handler, type RequestContext } from './handler.ts';
+import { type Handler, type HandlerDefinition, handler, type RequestContext } from './handler.ts';
 
-interface GroupApi<A extends Api> extends Pick<HandlerOf<A>, 'api' | 'failed'> {
+interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
   /** To read the group, when left out: what its members need. */
   readonly needs?: Needs<A>;
   /**
    * The answer to a request that is wrong whatever the group; Kafka gives it before it looks for a
    * coordinator. When left out, a group must have a name.
    */
-  refusal?(request: Decoded<A['request']>, context: RequestContext): Encodable<A['response']> | undefined;
+  validate?(request: Decoded<A['request']>, context: RequestContext): Encodable<A['response']> | undefined;
   /** @param shard the part of the coordinator that the group lives in */
   handle(
     shard: GroupCoordinatorShard,
@@ -25,28 +25,28 @@ interface GroupApi<A extends Api> extends Pick<HandlerOf<A>, 'api' | 'failed'> {
   ): void;
 }
 
-const readsGroup: Needs<Api> = {
+const defaultAcls: Needs<Api> = {
   whole: (request) => [on('group', 'read', (request as { readonly groupId: string }).groupId)],
 };
 
 export function groupHandler<A extends Api>({
   api,
-  needs = readsGroup,
-  refusal,
+  needs: acls = defaultAcls,
+  validate,
   handle,
   failed,
 }: GroupApi<A>): Handler {
   return handler<A>({
     api,
-    needs,
+    acls,
     handle(broker, request, context, respond) {
       const { groupId } = request as { readonly groupId: string };
-      const refused = refusal?.(request, context);
+      const errorResponse = validate?.(request, context);
       const { shard, error } =
         groupId === ''
           ? { shard: undefined, error: errorCodes.INVALID_GROUP_ID }
           : broker.groups.find(groupId);
-      if (refused !== undefined) respond(refused);
+      if (errorResponse !== undefined) respond(errorResponse);
       else if (shard === undefined) respond(failed(request, error, context.apiVersion));
       else handle(shard, request, context, respond);
     },

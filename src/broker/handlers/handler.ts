@@ -13,7 +13,7 @@ import type { Rights } from '../security/rights.ts';
 export interface RequestContext {
   readonly apiVersion: number;
   /** Another node of the cluster asks for itself, or passes on what a client has asked it. */
-  readonly askedBy: 'client' | 'broker';
+  readonly origin: 'client' | 'broker';
   /** Empty when the client gives none. */
   readonly clientId: string;
   /**
@@ -24,28 +24,28 @@ export interface RequestContext {
   /** As Kafka prints it: `/127.0.0.1`. */
   readonly clientHost: string;
   /** By the names that subscriptions to metrics match clients with (KIP-714). */
-  clientFacts(): ClientFacts;
+  clientAttributes(): ClientFacts;
   /** The login of this connection; undefined on a listener without logins, and for other nodes. */
   readonly authenticator: Authenticator | undefined;
   /**
    * What the client may do. What the handler says that it needs has been looked at before it sees the
    * request; it looks itself where that hangs on what it finds.
    */
-  readonly rights: Rights;
+  readonly permissions: Rights;
   /** For how many milliseconds the request has kept the processor busy so far. */
-  workMs(): number;
+  processingMs(): number;
   /** Unanswered requests of a client are forgotten when it goes; those of other nodes never are. */
-  onClose(forget: () => void): void;
+  onClose(cancel: () => void): void;
   /** Runs `gone` when the connection ends, however long after the answer. @returns stops that */
-  watchConnection(gone: () => void): () => void;
+  watchConnection(listener: () => void): () => void;
   /** Ends the connection, as Kafka does where no error can be told (acks=0), or after a login that failed. */
   closeConnection(reason?: string): void;
 }
 
-export interface HandlerOf<A extends Api> {
+export interface HandlerDefinition<A extends Api> {
   readonly api: A;
   /** Nothing for what everybody may ask. */
-  readonly needs: Needs<A>;
+  readonly acls: Needs<A>;
   handle(
     broker: Broker,
     request: Decoded<A['request']>,
@@ -64,7 +64,7 @@ export interface HandlerOf<A extends Api> {
 }
 
 /** A handler without its types, for the table. */
-export interface Handler extends HandlerOf<Api> {
+export interface Handler extends HandlerDefinition<Api> {
   /** Whether clients may call it; the others are for nodes among themselves. */
   readonly forClients: boolean;
   /** Whether ApiVersions leaves it out all the same. */
@@ -72,16 +72,16 @@ export interface Handler extends HandlerOf<Api> {
 }
 
 /** Declares a handler that clients may call. */
-export function handler<A extends Api>(declared: HandlerOf<A>): Handler {
-  return { ...(declared as unknown as HandlerOf<Api>), forClients: true };
+export function handler<A extends Api>(definition: HandlerDefinition<A>): Handler {
+  return { ...(definition as unknown as HandlerDefinition<Api>), forClients: true };
 }
 
 /** Declares a handler that clients may call, and are not told of, so that they do without. */
-export function unlistedHandler<A extends Api>(declared: HandlerOf<A>): Handler {
-  return { ...handler(declared), isUnlisted: true };
+export function unlistedHandler<A extends Api>(definition: HandlerDefinition<A>): Handler {
+  return { ...handler(definition), isUnlisted: true };
 }
 
 /** Declares a handler that only nodes of the cluster call; ApiVersions does not list it. */
-export function internalHandler<A extends Api>(declared: Omit<HandlerOf<A>, 'needs'>): Handler {
-  return { ...(declared as unknown as HandlerOf<Api>), needs: {}, forClients: false };
+export function internalHandler<A extends Api>(definition: Omit<HandlerDefinition<A>, 'needs'>): Handler {
+  return { ...(definition as unknown as HandlerDefinition<Api>), acls: {}, forClients: false };
 }

@@ -9,12 +9,12 @@ import type { TopicImage } from '../controller/metadataImage.ts';
 import type { Partition } from '../replica/partition.ts';
 
 /** The topic of a name, or of an id where the version has ids. */
-export function topicOf(broker: Broker, name: string, topicId: string): TopicImage | undefined {
+export function findTopic(broker: Broker, name: string, topicId: string): TopicImage | undefined {
   const { image } = broker;
   return topicId === zeroUuid ? image.topicsByName.get(name) : image.topicsById.get(topicId);
 }
 
-export type Found =
+export type LeaderLookup =
   | { readonly partition: Partition; readonly error?: undefined }
   | { readonly partition: undefined; readonly error: number };
 
@@ -23,15 +23,16 @@ export type Found =
  * @param currentLeaderEpoch -1 when the client does not say
  * @returns the error of the wire otherwise
  */
-export function leaderPartition(
+export function findLeaderPartition(
   broker: Broker,
   topic: TopicImage | undefined,
   topicId: string,
   index: number,
   currentLeaderEpoch = -1,
-): Found {
-  const unknown = topicId === zeroUuid ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.UNKNOWN_TOPIC_ID;
-  if (topic === undefined) return { partition: undefined, error: unknown };
+): LeaderLookup {
+  const unknownTopicError =
+    topicId === zeroUuid ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.UNKNOWN_TOPIC_ID;
+  if (topic === undefined) return { partition: undefined, error: unknownTopicError };
   if (topic.partitions[index] === undefined) {
     return { partition: undefined, error: errorCodes.UNKNOWN_TOPIC_OR_PARTITION };
   }
@@ -50,13 +51,14 @@ export function leaderPartition(
 }
 
 /** Whom the client should turn to instead; undefined when the error is not about the leader. */
-export function currentLeader(
+export function leaderHint(
   topic: TopicImage | undefined,
   index: number,
   error: number,
 ): { readonly leaderId: number; readonly leaderEpoch: number } | undefined {
-  const aboutLeader = error === errorCodes.NOT_LEADER_OR_FOLLOWER || error === errorCodes.FENCED_LEADER_EPOCH;
-  const partition = aboutLeader ? topic?.partitions[index] : undefined;
+  const isLeaderError =
+    error === errorCodes.NOT_LEADER_OR_FOLLOWER || error === errorCodes.FENCED_LEADER_EPOCH;
+  const partition = isLeaderError ? topic?.partitions[index] : undefined;
   return partition === undefined
     ? undefined
     : { leaderId: partition.leader, leaderEpoch: partition.leaderEpoch };

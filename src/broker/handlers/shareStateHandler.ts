@@ -21,23 +21,23 @@ type StateApi =
   | typeof writeShareGroupStateApi
   | typeof deleteShareGroupStateApi
   | typeof readShareGroupStateSummaryApi;
-type Asked<A extends StateApi> = Decoded<A['request']>['topics'][number]['partitions'][number];
-type Found<A extends StateApi> = Omit<
+type PartitionRequest<A extends StateApi> = Decoded<A['request']>['topics'][number]['partitions'][number];
+type PartitionState<A extends StateApi> = Omit<
   Encodable<A['response']>['results'][number]['partitions'][number],
   'partition' | 'errorCode' | 'errorMessage'
 >;
 
-interface StateRequest<A extends StateApi> {
+interface ShareStateDefinition<A extends StateApi> {
   readonly api: A;
   /** What an answer has beside an error. */
-  readonly nothing: Found<A>;
+  readonly emptyState: PartitionState<A>;
   /** Calls back once, with an outcome or with what was found. */
-  ask(
+  handle(
     shard: ShareStateShard,
     id: SharePartitionId,
-    asked: Asked<A>,
+    partitionRequest: PartitionRequest<A>,
     done: Outcome,
-    found: (state: Found<A>) => void,
+    onState: (state: PartitionState<A>) => void,
   ): void;
 }
 
@@ -49,44 +49,53 @@ interface AnyRequest {
   }[];
 }
 
-export function shareStateHandler<A extends StateApi>({ api, nothing, ask }: StateRequest<A>): Handler {
+export function shareStateHandler<A extends StateApi>({
+  api,
+  emptyState,
+  handle,
+}: ShareStateDefinition<A>): Handler {
   const failed = (request: unknown, errorCode: number): Encodable<Api['response']> => {
     const errorMessage = errorByCode(errorCode).message;
     return {
       results: (request as AnyRequest).topics.map(({ topicId, partitions }) => ({
         topicId,
-        partitions: partitions.map(({ partition }) => ({ partition, errorCode, errorMessage, ...nothing })),
+        partitions: partitions.map(({ partition }) => ({
+          partition,
+          errorCode,
+          errorMessage,
+          ...emptyState,
+        })),
       })),
     };
   };
   return handler<Api>({
     api,
-    needs: { whole: () => [onCluster('clusterAction')] },
+    acls: { whole: () => [onCluster('clusterAction')] },
     handle(broker, request, _context, respond) {
       const { groupId, topics } = request as unknown as AnyRequest;
-      const all = topics.flatMap(({ topicId, partitions }) =>
-        partitions.map((asked) => ({ topicId, asked })),
+      const requested = topics.flatMap(({ topicId, partitions }) =>
+        partitions.map((partitionRequest) => ({ topicId, asked: partitionRequest })),
       );
-      gather<(typeof all)[number], object>(
-        all,
-        ({ topicId, asked }, answer) => {
-          const { partition } = asked;
+      gather<(typeof requested)[number], object>(
+        requested,
+        ({ topicId, asked: partitionRequest }, onResult) => {
+          const { partition } = partitionRequest;
           const id = { groupId, topicId, partition };
           const done: Outcome = (errorCode, errorMessage) =>
-            answer({ partition, errorCode, errorMessage, ...nothing });
+            onResult({ partition, errorCode, errorMessage, ...emptyState });
           const { shard, error } = broker.shareGroups.coordinator.find(coordinatorKey(id));
           if (shard === undefined) done(error, errorByCode(error).message);
           else {
-            ask(shard, id, asked as Asked<A>, done, (found) =>
-              answer({ partition, errorCode: errorCodes.NONE, errorMessage: null, ...found }),
+            handle(shard, id, partitionRequest as PartitionRequest<A>, done, (state) =>
+              onResult({ partition, errorCode: errorCodes.NONE, errorMessage: null, ...state }),
             );
           }
         },
-        (answers) => {
-          const left = answers.values();
+        (partitionResults) => {
+          const remaining = partitionResults.values();
           const results = topics.map(({ topicId, partitions }) => ({
             topicId,
-            partitions: partitions.map(() => left.next().value),
+            partitions: partitions.map(() => remaining.next().value),
           }));
           respond({ results });
         },

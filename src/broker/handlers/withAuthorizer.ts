@@ -4,12 +4,12 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 
-export function withAuthorizer(changesRights: Handler): Handler {
+export function withAuthorizer(inner: Handler): Handler {
   return {
-    ...changesRights,
+    ...inner,
     handle(broker, request, context, respond) {
-      if (broker.authorizer !== undefined) changesRights.handle(broker, request, context, respond);
-      else respond(changesRights.failed(request, errorCodes.SECURITY_DISABLED, context.apiVersion));
+      if (broker.authorizer !== undefined) inner.handle(broker, request, context, respond);
+      else respond(inner.failed(request, errorCodes.SECURITY_DISABLED, context.apiVersion));
     },
   };
 }

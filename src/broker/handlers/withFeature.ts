@@ -5,16 +5,16 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 
 /** There before clusters named their features: one that was stored then is served all the same. */
-const olderThanFeatures: ReadonlySet<string> = new Set(['group.version']);
+const enabledByDefault: ReadonlySet<string> = new Set(['group.version']);
 
-export function withFeature(name: string, brought: Handler): Handler {
+export function withFeature(name: string, inner: Handler): Handler {
   return {
-    ...brought,
+    ...inner,
     handle(broker, request, context, respond) {
-      const unnamed = olderThanFeatures.has(name) ? 1 : 0;
-      const isOff = (broker.image.featureLevels.get(name) ?? unnamed) === 0;
-      if (isOff) respond(brought.failed(request, errorCodes.UNSUPPORTED_VERSION, context.apiVersion));
-      else brought.handle(broker, request, context, respond);
+      const defaultLevel = enabledByDefault.has(name) ? 1 : 0;
+      const isOff = (broker.image.featureLevels.get(name) ?? defaultLevel) === 0;
+      if (isOff) respond(inner.failed(request, errorCodes.UNSUPPORTED_VERSION, context.apiVersion));
+      else inner.handle(broker, request, context, respond);
     },
   };
 }

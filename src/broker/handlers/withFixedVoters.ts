@@ -9,22 +9,22 @@ import type { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter
 import { onCluster } from '../security/needs.ts';
 import { type Handler, handler } from './handler.ts';
 
-interface ChangeOfVoters {
+interface VoterChangeDefinition {
   readonly api: typeof addRaftVoterApi | typeof removeRaftVoterApi;
   readonly change: 'adding' | 'removing';
   /** What is said of a voter that cannot be one. */
-  readonly invalid: string;
+  readonly invalidVoterMessage: string;
 }
 
-export function withFixedVoters({ api, change, invalid }: ChangeOfVoters): Handler {
+export function staticVotersHandler({ api, change, invalidVoterMessage }: VoterChangeDefinition): Handler {
   return handler({
     api,
-    needs: { whole: () => [onCluster('alter')] },
+    acls: { whole: () => [onCluster('alter')] },
     handle(broker, { clusterId, voterId, voterDirectoryId }, _context, respond) {
       if (clusterId !== null && clusterId !== broker.clusterId) {
         respond({ errorCode: errorCodes.INCONSISTENT_CLUSTER_ID, errorMessage: null });
       } else if (voterId < 0 || voterDirectoryId === zeroUuid) {
-        respond({ errorCode: errorCodes.INVALID_REQUEST, errorMessage: invalid });
+        respond({ errorCode: errorCodes.INVALID_REQUEST, errorMessage: invalidVoterMessage });
       } else {
         const errorMessage = `Cluster doesn't support ${change} voter because the kraft.version feature is 0`;
         respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage });

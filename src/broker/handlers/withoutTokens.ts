@@ -4,15 +4,18 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api } from '../../protocol/schema.ts';
-import { type Handler, type HandlerOf, handler } from './handler.ts';
+import { type Handler, type HandlerDefinition, handler } from './handler.ts';
 
-export function withoutTokens<A extends Api>({ api, failed }: Pick<HandlerOf<A>, 'api' | 'failed'>): Handler {
+export function delegationTokenHandler<A extends Api>({
+  api,
+  failed,
+}: Pick<HandlerDefinition<A>, 'api' | 'failed'>): Handler {
   return handler<A>({
     api,
-    needs: {},
+    acls: {},
     handle(_broker, request, { apiVersion, authenticator, user }, respond) {
-      const isKnown = authenticator !== undefined || user !== 'ANONYMOUS';
-      const errorCode = isKnown
+      const isAuthenticated = authenticator !== undefined || user !== 'ANONYMOUS';
+      const errorCode = isAuthenticated
         ? errorCodes.DELEGATION_TOKEN_AUTH_DISABLED
         : errorCodes.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
       respond(failed(request, errorCode, apiVersion));

@@ -51,18 +51,18 @@ export function handleWithRights(
   context: RequestContext,
   respond: Respond,
 ): void {
-  const { rights, apiVersion } = context;
-  if (rights === everyRight) {
+  const { permissions, apiVersion } = context;
+  if (permissions === everyRight) {
     handler.handle(broker, request, context, respond);
     return;
   }
-  const { needs } = handler;
+  const { acls } = handler;
   const tell = (answers: readonly (Response | undefined)[]): void => {
     const known = answers.filter((answer) => answer !== undefined);
     if (known.length < answers.length) context.closeConnection();
-    else respond(merged(needs, known));
+    else respond(merged(acls, known));
   };
-  const missing = (needs.whole?.(request, apiVersion) ?? []).map((need) => errorOf(rights, need));
+  const missing = (acls.whole?.(request, apiVersion) ?? []).map((need) => errorOf(permissions, need));
   const error = missing.find((each) => each !== undefined);
   if (error !== undefined) {
     tell([handler.failed(request, error, apiVersion)]);
@@ -75,7 +75,7 @@ export function handleWithRights(
     return;
   }
   handler.handle(broker, left, context, (response) => {
-    const shown = response && (needs.shown?.(response, rights, request, topicName) ?? response);
+    const shown = response && (acls.shown?.(response, permissions, request, topicName) ?? response);
     if (refusals.length === 0) respond(shown);
     else tell([shown, ...refusals]);
   });
@@ -89,20 +89,20 @@ function errorOf(rights: Rights, need: Need): number | undefined {
 }
 
 function divide(
-  { needs, failed }: Handler,
+  { acls, failed }: Handler,
   request: Request,
-  { rights, apiVersion }: RequestContext,
+  { permissions, apiVersion }: RequestContext,
   topicName: TopicName,
 ): Divided {
   const fields = request as Fields;
-  const lists = listsOf(needs).filter(({ asked }) => Array.isArray(fields[asked]));
+  const lists = listsOf(acls).filter(({ asked }) => Array.isArray(fields[asked]));
   const emptied = { ...request, ...Object.fromEntries(lists.map(({ asked }) => [asked, []])) };
   const refusals: (Response | undefined)[] = [];
   const left = lists.map(({ asked, answered, need, together, refused }): [string, unknown[]] => {
     const items = fields[asked] as readonly unknown[];
     const errors = items.map((item) => {
       const needed = need(item, topicName, request);
-      return needed && errorOf(rights, needed);
+      return needed && errorOf(permissions, needed);
     });
     const isAnyRefused = errors.some((error) => error !== undefined);
     const others = together === true && isAnyRefused ? errorCodes.OPERATION_NOT_ATTEMPTED : undefined;

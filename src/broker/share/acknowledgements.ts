@@ -32,7 +32,7 @@ const renew = 4;
 export function acknowledge(
   broker: Broker,
   { groupId, memberId, isRenewAck, topics }: AcknowledgeRequest,
-  { rights }: RequestContext,
+  { permissions }: RequestContext,
   done: (partitions: readonly AcknowledgedPartition[]) => void,
 ): void {
   const asked = topics.flatMap(({ topicId, partitions }) =>
@@ -51,7 +51,7 @@ export function acknowledge(
       const led = broker.shareGroups.partitions.find(groupId, topicId, partition);
       if (topic === undefined) answer(errorCodes.UNKNOWN_TOPIC_ID);
       else if (!makesSense(batches, isRenewAck)) answer(errorCodes.INVALID_REQUEST);
-      else if (!rights.may('read', 'topic', topic.name)) answer(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+      else if (!permissions.may('read', 'topic', topic.name)) answer(errorCodes.TOPIC_AUTHORIZATION_FAILED);
       else if (batches.length === 0) answer(errorCodes.NONE);
       else if (led === undefined) answer(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
       else led.acknowledge(memberId, batches, answer);

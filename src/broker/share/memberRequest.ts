@@ -3,7 +3,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';
 import { Refusal } from '../controller/refusal.ts';
 import { checkShareMemberId } from '../group/requestChecks.ts';
-import { currentLeader } from '../handlers/leaderPartition.ts';
+import { leaderHint } from '../handlers/leaderPartition.ts';
 import { type Need, on } from '../security/needs.ts';
 import type { SessionPartition, SessionRequest } from './shareSessions.ts';
 
@@ -40,7 +40,7 @@ export class Leaders {
 
   of({ topicId, partition }: SessionPartition, errorCode: number): Leader {
     const topic = this.#broker.image.topicsById.get(topicId);
-    const leader = currentLeader(topic, partition, errorCode);
+    const leader = leaderHint(topic, partition, errorCode);
     if (leader === undefined) return { leaderId: 0, leaderEpoch: 0 };
     this.#ids.add(leader.leaderId);
     return leader;

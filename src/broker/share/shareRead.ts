@@ -11,7 +11,7 @@ import {
 } from '../../protocol/recordBatch.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { leaderPartition } from '../handlers/leaderPartition.ts';
+import { findLeaderPartition } from '../handlers/leaderPartition.ts';
 import type { AbortedTransaction } from '../log/abortedTransactions.ts';
 import type { Rights } from '../security/rights.ts';
 import type { LedSharePartition } from './ledSharePartition.ts';
@@ -133,7 +133,7 @@ export class ShareRead {
     if (topic !== undefined && !this.#rights.may('read', 'topic', topic.name)) {
       return { asked, led: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
     }
-    const { partition, error } = leaderPartition(this.#broker, topic, topicId, index);
+    const { partition, error } = findLeaderPartition(this.#broker, topic, topicId, index);
     if (partition === undefined) return { asked, led: undefined, error };
     const led = this.#broker.shareGroups.partitions.open(this.#request.groupId, partition);
     return { asked, led, error: errorCodes.NONE };

@@ -37,7 +37,7 @@ class Scripted {
   constructor(observer: object = {}) {
     this.handler = handler({
       api: heartbeatApi,
-      needs: {},
+      acls: {},
       handle: (_broker, request, context, respond) => {
         this.began.push(request.memberId);
         const answer = (): void => respond({ errorCode: 0 });

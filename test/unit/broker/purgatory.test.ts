@@ -66,9 +66,9 @@ describe('Purgatory', () => {
     };
     purgatory.tryCompleteElseWatch(counted, ['x', 'y', 'z'], 10);
     purgatory.tryCompleteElseWatch(operation('b'), ['y'], 10);
-    purgatory.together(() => {
+    purgatory.batch(() => {
       for (const key of ['x', 'y']) purgatory.touch(key);
-      purgatory.together(() => purgatory.touch('z'));
+      purgatory.batch(() => purgatory.touch('z'));
       assert.equal(tries, 1, 'the first try, when it began to wait');
     });
     assert.deepEqual([tries, answers], [2, []]);
