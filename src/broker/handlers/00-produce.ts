@@ -1,7 +1,9 @@
 /**
- * Produce: the leader appends each partition's batch. acks=0 gets no answer, acks=1 one after the append,
- * acks=all one when the high watermark has passed the batch, so that every in-sync replica has it.
- * v8 error messages, v10 the leader to turn to (KIP-951), v13 topic ids.
+ * Produce: the leader appends one batch to each partition. With acks=0 there is no response. With acks=1 the
+ * response follows the append. With acks=all it is sent when the high watermark has passed the batch, so that
+ * every in-sync replica has it.
+ *
+ * v8 adds error messages, v10 leader hints (KIP-951), and v13 topic IDs.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { produceApi } from '../../protocol/messages/produce.ts';
@@ -36,18 +38,16 @@ interface AppendOptions {
 }
 
 const noRejections: Refusals = new Map();
-/**
- * The first version whose clients leave it to the leader to add a partition to their transaction (KIP-890).
- */
+/** From this version on, the partition leader adds the partition to the producer's transaction (KIP-890). */
 const implicitAddVersion = 12;
-/** The first version that says whom to turn to instead. */
+/** The first version whose error responses name the current leader. */
 const leaderHintVersion = 10;
 
-/** One partition of the request: what it comes to so far, and, after an append, what it waits for. */
+/** The current result for one partition of the request. */
 interface PartitionStatus {
   readonly topic: TopicImage | undefined;
   response: PartitionResponse;
-  /** Set while acks=all waits: the partition, and the offset that the high watermark must reach. */
+  /** Set while an acks=all request waits for the high watermark to reach `requiredOffset`. */
   pending:
     | { readonly partition: Partition; readonly leaderEpoch: number; readonly requiredOffset: number }
     | undefined;
@@ -113,7 +113,8 @@ function appendAll(
   const includeLeaderHints = context.apiVersion >= leaderHintVersion;
   const sendResponse = (): void => respond(buildResponse(broker, request, statuses, includeLeaderHints));
   if (acks === 0) {
-    // There is nobody to tell of a failure: only a lost connection makes the producer look again.
+    // There is no response that could carry the error. Closing the connection makes the producer refresh its
+    // metadata.
     if (allStatuses.some(({ response }) => response.errorCode !== errorCodes.NONE)) context.closeConnection();
     else respond(undefined);
   } else if (acks === 1 || allStatuses.every(({ pending }) => pending === undefined)) {
@@ -130,7 +131,9 @@ function appendAll(
   }
 }
 
-/** undefined unless it has batches of a transaction; all are of one producer. */
+/**
+ * Returns undefined unless the request contains transactional batches. All batches belong to one producer.
+ */
 function toTransactionalWrite(
   broker: Broker,
   { transactionalId, topicData }: Request,
@@ -198,7 +201,7 @@ function append(
   return { topic, response, pending };
 }
 
-/** The first batch only: a produce carries one, and the log refuses more. */
+/** Checks only the first batch, because the log rejects a produce with more than one batch per partition. */
 function isZstd(records: Buffer): boolean {
   return hasBatchAt(records, 0) && (readAttributes(records, 0) & compressionMask) === zstd;
 }
@@ -273,7 +276,7 @@ function failedProduce({ acks, topicData }: Request, errorCode: number): Respons
   };
 }
 
-/** Clients that speak older versions cannot know zstd (KIP-110). */
+/** The first version that supports zstd (KIP-110). */
 const zstdVersion = 7;
 const zstd = 4;
 const emptyRecords = Buffer.alloc(0);

@@ -1,9 +1,10 @@
 /**
- * Fetch: consumers and followers ask with the same request. It waits for minBytes, and for a follower also
- * ends when there is a newer high watermark to tell. What is read stands in `fetch/fetchRead.ts`, what
- * sessions leave out in `fetch/fetchSession.ts` (v7, KIP-227). v4 read_committed, v9 leader epochs (KIP-320),
- * v12 diverging epochs (KIP-595), v13 topic ids, v15 replica state, v18 the follower's high watermark
- * (KIP-1166).
+ * Fetch: used by both consumers and followers. The request waits for `minBytes`. A follower's request also
+ * completes when the high watermark advances. See `fetch/fetchRead.ts` for reading and
+ * `fetch/fetchSession.ts` for incremental sessions.
+ *
+ * v4 adds read_committed, v7 sessions (KIP-227), v9 leader epochs (KIP-320), v12 diverging epochs (KIP-595),
+ * v13 topic IDs, v15 replica state, and v18 the follower's high watermark (KIP-1166).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { fetchApi } from '../../protocol/messages/fetch.ts';
@@ -15,13 +16,13 @@ import { metadataTopicId } from '../quorum/messages.ts';
 import { onCluster } from '../security/needs.ts';
 import { handler, type RequestContext } from './handler.ts';
 
-/** The first version that says whom to turn to instead. */
+/** The first version whose error responses name the current leader. */
 const leaderHintVersion = 16;
 
 export const fetch = handler({
   api: fetchApi,
   acls: {
-    // What only brokers fetch: as a replica, and from the metadata's own log.
+    // Only brokers may fetch as a replica or read the metadata log.
     whole: ({ replicaId, replicaState, topics }) =>
       Math.max(replicaId, replicaState.replicaId) >= 0 ||
       topics.some(({ topicId }) => topicId === metadataTopicId)
@@ -76,7 +77,8 @@ export const fetch = handler({
 });
 
 /**
- * What is beyond a quota is fetched when the wait is over: before, nothing is told, and no session begins.
+ * Builds the empty response for a client that has exceeded its quota. A throttled full fetch does not create
+ * a session.
  */
 function throttledResponse(
   { fetchSessions }: Broker,
@@ -91,15 +93,15 @@ function throttledResponse(
   return { throttleTimeMs, errorCode: errorCodes.NONE, sessionId: 0, responses: [] };
 }
 
-/** For how long the client is not to be served. */
+/** Records the fetch against the client's quotas and returns the throttle time. */
 function recordQuotaUsage({ quotaManager, timers }: Broker, context: RequestContext, bytes: number): number {
   const requestThrottleMs = quotaManager.worked(context, context.processingMs(), timers.now);
   return requestThrottleMs > 0 ? requestThrottleMs : quotaManager.fetches(context, bytes, timers.now);
 }
 
 /**
- * Partition by partition where the request names them; in an incremental session (KIP-227) that has nothing
- * new, as a whole.
+ * Reports the error for each requested partition. An incremental fetch (KIP-227) that lists no partitions
+ * gets a top-level error.
  */
 function failedFetch(
   { topics }: Decoded<typeof fetchApi.request>,

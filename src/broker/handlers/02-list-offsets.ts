@@ -1,7 +1,9 @@
 /**
- * ListOffsets: the offset of a timestamp or of a mark. -1 is the end that the reader may see, -2 the start,
- * -3 the newest timestamp (v7). Nothing is tiered here, so -4 is the start (v8), -5 and -6 know nothing (v9,
- * v11). v4 leader epochs, v5 OFFSET_NOT_AVAILABLE (KIP-207).
+ * ListOffsets: finds the offset for a timestamp. The special timestamps are -1 for the end offset visible to
+ * the caller, -2 for the log start offset, and -3 for the highest timestamp (v7). There is no tiered storage,
+ * so -4 equals -2 (v8), and -5 and -6 find no offset (v9, v11).
+ *
+ * v4 adds leader epochs, and v5 OFFSET_NOT_AVAILABLE (KIP-207).
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

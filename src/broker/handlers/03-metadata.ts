@@ -1,7 +1,8 @@
 /**
- * Metadata: the brokers, the topics and who leads what, from this node's image. Asking for a topic that does
- * not exist creates it when auto.create.topics.enable says so and the client allows it; the client asks
- * again. v0 an empty list means all topics, v1 null does; v10 topic ids, v12 lookup by id.
+ * Metadata: returns the brokers, topics and partition leaders from this node's metadata image. A missing
+ * topic is created if both `auto.create.topics.enable` and the request allow it, and the client then retries.
+ *
+ * An empty list selects all topics in v0, and null does so from v1. v10 adds topic IDs, and v12 lookup by ID.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -16,7 +17,7 @@ import { authorizedOperations, clusterOperations, type Rights } from '../securit
 import { activeBrokers } from './brokerList.ts';
 import { handler } from './handler.ts';
 
-/** Versions 10 and 11 have a place for an id, and do not look for it. */
+/** Versions 10 and 11 have a topic ID field but do not support lookup by ID. */
 const lookupByIdVersion = 12;
 
 type TopicResponse = Encodable<typeof metadataApi.response>['topics'][number];
@@ -39,7 +40,7 @@ export const metadata = handler({
           .filter(({ name }) => permissions.may('describe', 'topic', name))
           .map((topic) => describeTopic(broker, topic))
       : requested.map(({ name, topicId }) =>
-          // The Java client leaves the name empty, and not null, when it asks by id.
+          // The Java client sends an empty name instead of null when it looks up a topic by ID.
           name === null || topicId !== zeroUuid
             ? describeById(broker, permissions, topicId)
             : describeByName(
@@ -76,7 +77,7 @@ function failed(
   return {
     brokers: [],
     topics: (topics ?? []).map(({ name, topicId }) => ({
-      // Before version 12 there is no topic without a name.
+      // The name is not nullable before version 12.
       ...failedTopic(name ?? '', topicId, errorCode),
       isInternal: false,
     })),
@@ -84,7 +85,7 @@ function failed(
   };
 }
 
-/** @param autoCreateClientId the client that the topic is created for; undefined when it is not to be */
+/** @param autoCreateClientId the requesting client, or undefined if the topic must not be auto-created */
 function describeByName(
   broker: Broker,
   rights: Rights,

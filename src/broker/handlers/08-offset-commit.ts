@@ -1,4 +1,4 @@
-/** OffsetCommit: how far a consumer group has read, kept by the group's coordinator. */
+/** OffsetCommit: stores a consumer group's offsets in its coordinator. */
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetCommitError } from '../group/errorResponses.ts';
 import { on, onTopic } from '../security/needs.ts';

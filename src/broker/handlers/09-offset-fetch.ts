@@ -1,5 +1,6 @@
 /**
- * OffsetFetch: how far groups have read. Each group's shard answers for its own; v8 several groups (KIP-709).
+ * OffsetFetch: returns the committed offsets of groups. v8 accepts several groups, which can be in different
+ * shards (KIP-709).
  */
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import { gather } from '../gather.ts';

@@ -1,8 +1,9 @@
 /**
- * FindCoordinator: the leader of the partition of __consumer_offsets that a group hashes to, or of
- * __transaction_state for a transactional id, or of __share_group_state for a share group's partition. The
- * first who asks brings the topic into being. v1 key types, v4 several keys (KIP-699), v6 share groups
- * (KIP-932).
+ * FindCoordinator: returns the leader of the partition that the key hashes to. The topic is
+ * `__consumer_offsets` for a group, `__transaction_state` for a transactional ID, and `__share_group_state`
+ * for a share partition. The first request creates the topic.
+ *
+ * v1 adds key types, v4 multiple keys (KIP-699), and v6 share groups (KIP-932).
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
@@ -16,10 +17,10 @@ import { handler, type RequestContext } from './handler.ts';
 
 type Coordinator = NonNullable<Encodable<typeof findCoordinatorApi.response>['coordinators']>[number];
 
-/** The key type of how far a share group is in a partition. */
+/** The key type for the state of a share partition. */
 const shareKeyType = 2;
 const shareKeyVersion = 6;
-/** By key type, the topic whose partitions have the coordinators. */
+/** The internal topic for each key type. */
 const topicByKeyType = new Map([
   [0, offsetsTopicName],
   [1, transactionTopicName],
@@ -52,7 +53,7 @@ export const findCoordinator = handler({
       request.keyType,
       request.key,
     );
-    // Kafka names the error here, also where there is none.
+    // Kafka sends the error name as the message, even on success.
     respond({ errorCode, errorMessage: errorMessage || 'NONE', nodeId, host, port });
   },
   failed(request, errorCode, version) {
@@ -68,7 +69,7 @@ export const findCoordinator = handler({
   },
 });
 
-/** Of a group, of a transaction, and of what only brokers look for. */
+/** Returns the permission required for a key. Only brokers may look up share coordinators. */
 function requiredAclFor(keyType: number, key: string): Need {
   if (keyType === 0) return on('group', 'describe', key);
   return keyType === 1 ? on('transactionalId', 'describe', key) : onCluster('clusterAction');

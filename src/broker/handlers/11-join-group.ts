@@ -1,4 +1,4 @@
-/** JoinGroup: a consumer becomes a member of its group, or takes part in its next generation. */
+/** JoinGroup: a consumer joins its group, or rejoins it for the next generation. */
 import { joinGroupApi } from '../../protocol/messages/joinGroup.ts';
 import { joinGroupError } from '../group/errorResponses.ts';
 import { groupHandler } from './groupHandler.ts';

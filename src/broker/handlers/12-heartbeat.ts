@@ -1,4 +1,4 @@
-/** Heartbeat: a member of a group shows that it lives, and learns of a rebalance. */
+/** Heartbeat: keeps a group member's session alive and notifies it of a rebalance. */
 import { heartbeatApi } from '../../protocol/messages/heartbeat.ts';
 import { heartbeatResponse } from '../group/errorResponses.ts';
 import { groupHandler } from './groupHandler.ts';

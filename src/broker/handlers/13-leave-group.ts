@@ -1,5 +1,5 @@
 /**
- * LeaveGroup: members leave their group at once, rather than when their session ends. v3 several members
+ * LeaveGroup: removes members without waiting for their sessions to expire. v3 accepts several members
  * (KIP-345).
  */
 import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';

@@ -1,4 +1,4 @@
-/** SyncGroup: the leader of a group hands in who reads what, and each member gets its part. */
+/** SyncGroup: the group leader submits the assignment, and each member receives its part. */
 import { syncGroupApi } from '../../protocol/messages/syncGroup.ts';
 import { syncGroupError } from '../group/errorResponses.ts';
 import { groupHandler } from './groupHandler.ts';

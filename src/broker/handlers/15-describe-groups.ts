@@ -1,4 +1,4 @@
-/** DescribeGroups: state and members of the groups that this node coordinates. */
+/** DescribeGroups: returns the state and members of groups that this node coordinates. */
 import { describeGroupsApi } from '../../protocol/messages/describeGroups.ts';
 import { describedGroupError } from '../group/errorResponses.ts';
 import { on } from '../security/needs.ts';

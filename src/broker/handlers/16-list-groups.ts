@@ -1,4 +1,7 @@
-/** ListGroups: the groups that this node coordinates. v4 filters by state (KIP-518), v5 by type (KIP-848). */
+/**
+ * ListGroups: lists the groups that this node coordinates. v4 filters by state (KIP-518), and v5 by type
+ * (KIP-848).
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import { clusterName } from '../security/resources.ts';

@@ -1,4 +1,4 @@
-/** SaslHandshake: the mechanism of a login. On a listener without logins it is out of place. */
+/** SaslHandshake: selects the SASL mechanism. It fails on a listener without SASL. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { saslHandshakeApi } from '../../protocol/messages/saslHandshake.ts';
 import { handler } from './handler.ts';

@@ -1,6 +1,6 @@
 /**
- * ApiVersions: what this node speaks, read off the table of handlers. Versions that the table does not have
- * are answered by the connection, in version 0.
+ * ApiVersions: lists the supported APIs, generated from the handler table. `Connection` handles unsupported
+ * versions of this request, and responds to them in version 0.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
@@ -9,10 +9,10 @@ import type { Broker } from '../broker.ts';
 import { supportedFeatures } from '../controller/features.ts';
 import { type Handler, handler } from './handler.ts';
 
-/** Client names and versions that Kafka takes (KIP-511). */
+/** The client software names and versions that Kafka accepts (KIP-511). */
 const softwareNamePattern = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
-/** @param getHandlers what clients may call; asked for with each request, since this handler is among them */
+/** @param getHandlers returns the client handlers. It is a function because this handler is one of them. */
 export function apiVersions(getHandlers: () => Iterable<Handler>): Handler {
   return handler({
     api: apiVersionsApi,
@@ -60,10 +60,13 @@ function listApiKeys(
     .sort((a, b) => a.apiKey - b.apiKey);
 }
 
-/** Finalized features are the ones the metadata log names, as of its offset; one at level 0 is off. */
+/**
+ * Returns the supported features, and the finalized features as of the current metadata offset. Level 0 means
+ * disabled.
+ */
 function describeFeatures({ image }: Broker, apiVersion: number) {
   return {
-    // Clients that ask in version 3 cannot read that a feature may be off (KIP-1022).
+    // Clients that use version 3 cannot parse a minimum level of 0 (KIP-1022).
     supportedFeatures: [...supportedFeatures]
       .map(([name, [minVersion, maxVersion]]) => ({ name, minVersion, maxVersion }))
       .filter(({ minVersion }) => apiVersion > 3 || minVersion > 0),

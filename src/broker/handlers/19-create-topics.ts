@@ -1,6 +1,4 @@
-/**
- * CreateTopics: decided by the active controller. v5 answers with the configs (KIP-525), v7 with topic ids.
- */
+/** CreateTopics: handled by the active controller. v5 returns the configs (KIP-525), and v7 the topic IDs. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
@@ -8,7 +6,7 @@ import { createTopics as decide } from '../controller/createTopics.ts';
 import { on, onCluster } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
-/** To whom the configs are not to be shown. */
+/** Replaces the topic's details for a client without the DESCRIBE_CONFIGS permission. */
 const hiddenConfigs = {
   topicConfigErrorCode: errorCodes.TOPIC_AUTHORIZATION_FAILED,
   numPartitions: -1,

@@ -1,4 +1,4 @@
-/** DeleteTopics: decided by the active controller. v6 by id as well (KIP-516). */
+/** DeleteTopics: handled by the active controller. v6 also accepts topic IDs (KIP-516). */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
@@ -38,7 +38,7 @@ function requiredAclToDelete(name: string): Need {
   return [...on('topic', 'delete', name), ...onCluster('delete')];
 }
 
-/** By name alone before v6. */
+/** Lists the topics of a request in any version. Before v6, a request contains only names. */
 function requestedTopics({ topicNames, topics }: Decoded<typeof deleteTopicsApi.request>) {
   return [...topicNames.map((name) => ({ name, topicId: zeroUuid })), ...topics];
 }

@@ -1,6 +1,6 @@
 /**
- * DeleteRecords: the leader moves its log start, and answers once every replica that is alive has moved its
- * own (KIP-107). An offset of -1 stands for the high watermark.
+ * DeleteRecords: the leader advances its log start offset, and responds when all live replicas have done the
+ * same (KIP-107). An offset of -1 means the high watermark.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -13,13 +13,13 @@ import { on } from '../security/needs.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
-/** One partition of the request: what it comes to so far, and what it waits for. */
+/** The current result for one partition of the request. */
 interface PartitionStatus {
   readonly partitionIndex: number;
   /** -1 on error. */
   lowWatermark: number;
   errorCode: number;
-  /** Set while replicas are still to follow: the partition, and the offset that all of them must reach. */
+  /** Set until the log start offset of all replicas has reached `requiredOffset`. */
   pending: { readonly partition: Partition; readonly requiredOffset: number } | undefined;
 }
 
@@ -69,8 +69,7 @@ function deleteBefore(broker: Broker, name: string, partitionIndex: number, offs
     pending: undefined,
   });
   const topic = findTopic(broker, name, zeroUuid);
-  // What brokers keep for themselves goes by their own rules (Kafka's GroupCoordinator deletes there, clients
-  // do not).
+  // Clients may not delete records from internal topics. As in Kafka, only the coordinators do that.
   const isProtected = isInternalTopic(name) && topic?.partitions[partitionIndex] !== undefined;
   if (isProtected) return fail(errorCodes.INVALID_TOPIC_EXCEPTION);
   const { partition, error } = findLeaderPartition(broker, topic, zeroUuid, partitionIndex);

@@ -1,4 +1,7 @@
-/** InitProducerId: an id for an idempotent producer, or for the next producer with a transactional id. */
+/**
+ * InitProducerId: allocates an ID for an idempotent producer, or starts a new producer epoch for a
+ * transactional ID.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
 import { on, onCluster } from '../security/needs.ts';
@@ -26,7 +29,7 @@ export const initProducerId = handler({
       });
       return;
     }
-    // One without the other says nothing.
+    // The producer ID and the epoch must be both set or both absent.
     if (transactionalId === '' || (producerId === -1) !== (producerEpoch === -1)) {
       fail(errorCodes.INVALID_REQUEST);
       return;

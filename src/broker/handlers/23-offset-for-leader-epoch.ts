@@ -1,6 +1,6 @@
 /**
- * OffsetForLeaderEpoch: where an epoch ended on the leader, to find where two logs part (KIP-101, KIP-279,
- * KIP-320).
+ * OffsetForLeaderEpoch: returns the end offset of an epoch on the leader, to find where two logs diverge
+ * (KIP-101, KIP-279, KIP-320).
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';

@@ -1,7 +1,7 @@
 /**
- * AddPartitionsToTxn: partitions that a transaction is about to write to. Clients name those of one
- * transaction (up to v3), leaders of partitions those of several, or only ask whether they are part of it
- * (KIP-890).
+ * AddPartitionsToTxn: registers the partitions that a transaction will write to. Clients use versions up to
+ * v3, with one transaction per request. Partition leaders use later versions to add or only verify the
+ * partitions of several transactions (KIP-890).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';
@@ -79,7 +79,7 @@ function buildResults(topics: TransactionRequest['topics'], getErrorCode: GetErr
   }));
 }
 
-/** All of them or none: a client that is told of an unknown one adds the others again. */
+/** Adds all partitions or none. If one is unknown, the client retries with the others. */
 function addPartitions(
   broker: Broker,
   transaction: TransactionRequest,

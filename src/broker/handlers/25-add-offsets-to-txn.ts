@@ -1,6 +1,6 @@
 /**
- * AddOffsetsToTxn: a transaction is about to commit offsets of a group, and so to write to the group's
- * partition of __consumer_offsets.
+ * AddOffsetsToTxn: adds a group's partition of `__consumer_offsets` to a transaction that will commit offsets
+ * for the group.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../protocol/messages/addOffsetsToTxn.ts';

@@ -1,6 +1,6 @@
 /**
- * EndTxn: a producer commits or aborts. From v5 on the answer has what the next transaction is written with
- * (KIP-890).
+ * EndTxn: commits or aborts a transaction. From v5, the response contains the producer ID and epoch for the
+ * next transaction (KIP-890).
  */
 import { endTxnApi } from '../../protocol/messages/endTxn.ts';
 import { on } from '../security/needs.ts';

@@ -1,6 +1,6 @@
 /**
- * WriteTxnMarkers: the transaction's coordinator, or an administrator, ends it in partitions that this node
- * leads. Answered once every replica in sync has the markers.
+ * WriteTxnMarkers: the transaction coordinator or an administrator ends a transaction in partitions that this
+ * node leads. The response is sent when all in-sync replicas have the markers.
  */
 
 import { zeroUuid } from '../../protocol/bytes.ts';
@@ -23,14 +23,14 @@ interface PartitionResult {
   errorCode: number;
 }
 
-/** Long enough for followers that are slow, and shorter than coordinators wait. */
+/** Long enough for slow followers, but shorter than the coordinator's request timeout. */
 const replicationTimeoutMs = 4_000;
 
 export const writeTxnMarkers = handler({
   api: writeTxnMarkersApi,
   acls: { whole: () => [[...onCluster('alter'), ...onCluster('clusterAction')]] },
   handle(broker, request, _context, respond) {
-    // One more than there are, so that nothing is answered before all are asked.
+    // Start at 1 so that the response is not sent before all writes have started.
     let remaining = 1;
     const countDown = (): void => {
       remaining -= 1;
@@ -97,8 +97,8 @@ function writeMarker(
 }
 
 /**
- * Offsets that were committed in the transaction count from now on; one that is still being loaded reads it
- * in the log.
+ * Commits or discards the offsets of the transaction. A shard that is still loading reads the marker from the
+ * log instead.
  */
 function completeOffsetCommits(
   broker: Broker,

@@ -1,6 +1,6 @@
 /**
- * TxnOffsetCommit: offsets of a group that count once the transaction is committed. From v5 on the producer
- * does not tell the transaction's coordinator of the group itself (KIP-890).
+ * TxnOffsetCommit: stores group offsets that take effect when the transaction commits. From v5, the producer
+ * does not send AddOffsetsToTxn first (KIP-890).
  */
 import { txnOffsetCommitApi } from '../../protocol/messages/txnOffsetCommit.ts';
 import type { Decoded } from '../../protocol/schema.ts';
@@ -49,7 +49,7 @@ export const txnOffsetCommit = handler({
     broker.transactionalWrites.admit(write, (rejections) => {
       const rejection = rejections.get(partition?.key ?? '');
       if (rejection !== undefined) return respond(offsetCommitError(rejection, commit));
-      // The group's own versions differ: what matters is whether topics have ids.
+      // Map to the matching OffsetCommit version. Only the use of topic IDs matters here.
       const apiVersion = context.apiVersion >= topicIdVersion ? 10 : 9;
       shard.commitOffsets(commit, { ...context, apiVersion }, respond, { producerId, producerEpoch });
     });
@@ -57,7 +57,7 @@ export const txnOffsetCommit = handler({
   failed: (request, errorCode) => offsetCommitError(errorCode, toOffsetCommit(request)),
 });
 
-/** The same as a consumer's own commit. */
+/** Converts the request to a regular OffsetCommit request. */
 function toOffsetCommit(request: Decoded<typeof txnOffsetCommitApi.request>): OffsetCommitRequest {
   const { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch, topics } = request;
   return { groupId, memberId, groupInstanceId, generationIdOrMemberEpoch, topics, retentionTimeMs: -1 };

@@ -1,6 +1,4 @@
-/**
- * DescribeAcls: who may do what, as far as the filter asks. Without an authorizer there is nothing to tell.
- */
+/** DescribeAcls: returns the ACLs that match a filter. It fails if there is no authorizer. */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { Encodable } from '../../protocol/schema.ts';

@@ -1,4 +1,4 @@
-/** CreateAcls: decided by the active controller, where the brokers have an authorizer (KIP-801). */
+/** CreateAcls: handled by the active controller. It requires an authorizer (KIP-801). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import { createAcls as decide } from '../security/alterAcls.ts';

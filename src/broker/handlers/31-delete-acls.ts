@@ -1,4 +1,4 @@
-/** DeleteAcls: decided by the active controller, where the brokers have an authorizer (KIP-801). */
+/** DeleteAcls: handled by the active controller. It requires an authorizer (KIP-801). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import { deleteAcls as decide } from '../security/alterAcls.ts';

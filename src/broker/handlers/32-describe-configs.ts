@@ -1,5 +1,6 @@
 /**
- * DescribeConfigs: what holds for a topic or a broker, and where each value comes from (KIP-133, KIP-226).
+ * DescribeConfigs: returns the effective configs of a resource and the source of each value (KIP-133,
+ * KIP-226).
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeConfigsApi } from '../../protocol/messages/describeConfigs.ts';
@@ -41,7 +42,7 @@ export const describeConfigs = handler({
     ],
   },
   handle(broker, request, _context, respond) {
-    // Kafka refuses the request as a whole when it holds a type that it has never heard of.
+    // Kafka rejects the whole request if it contains an unknown resource type.
     const areTypesKnown = request.resources.every(({ resourceType }) => resourceTypes.has(resourceType));
     respond({
       throttleTimeMs: 0,
@@ -69,7 +70,7 @@ export const describeConfigs = handler({
   }),
 });
 
-/** @throws Refusal */
+/** @throws if the resource is invalid or does not exist */
 function describeResource(
   broker: Broker,
   { resourceType, resourceName }: Resource,
@@ -128,7 +129,7 @@ function buildResult(
   return { errorCode, errorMessage, resourceType, resourceName, configs };
 }
 
-/** Of a resource's configs those that were asked for; no names ask for all. */
+/** Returns the requested configs, or all of them if the request names none. */
 function selectConfigs(
   configs: readonly DescribedConfig[],
   { configurationKeys }: Resource,

@@ -1,6 +1,6 @@
 /**
- * AlterConfigs: a resource has these configs and no others. Old: IncrementalAlterConfigs changes some and
- * leaves the rest.
+ * AlterConfigs: replaces all configs of a resource. It is superseded by IncrementalAlterConfigs, which
+ * changes only the listed ones.
  */
 import { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';

@@ -1,6 +1,6 @@
 /**
- * AlterReplicaLogDirs: a broker has one log directory here, so that a replica can only be moved to where it
- * is (KIP-113).
+ * AlterReplicaLogDirs: a broker has only one log directory, so the only valid target is the replica's current
+ * directory (KIP-113).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../protocol/messages/alterReplicaLogDirs.ts';
@@ -33,7 +33,7 @@ function validateMove(
   return replica === undefined ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.NONE;
 }
 
-/** By topic; of a partition that is to go to two directories the last counts. */
+/** Groups the results by topic. If a partition is listed for two directories, the last one wins. */
 function buildResponse(
   { dirs }: Request,
   getErrorCode: (path: string, topic: string, partition: number) => number,

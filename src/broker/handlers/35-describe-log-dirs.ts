@@ -1,6 +1,6 @@
 /**
- * DescribeLogDirs: how large the logs of this node are. There is one directory, in memory or followed by
- * files; its capacity is that of memory, the limit that all nodes share (KIP-827).
+ * DescribeLogDirs: returns the sizes of this node's logs. There is one directory. Its capacity is the memory
+ * limit that all nodes share, even if the logs are also written to files (KIP-827).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';

@@ -1,6 +1,6 @@
 /**
- * SaslAuthenticate: a token of a login. A refusal waits a moment, so that guessing is slow, and ends the
- * connection.
+ * SaslAuthenticate: processes one SASL token. A failure is delayed to slow down password guessing, and then
+ * closes the connection.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { saslAuthenticateApi } from '../../protocol/messages/saslAuthenticate.ts';

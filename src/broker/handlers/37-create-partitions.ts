@@ -1,4 +1,4 @@
-/** CreatePartitions: decided by the active controller (KIP-195). */
+/** CreatePartitions: handled by the active controller (KIP-195). */
 import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';
 import { createPartitions as decide } from '../controller/topicChanges.ts';
 import { on } from '../security/needs.ts';

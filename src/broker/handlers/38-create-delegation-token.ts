@@ -1,4 +1,4 @@
-/** CreateDelegationToken: there are no delegation tokens here. */
+/** CreateDelegationToken: always fails, because delegation tokens are not supported. */
 import { createDelegationTokenApi } from '../../protocol/messages/createDelegationToken.ts';
 import { delegationTokenHandler } from './withoutTokens.ts';
 

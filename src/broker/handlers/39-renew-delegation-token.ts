@@ -1,4 +1,4 @@
-/** RenewDelegationToken: there are no delegation tokens here. */
+/** RenewDelegationToken: always fails, because delegation tokens are not supported. */
 import { renewDelegationTokenApi } from '../../protocol/messages/renewDelegationToken.ts';
 import { delegationTokenHandler } from './withoutTokens.ts';
 

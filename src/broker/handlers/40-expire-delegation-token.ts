@@ -1,4 +1,4 @@
-/** ExpireDelegationToken: there are no delegation tokens here. */
+/** ExpireDelegationToken: always fails, because delegation tokens are not supported. */
 import { expireDelegationTokenApi } from '../../protocol/messages/expireDelegationToken.ts';
 import { delegationTokenHandler } from './withoutTokens.ts';
 

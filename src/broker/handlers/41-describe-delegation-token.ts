@@ -1,4 +1,4 @@
-/** DescribeDelegationToken: there are no delegation tokens here. */
+/** DescribeDelegationToken: always fails, because delegation tokens are not supported. */
 import { describeDelegationTokenApi } from '../../protocol/messages/describeDelegationToken.ts';
 import { delegationTokenHandler } from './withoutTokens.ts';
 

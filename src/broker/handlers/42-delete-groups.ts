@@ -1,4 +1,4 @@
-/** DeleteGroups: groups without members are forgotten with their offsets (KIP-229). */
+/** DeleteGroups: deletes empty groups and their offsets (KIP-229). */
 import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
 import { gather } from '../gather.ts';
 import { deletedGroup } from '../group/errorResponses.ts';

@@ -1,4 +1,4 @@
-/** ElectLeaders: decided by the active controller. v1 unclean elections as well (KIP-460). */
+/** ElectLeaders: handled by the active controller. v1 adds unclean elections (KIP-460). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import { electLeaders as decide, electionsFailed } from '../controller/electLeaders.ts';
@@ -12,7 +12,7 @@ export const electLeaders = controllerHandler({
   decide,
   failed(request, errorCode, version) {
     const response = electionsFailed(request, errorCode);
-    // v0 tells errors of partitions only.
+    // v0 has no top-level error code.
     return version === 0 ? { ...response, errorCode: errorCodes.NONE } : response;
   },
 });

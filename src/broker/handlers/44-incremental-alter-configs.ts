@@ -1,4 +1,4 @@
-/** IncrementalAlterConfigs: some configs of a resource change, the others stay (KIP-339). */
+/** IncrementalAlterConfigs: changes the listed configs of a resource and keeps the others (KIP-339). */
 import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { incrementalAlterConfigs as decide } from '../controller/configChanges.ts';

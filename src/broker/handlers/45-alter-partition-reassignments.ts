@@ -1,4 +1,4 @@
-/** AlterPartitionReassignments: decided by the active controller (KIP-455). */
+/** AlterPartitionReassignments: handled by the active controller (KIP-455). */
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { alterReassignments } from '../controller/alterReassignments.ts';
 import { onCluster } from '../security/needs.ts';

@@ -1,6 +1,6 @@
 /**
- * ListPartitionReassignments: the controller's view, so that a move is listed as soon as it has begun
- * (KIP-455).
+ * ListPartitionReassignments: handled by the active controller, so that a reassignment is listed as soon as
+ * it starts (KIP-455).
  */
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import { listReassignments } from '../controller/alterReassignments.ts';

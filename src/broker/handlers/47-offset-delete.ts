@@ -1,4 +1,4 @@
-/** OffsetDelete: a group forgets its offsets of topics that it no longer reads (KIP-496). */
+/** OffsetDelete: deletes a group's offsets for topics that it no longer subscribes to (KIP-496). */
 import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
 import { offsetDeleteError } from '../group/errorResponses.ts';
 import { on } from '../security/needs.ts';

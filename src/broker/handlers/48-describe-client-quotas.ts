@@ -1,4 +1,4 @@
-/** DescribeClientQuotas: the limits of users and clients that the filter asks for (KIP-546). */
+/** DescribeClientQuotas: returns the quotas that match a filter (KIP-546). */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeClientQuotasApi } from '../../protocol/messages/describeClientQuotas.ts';
 import type { Decoded } from '../../protocol/schema.ts';

@@ -1,4 +1,4 @@
-/** AlterClientQuotas: decided by the active controller (KIP-546). */
+/** AlterClientQuotas: handled by the active controller (KIP-546). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterClientQuotasApi } from '../../protocol/messages/alterClientQuotas.ts';
 import { alterQuotas } from '../security/alterQuotas.ts';

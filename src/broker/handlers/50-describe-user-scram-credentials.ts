@@ -1,4 +1,4 @@
-/** DescribeUserScramCredentials: who has a password for SCRAM in the cluster's metadata (KIP-554). */
+/** DescribeUserScramCredentials: lists the SCRAM credentials stored in the cluster metadata (KIP-554). */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeUserScramCredentialsApi } from '../../protocol/messages/describeUserScramCredentials.ts';
 import { onCluster } from '../security/needs.ts';

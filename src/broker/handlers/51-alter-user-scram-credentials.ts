@@ -1,4 +1,4 @@
-/** AlterUserScramCredentials: decided by the active controller (KIP-554). */
+/** AlterUserScramCredentials: handled by the active controller (KIP-554). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';
 import { alterScramUsers } from '../security/alterScramUsers.ts';

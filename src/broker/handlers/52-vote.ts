@@ -1,4 +1,4 @@
-/** Vote: a node that wants to lead the quorum asks for a voice (KIP-595). Between nodes only. */
+/** Vote: a candidate requests a vote in a quorum election (KIP-595). Used only between nodes. */
 import { voteApi } from '../../protocol/messages/vote.ts';
 import { internalHandler } from './handler.ts';
 

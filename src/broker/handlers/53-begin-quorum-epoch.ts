@@ -1,4 +1,4 @@
-/** BeginQuorumEpoch: the quorum's new leader makes itself known (KIP-595). Between nodes only. */
+/** BeginQuorumEpoch: a new quorum leader announces its epoch (KIP-595). Used only between nodes. */
 import { beginQuorumEpochApi } from '../../protocol/messages/beginQuorumEpoch.ts';
 import { internalHandler } from './handler.ts';
 

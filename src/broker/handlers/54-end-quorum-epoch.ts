@@ -1,4 +1,7 @@
-/** EndQuorumEpoch: the quorum's leader resigns, so that nobody waits for it (KIP-595). Between nodes only. */
+/**
+ * EndQuorumEpoch: the quorum leader resigns, so that an election starts without a timeout (KIP-595). Used
+ * only between nodes.
+ */
 import { endQuorumEpochApi } from '../../protocol/messages/endQuorumEpoch.ts';
 import { internalHandler } from './handler.ts';
 

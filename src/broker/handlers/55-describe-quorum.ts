@@ -1,4 +1,7 @@
-/** DescribeQuorum: the active controller and how far each voter has come (KIP-595, KIP-836). */
+/**
+ * DescribeQuorum: returns the active controller and the replication progress of each voter (KIP-595,
+ * KIP-836).
+ */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -8,7 +11,7 @@ import { metadataTopic } from '../quorum/messages.ts';
 import { onCluster } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
-/** Where the nodes can be reached is told from here on (KIP-853). */
+/** The first version that includes the endpoints of the nodes (KIP-853). */
 const nodesVersion = 2;
 
 type Response = Encodable<typeof describeQuorumApi.response>;
@@ -26,7 +29,7 @@ export const describeQuorum = handler({
     } else if (context.origin === 'broker') {
       respond(undefined);
     } else {
-      // Only the leader knows the others' progress, so the request is passed on, as Kafka's brokers do.
+      // Only the leader tracks the voters' progress, so forward the request, as Kafka's brokers do.
       const deadline = timers.now + 10_000;
       controllerChannel.sendWithRetries(
         describeQuorumApi,

@@ -1,4 +1,7 @@
-/** AlterPartition: a leader asks the controller for another ISR (KIP-497). Between nodes only. */
+/**
+ * AlterPartition: a partition leader requests an ISR change from the controller (KIP-497). Used only between
+ * nodes.
+ */
 import { alterPartitionApi } from '../../protocol/messages/alterPartition.ts';
 import { alterPartition as decide } from '../controller/alterPartition.ts';
 import { controllerHandler } from './controllerHandler.ts';

@@ -1,4 +1,4 @@
-/** UpdateFeatures: decided by the active controller (KIP-584). */
+/** UpdateFeatures: handled by the active controller (KIP-584). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { updateFeaturesApi } from '../../protocol/messages/updateFeatures.ts';
 import { updateFeatures as decide } from '../controller/features.ts';

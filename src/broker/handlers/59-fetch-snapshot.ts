@@ -1,6 +1,6 @@
 /**
- * FetchSnapshot: a part of the metadata's snapshot, for a node whose log begins too late (KIP-630). Between
- * nodes only.
+ * FetchSnapshot: returns a chunk of a metadata snapshot to a node that cannot catch up from the log
+ * (KIP-630). Used only between nodes.
  */
 import { fetchSnapshotApi } from '../../protocol/messages/fetchSnapshot.ts';
 import { internalHandler } from './handler.ts';

@@ -1,4 +1,7 @@
-/** DescribeCluster: id, controller and brokers (KIP-700). v2 lists fenced brokers on request. */
+/**
+ * DescribeCluster: returns the cluster ID, the controller and the brokers (KIP-700). v2 can include fenced
+ * brokers.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeClusterApi } from '../../protocol/messages/describeCluster.ts';
 import { clusterOperations } from '../security/rights.ts';

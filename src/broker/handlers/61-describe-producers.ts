@@ -1,6 +1,4 @@
-/**
- * DescribeProducers: what a replica, leading or not, remembers of the producers that wrote to it (KIP-664).
- */
+/** DescribeProducers: returns the producer state of a leader or follower replica (KIP-664). */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';

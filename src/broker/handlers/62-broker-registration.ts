@@ -1,6 +1,4 @@
-/**
- * BrokerRegistration: a node that starts makes itself known to the controller (KIP-631). Between nodes only.
- */
+/** BrokerRegistration: a starting broker registers with the controller (KIP-631). Used only between nodes. */
 import { brokerRegistrationApi } from '../../protocol/messages/brokerRegistration.ts';
 import { registerBroker } from '../controller/brokerChanges.ts';
 import { controllerHandler } from './controllerHandler.ts';

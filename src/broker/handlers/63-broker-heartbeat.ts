@@ -1,4 +1,7 @@
-/** BrokerHeartbeat: a node shows that it lives, and asks to leave (KIP-631). Between nodes only. */
+/**
+ * BrokerHeartbeat: a broker renews its session or requests a controlled shutdown (KIP-631). Used only between
+ * nodes.
+ */
 import { brokerHeartbeatApi } from '../../protocol/messages/brokerHeartbeat.ts';
 import { heartbeat } from '../controller/brokerChanges.ts';
 import { controllerHandler } from './controllerHandler.ts';

@@ -1,6 +1,4 @@
-/**
- * UnregisterBroker: decided by the active controller; a broker that has gone for good is forgotten (KIP-631).
- */
+/** UnregisterBroker: the active controller removes the registration of a decommissioned broker (KIP-631). */
 import { unregisterBrokerApi } from '../../protocol/messages/unregisterBroker.ts';
 import { unregisterBroker as decide } from '../controller/brokerChanges.ts';
 import { onCluster } from '../security/needs.ts';

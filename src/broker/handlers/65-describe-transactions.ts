@@ -1,4 +1,4 @@
-/** DescribeTransactions: how the transactions of transactional ids stand (KIP-664). */
+/** DescribeTransactions: returns the current transaction state of transactional IDs (KIP-664). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
 import type { Encodable } from '../../protocol/schema.ts';

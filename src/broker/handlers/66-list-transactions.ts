@@ -1,6 +1,6 @@
 /**
- * ListTransactions: the transactional ids that this node coordinates. v1 only long ones, v2 only those that
- * match a pattern.
+ * ListTransactions: lists the transactional IDs that this node coordinates. v1 filters by duration, and v2 by
+ * pattern.
  */
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -48,7 +48,7 @@ export const listTransactions = handler({
   failed: (_request, errorCode) => ({ errorCode, unknownStateFilters: [], transactionStates: [] }),
 });
 
-/** As Kafka reads it; undefined when it is none. */
+/** Compiles a pattern with RE2, as Kafka does. Returns undefined if it is invalid. */
 function compilePattern(text: string | null): RE2JS | undefined {
   try {
     return RE2JS.compile(text || '.*', RE2JS.DOTALL);

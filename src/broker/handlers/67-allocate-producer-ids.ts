@@ -1,4 +1,4 @@
-/** AllocateProducerIds: a node draws a block of producer ids (KIP-730). Between nodes only. */
+/** AllocateProducerIds: a broker requests a block of producer IDs (KIP-730). Used only between nodes. */
 import { allocateProducerIdsApi } from '../../protocol/messages/allocateProducerIds.ts';
 import { allocateProducerIds as decide } from '../controller/producerIds.ts';
 import { controllerHandler } from './controllerHandler.ts';

@@ -1,4 +1,7 @@
-/** ConsumerGroupHeartbeat: a member of a group of the new protocol joins, stays and leaves (KIP-848). */
+/**
+ * ConsumerGroupHeartbeat: a member joins, stays in or leaves a group that uses the consumer protocol
+ * (KIP-848).
+ */
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import { consumerHeartbeatError, validateConsumerHeartbeat } from '../group/consumer/heartbeat.ts';
 import { on } from '../security/needs.ts';

@@ -1,4 +1,4 @@
-/** ConsumerGroupDescribe: state and members of groups of the new protocol that this node coordinates. */
+/** ConsumerGroupDescribe: returns the state and members of KIP-848 groups that this node coordinates. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';

@@ -1,4 +1,4 @@
-/** GetTelemetrySubscriptions: which metrics the client shall push (KIP-714). */
+/** GetTelemetrySubscriptions: returns the metrics that the client should push (KIP-714). */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { getTelemetrySubscriptionsApi } from '../../protocol/messages/getTelemetrySubscriptions.ts';
 import { Refusal } from '../controller/refusal.ts';

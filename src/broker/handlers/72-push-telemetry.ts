@@ -1,4 +1,4 @@
-/** PushTelemetry: metrics of a client, which go nowhere (KIP-714). */
+/** PushTelemetry: validates and then discards a client's metrics (KIP-714). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { pushTelemetryApi } from '../../protocol/messages/pushTelemetry.ts';
 import { Refusal } from '../controller/refusal.ts';

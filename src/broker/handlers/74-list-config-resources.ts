@@ -1,6 +1,7 @@
 /**
- * ListConfigResources: what has a configuration (KIP-1142). Topics, brokers and their loggers always have; of
- * groups and of subscriptions to metrics those on which something is set. v0 knows subscriptions only.
+ * ListConfigResources: lists the resources that have configs (KIP-1142). Topics, brokers and broker loggers
+ * are always listed. Groups and client metrics subscriptions are listed only if a config is set. v0 lists
+ * only subscriptions.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { listConfigResourcesApi } from '../../protocol/messages/listConfigResources.ts';

@@ -1,7 +1,6 @@
 /**
- * DescribeTopicPartitions: topics page by page, by name, with the replicas that may lead without being in
- * sync (KIP-966). A page holds as many partitions as the client asks for, up to
- * max.request.partition.size.limit.
+ * DescribeTopicPartitions: returns topics in pages, sorted by name, including the eligible leader replicas
+ * (KIP-966). A page has as many partitions as the client requests, up to `max.request.partition.size.limit`.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -31,7 +30,7 @@ export const describeTopicPartitions = handler({
   failed,
 });
 
-/** The page goes on inside the topics that are asked for. */
+/** The cursor must point into one of the requested topics. */
 function hasValidCursor({ topics, cursor }: Request): boolean {
   if (cursor === null) return true;
   const isCursorTopicRequested = topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);

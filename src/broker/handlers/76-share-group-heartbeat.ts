@@ -1,4 +1,4 @@
-/** ShareGroupHeartbeat: a member of a share group joins, stays and leaves (KIP-932). */
+/** ShareGroupHeartbeat: a member joins, stays in or leaves a share group (KIP-932). */
 import { shareGroupHeartbeatApi } from '../../protocol/messages/shareGroupHeartbeat.ts';
 import { shareHeartbeatError } from '../group/share/heartbeat.ts';
 import { on } from '../security/needs.ts';

@@ -1,4 +1,4 @@
-/** ShareGroupDescribe: state and members of share groups that this node coordinates (KIP-932). */
+/** ShareGroupDescribe: returns the state and members of share groups that this node coordinates (KIP-932). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';

@@ -1,6 +1,7 @@
 /**
- * ShareFetch: a member of a share group takes records, which are its own for a time, and says what became of
- * others (KIP-932). It waits for minBytes. A session says from where: requests name only what changed.
+ * ShareFetch: a member of a share group acquires records for a limited time, and acknowledges earlier ones
+ * (KIP-932). The request waits for `minBytes`. The share session stores the partitions, so requests list only
+ * changes.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../protocol/errors.ts';
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
@@ -32,7 +33,7 @@ export const shareFetch = handler({
     const reject = (error: unknown): void => {
       const { code, message } = Refusal.from(error);
       const sendResponse = (): void => respond(errorResponse(code, message));
-      // As in Kafka: whoever finds no room would ask again at once.
+      // As in Kafka, delay this error, because the client would retry immediately.
       const isFull = code === errorCodes.SHARE_SESSION_LIMIT_REACHED;
       if (isFull) broker.timers.schedule(broker.timers.now + request.maxWaitMs, sendResponse);
       else sendResponse();
@@ -66,7 +67,7 @@ export const shareFetch = handler({
   failed: (_request, errorCode) => errorResponse(errorCode, errorByCode(errorCode).message),
 });
 
-/** @throws Refusal when nothing may be taken with renewed locks (KIP-1222), but is asked for */
+/** @throws if a request that renews locks also tries to fetch records (KIP-1222) */
 function checkRenewal({ isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs }: Request): void {
   if (!isRenewAck) return;
   const nonZeroFields = Object.entries({ maxBytes, minBytes, maxRecords, maxWaitMs }).filter(
@@ -77,7 +78,10 @@ function checkRenewal({ isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs }:
   throw new Refusal(errorCodes.INVALID_REQUEST, `${details}if isRenewAck is true.`);
 }
 
-/** @throws Refusal */
+/**
+ * Opens or continues the member's share session and updates its partitions. Throws if the request is invalid
+ * for the session.
+ */
 function openSession(
   broker: Broker,
   request: Request,
@@ -104,9 +108,7 @@ function openSession(
   return session;
 }
 
-/**
- * Calls back with the records that the member has from now on, or with how long it has to wait for its quota.
- */
+/** Calls `done` with the acquired records, or with a throttle time if the client has exceeded its quota. */
 function acquireRecords(
   broker: Broker,
   request: Request,
@@ -140,7 +142,7 @@ function acquireRecords(
     batchSize: request.batchSize,
     isExact,
   };
-  // Each request begins with another partition, so that none starves.
+  // Rotate the first partition with each request, so that no partition starves.
   const first = Math.max(0, epoch) % partitions.length;
   const order = [...partitions.slice(first), ...partitions.slice(0, first)];
   const read = new ShareRead(broker, bounded, order, context.permissions);

@@ -1,7 +1,4 @@
-/**
- * ShareAcknowledge: a member of a share group says what became of records (KIP-932), and may end its session
- * with it.
- */
+/** ShareAcknowledge: a member of a share group acknowledges records, and can close its session (KIP-932). */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts';
 import type { Encodable } from '../../protocol/schema.ts';

@@ -1,4 +1,4 @@
-/** AddRaftVoter: who votes is fixed here. */
+/** AddRaftVoter: always fails, because the set of voters is static. */
 import { addRaftVoterApi } from '../../protocol/messages/addRaftVoter.ts';
 import { staticVotersHandler } from './withFixedVoters.ts';
 

@@ -1,4 +1,4 @@
-/** RemoveRaftVoter: who votes is fixed here. */
+/** RemoveRaftVoter: always fails, because the set of voters is static. */
 import { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter.ts';
 import { staticVotersHandler } from './withFixedVoters.ts';
 

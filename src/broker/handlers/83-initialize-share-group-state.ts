@@ -1,4 +1,4 @@
-/** InitializeShareGroupState: a share group begins, or begins anew, to read a partition at an offset. */
+/** InitializeShareGroupState: sets or resets the start offset of a share partition. */
 import { initializeShareGroupStateApi } from '../../protocol/messages/initializeShareGroupState.ts';
 import { shareStateHandler } from './shareStateHandler.ts';
 

@@ -1,6 +1,6 @@
 /**
- * ReadShareGroupState: who leads a partition from now on asks how far a share group is; leaders before may
- * write no more.
+ * ReadShareGroupState: a new partition leader reads the state of a share partition. This fences writes from
+ * earlier leaders.
  */
 import { readShareGroupStateApi } from '../../protocol/messages/readShareGroupState.ts';
 import { shareStateHandler } from './shareStateHandler.ts';

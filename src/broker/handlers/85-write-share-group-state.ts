@@ -1,4 +1,4 @@
-/** WriteShareGroupState: the leader of a partition keeps what became of records that a share group reads. */
+/** WriteShareGroupState: a partition leader stores the delivery state of a share partition. */
 import { writeShareGroupStateApi } from '../../protocol/messages/writeShareGroupState.ts';
 import { shareStateHandler } from './shareStateHandler.ts';
 

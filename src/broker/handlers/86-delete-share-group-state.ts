@@ -1,4 +1,4 @@
-/** DeleteShareGroupState: a share group has no offset in a partition any more. */
+/** DeleteShareGroupState: deletes the state of a share partition. */
 import { deleteShareGroupStateApi } from '../../protocol/messages/deleteShareGroupState.ts';
 import { shareStateHandler } from './shareStateHandler.ts';
 

@@ -1,4 +1,6 @@
-/** ReadShareGroupStateSummary: how far a share group is in a partition, for whoever describes the group. */
+/**
+ * ReadShareGroupStateSummary: returns the progress of a share partition, which is used to describe the group.
+ */
 import { readShareGroupStateSummaryApi } from '../../protocol/messages/readShareGroupStateSummary.ts';
 import { shareStateHandler } from './shareStateHandler.ts';
 

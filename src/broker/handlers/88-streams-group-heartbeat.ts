@@ -1,7 +1,4 @@
-/**
- * StreamsGroupHeartbeat: a thread of an application of Kafka Streams joins its group, stays and leaves
- * (KIP-1071).
- */
+/** StreamsGroupHeartbeat: a Kafka Streams thread joins, stays in or leaves its group (KIP-1071). */
 import { streamsGroupHeartbeatApi } from '../../protocol/messages/streamsGroupHeartbeat.ts';
 import { heartbeatError, heartbeatRefusal } from '../group/streams/heartbeat.ts';
 import { namedTopics } from '../group/streams/topology.ts';

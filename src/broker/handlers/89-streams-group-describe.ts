@@ -1,5 +1,5 @@
 /**
- * StreamsGroupDescribe: topology, state and members of groups of Kafka Streams that this node coordinates.
+ * StreamsGroupDescribe: returns the topology, state and members of streams groups that this node coordinates.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';

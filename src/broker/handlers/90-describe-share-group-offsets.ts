@@ -1,6 +1,6 @@
 /**
- * DescribeShareGroupOffsets: how far share groups are in partitions, or wherever they have begun (KIP-932).
- * v1 tells how many records they have before them.
+ * DescribeShareGroupOffsets: returns the start offsets of share groups, for the listed partitions or for all
+ * initialized ones (KIP-932). v1 adds the lag.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
@@ -49,7 +49,8 @@ function describeGroup(
     done(failedGroup(groupId, error));
     return;
   }
-  // Of all that there is, what may not be seen is not told; who names a topic hears why not.
+  // A request for all topics omits the unauthorized ones. An unauthorized topic that is requested by name
+  // gets an error.
   const requested = topics ?? shard.shareTopics(groupId).filter(({ topicName }) => canDescribe(topicName));
   gather<(typeof requested)[number], TopicResponse>(
     requested,

@@ -1,4 +1,4 @@
-/** AlterShareGroupOffsets: an administrator says where a share group without members goes on (KIP-932). */
+/** AlterShareGroupOffsets: sets the start offsets of an empty share group (KIP-932). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { zeroUuid } from '../../protocol/schema.ts';

@@ -1,4 +1,4 @@
-/** DeleteShareGroupOffsets: a share group without members forgets how far it was in topics (KIP-932). */
+/** DeleteShareGroupOffsets: deletes the offsets of an empty share group for the listed topics (KIP-932). */
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
 import { zeroUuid } from '../../protocol/schema.ts';

@@ -1,7 +1,7 @@
 /**
- * StreamsGroupTopologyDescriptionUpdate: a member brings the whole topology when its coordinator has asked
- * for it (KIP-1331). Kafka keeps it in a plug-in; without one no coordinator asks, and whoever brings one
- * hears that it is not wanted.
+ * StreamsGroupTopologyDescriptionUpdate: a member sends its full topology at the coordinator's request
+ * (KIP-1331). Kafka stores it through a plugin. Eddy has no such plugin, so it never requests a topology and
+ * rejects this request.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupTopologyDescriptionUpdateApi } from '../../protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';

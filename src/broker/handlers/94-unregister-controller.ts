@@ -1,6 +1,6 @@
 /**
- * UnregisterController: a controller that has gone for good is forgotten (KIP-1312). Those that vote register
- * again at once, as in Kafka.
+ * UnregisterController: removes the registration of a decommissioned controller (KIP-1312). As in Kafka, a
+ * voter registers again immediately.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';

@@ -1,6 +1,6 @@
 /**
- * What the two APIs that alter configs share: the broker that is asked refuses what it may, and the
- * controller decides on the rest. The answer has a line for each resource that was named, in that order.
+ * The logic shared by AlterConfigs and IncrementalAlterConfigs. The receiving broker validates the resources
+ * and forwards the valid ones to the controller. The response has one entry per resource, in request order.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
@@ -17,8 +17,8 @@ interface Resource {
 }
 
 /**
- * @param forwardingHandler what passes the request on and answers for the controller
- * @param toChange a resource of the request, as the checks want it
+ * @param forwardingHandler the handler that runs the request on the controller
+ * @param toChange converts a resource of the request for validation
  */
 export function alterConfigsHandler<R extends Resource>(
   forwardingHandler: Handler,
@@ -28,7 +28,7 @@ export function alterConfigsHandler<R extends Resource>(
     ...forwardingHandler,
     handle(broker, body, context, respond) {
       if (context.origin === 'broker') {
-        // Another broker has looked at it before it passed it on.
+        // The forwarding broker has already validated the request.
         forwardingHandler.handle(broker, body, context, respond);
         return;
       }
@@ -66,12 +66,14 @@ export function alterConfigsHandler<R extends Resource>(
   };
 }
 
-/** A broker's loggers are its own: the controller knows nothing of them. */
+/** Logger configs are local to a broker and are not sent to the controller. */
 function isLogger({ resourceType }: Pick<Resource, 'resourceType'>): boolean {
   return resourceType === loggerResource;
 }
 
-/** The answer when no controller could be reached. */
+/**
+ * Builds a response in which every resource has the same error, for example when no controller is reachable.
+ */
 export function alterConfigsErrorResponse(
   { resources }: { readonly resources: readonly Resource[] },
   errorCode: number,

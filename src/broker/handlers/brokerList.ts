@@ -1,4 +1,4 @@
-/** Brokers as responses list them. */
+/** Builds the broker lists of responses. */
 import type { BrokerRegistration, MetadataImage } from '../controller/metadataImage.ts';
 
 export interface ListedBroker {
@@ -8,7 +8,7 @@ export interface ListedBroker {
   readonly rack: string | null;
 }
 
-/** The brokers that clients may connect to, by id. */
+/** Returns the unfenced brokers, sorted by ID. */
 export function activeBrokers(image: MetadataImage): ListedBroker[] {
   return [...image.brokers.values()]
     .filter((broker) => !broker.fenced)
@@ -16,10 +16,7 @@ export function activeBrokers(image: MetadataImage): ListedBroker[] {
     .map(toListedBroker);
 }
 
-/**
- * Those of the given ids that are known, each once: where the leaders named in a response can be reached
- * (KIP-951).
- */
+/** Returns the endpoints for the leader hints of a response (KIP-951). Skips duplicate and unknown IDs. */
 export function brokerEndpoints(image: MetadataImage, ids: Iterable<number>): ListedBroker[] {
   const brokers = [...new Set(ids)].map((id) => image.brokers.get(id));
   return brokers.filter((broker) => broker !== undefined).map(toListedBroker);

@@ -1,9 +1,9 @@
-/** What a handler knows of a request that another node of the cluster asks. */
+/** The request context for requests from other nodes. */
 import type { QuotaClient } from '../security/quotas.ts';
 import { everyRight } from '../security/rights.ts';
 import type { RequestContext } from './handler.ts';
 
-/** @param client whom the node asks for; itself when left out */
+/** @param client the original client, if the request is forwarded */
 export function createPeerContext(apiVersion: number, client?: QuotaClient): RequestContext {
   return {
     apiVersion,

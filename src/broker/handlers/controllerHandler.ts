@@ -1,6 +1,6 @@
 /**
- * Handlers of the requests that only the active controller decides. Whichever node is asked passes the
- * request on and waits out an election, so that a client need not know who the controller is (KIP-590).
+ * Creates handlers for requests that the active controller executes. Any other node forwards the request and
+ * retries during an election, so clients do not need to find the controller (KIP-590).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -9,22 +9,22 @@ import type { MutationQuota } from '../security/mutationQuotas.ts';
 import type { Needs } from '../security/needs.ts';
 import type { Handler, HandlerDefinition } from './handler.ts';
 
-/** How long a request waits for a controller, as long as Kafka's own default request timeout. */
+/** How long a request waits for a controller. This is Kafka's default request timeout. */
 const forwardTimeoutMs = 30_000;
 
 type ControllerApi<A extends Api> = ControllerOperation<A> &
   ({ readonly forClients: true; readonly needs: Needs<A> } | { readonly forClients: false });
 
 interface ControllerOperation<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
-  /** @param quota of the partitions that the client may create and delete */
+  /** @param quota limits the partitions that the client may create or delete */
   decide(
     state: ControllerState,
     request: Decoded<A['request']>,
     quota: MutationQuota,
   ): ControllerResult<Encodable<A['response']>>;
-  /** From which version on clients understand that their quota is used up (KIP-599). */
+  /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
   readonly strictQuotaVersion?: number;
-  /** The answer when no controller could be reached, where it is another than `failed`. */
+  /** Builds the response for when no controller is reachable. Defaults to `failed`. */
   readonly failedWithoutController?: HandlerDefinition<A>['failed'];
 }
 
@@ -56,7 +56,7 @@ export function controllerHandler<A extends Api>(definition: ControllerApi<A>): 
           },
         );
       } else if (context.origin === 'broker') {
-        // Another node passed it on, to a controller that is none any more: it will look again.
+        // This node is no longer the controller. The forwarding node will retry with the new one.
         respond(undefined);
       } else {
         const deadline = broker.timers.now + forwardTimeoutMs;

@@ -1,6 +1,6 @@
 /**
- * Handlers of the requests about one consumer group: its shard answers, or the client hears that it must look
- * elsewhere.
+ * Creates handlers for requests about a single group. They pass the request to the group's shard, or return
+ * an error if this node is not its coordinator.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -9,14 +9,14 @@ import { type Needs, on } from '../security/needs.ts';
 import { type Handler, type HandlerDefinition, handler, type RequestContext } from './handler.ts';
 
 interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
-  /** To read the group, when left out: what its members need. */
+  /** Defaults to READ on the group, which is what members need. */
   readonly needs?: Needs<A>;
   /**
-   * The answer to a request that is wrong whatever the group; Kafka gives it before it looks for a
-   * coordinator. When left out, a group must have a name.
+   * Returns an error response if the request is invalid. As in Kafka, this error takes precedence over
+   * coordinator errors. By default, only an empty group ID is rejected.
    */
   validate?(request: Decoded<A['request']>, context: RequestContext): Encodable<A['response']> | undefined;
-  /** @param shard the part of the coordinator that the group lives in */
+  /** @param shard the coordinator shard that owns the group */
   handle(
     shard: GroupCoordinatorShard,
     request: Decoded<A['request']>,

@@ -1,7 +1,7 @@
 /**
- * What a handler is: one API, the rights that it takes, how a node answers a request of it, and how it says
- * that the request failed. A handler answers once, now or later, or with undefined when the request has no
- * answer (a produce with acks=0).
+ * The types of request handlers. A handler defines one API: its required permissions, how to process a
+ * request, and how to build an error response. It calls `respond` exactly once, with undefined if the request
+ * has no response (a produce with acks=0).
  */
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
@@ -12,39 +12,48 @@ import type { Rights } from '../security/rights.ts';
 
 export interface RequestContext {
   readonly apiVersion: number;
-  /** Another node of the cluster asks for itself, or passes on what a client has asked it. */
+  /** `broker` if another node sent the request, either for itself or on behalf of a client. */
   readonly origin: 'client' | 'broker';
-  /** Empty when the client gives none. */
+  /** Empty if the client did not send one. */
   readonly clientId: string;
   /**
-   * Who is logged in, or has shown a certificate; `ANONYMOUS` for anybody else. Empty when a node asks for
-   * itself.
+   * The SASL user or the subject of the client certificate, or else `ANONYMOUS`. Empty for a node's own
+   * requests.
    */
   readonly user: string;
-  /** As Kafka prints it: `/127.0.0.1`. */
+  /** The address in Kafka's format, such as `/127.0.0.1`. */
   readonly clientHost: string;
-  /** By the names that subscriptions to metrics match clients with (KIP-714). */
+  /** Returns the attributes that client metrics subscriptions match against (KIP-714). */
   clientAttributes(): ClientFacts;
-  /** The login of this connection; undefined on a listener without logins, and for other nodes. */
+  /**
+   * The SASL state of this connection. Undefined on a listener without SASL and for requests from other
+   * nodes.
+   */
   readonly authenticator: Authenticator | undefined;
   /**
-   * What the client may do. What the handler says that it needs has been looked at before it sees the
-   * request; it looks itself where that hangs on what it finds.
+   * The client's permissions. The handler's `acls` are checked before it is called. Use this for checks that
+   * depend on the data that the handler finds.
    */
   readonly permissions: Rights;
-  /** For how many milliseconds the request has kept the processor busy so far. */
+  /** Returns the processing time that the request has used so far. */
   processingMs(): number;
-  /** Unanswered requests of a client are forgotten when it goes; those of other nodes never are. */
+  /**
+   * Registers a callback that cancels the pending request if the client disconnects. It is never called for
+   * requests from other nodes.
+   */
   onClose(cancel: () => void): void;
-  /** Runs `gone` when the connection ends, however long after the answer. @returns stops that */
+  /**
+   * Calls `listener` when the connection closes, even after the response was sent.
+   * @returns a function that removes the listener
+   */
   watchConnection(listener: () => void): () => void;
-  /** Ends the connection, as Kafka does where no error can be told (acks=0), or after a login that failed. */
+  /** Closes the connection, as Kafka does after an acks=0 error or a failed authentication. */
   closeConnection(reason?: string): void;
 }
 
 export interface HandlerDefinition<A extends Api> {
   readonly api: A;
-  /** Nothing for what everybody may ask. */
+  /** The required permissions. Empty if anyone may call the API. */
   readonly acls: Needs<A>;
   handle(
     broker: Broker,
@@ -53,8 +62,8 @@ export interface HandlerDefinition<A extends Api> {
     respond: (response: Encodable<A['response']> | undefined) => void,
   ): void;
   /**
-   * The answer when the request fails as a whole, in the shape that its version has for it.
-   * @returns undefined where an error cannot be told: a produce with acks=0
+   * Builds the error response for a request that fails as a whole, in the format of its version.
+   * @returns undefined if the request has no response (a produce with acks=0)
    */
   failed(
     request: Decoded<A['request']>,
@@ -63,25 +72,28 @@ export interface HandlerDefinition<A extends Api> {
   ): Encodable<A['response']> | undefined;
 }
 
-/** A handler without its types, for the table. */
+/** A handler with its API type erased, as stored in the handler table. */
 export interface Handler extends HandlerDefinition<Api> {
-  /** Whether clients may call it; the others are for nodes among themselves. */
+  /** True if clients may call it. Other handlers are used only between nodes. */
   readonly forClients: boolean;
-  /** Whether ApiVersions leaves it out all the same. */
+  /** True if ApiVersions omits it even though clients may call it. */
   readonly isUnlisted?: boolean;
 }
 
-/** Declares a handler that clients may call. */
+/** Defines a handler that clients may call. */
 export function handler<A extends Api>(definition: HandlerDefinition<A>): Handler {
   return { ...(definition as unknown as HandlerDefinition<Api>), forClients: true };
 }
 
-/** Declares a handler that clients may call, and are not told of, so that they do without. */
+/**
+ * Defines a handler that clients may call but that ApiVersions does not list, so clients normally do not use
+ * it.
+ */
 export function unlistedHandler<A extends Api>(definition: HandlerDefinition<A>): Handler {
   return { ...handler(definition), isUnlisted: true };
 }
 
-/** Declares a handler that only nodes of the cluster call; ApiVersions does not list it. */
+/** Defines a handler that only other nodes may call. ApiVersions does not list it. */
 export function internalHandler<A extends Api>(definition: Omit<HandlerDefinition<A>, 'needs'>): Handler {
   return { ...(definition as unknown as HandlerDefinition<Api>), acls: {}, forClients: false };
 }

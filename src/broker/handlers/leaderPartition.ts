@@ -1,14 +1,11 @@
-/**
- * From what a request names to the replica that may answer: the topic, the partition, its leader on this
- * node.
- */
+/** Resolves the topic and partition of a request to the local leader replica. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';
 import type { TopicImage } from '../controller/metadataImage.ts';
 import type { Partition } from '../replica/partition.ts';
 
-/** The topic of a name, or of an id where the version has ids. */
+/** Finds a topic by ID if the request has one, and otherwise by name. */
 export function findTopic(broker: Broker, name: string, topicId: string): TopicImage | undefined {
   const { image } = broker;
   return topicId === zeroUuid ? image.topicsByName.get(name) : image.topicsById.get(topicId);
@@ -19,9 +16,9 @@ export type LeaderLookup =
   | { readonly partition: undefined; readonly error: number };
 
 /**
- * The partition, when this node leads it in the epoch that the client believes in (KIP-320).
- * @param currentLeaderEpoch -1 when the client does not say
- * @returns the error of the wire otherwise
+ * Returns the partition if this node leads it in the epoch that the client expects (KIP-320), and otherwise
+ * an error code.
+ * @param currentLeaderEpoch -1 to skip the epoch check
  */
 export function findLeaderPartition(
   broker: Broker,
@@ -50,7 +47,7 @@ export function findLeaderPartition(
   return { partition };
 }
 
-/** Whom the client should turn to instead; undefined when the error is not about the leader. */
+/** Returns the current leader for an error response, or undefined if the error is not about leadership. */
 export function leaderHint(
   topic: TopicImage | undefined,
   index: number,

@@ -1,6 +1,6 @@
 /**
- * Handlers of what brokers ask of the coordinators of share groups' states (KIP-932): each partition that is
- * named has its own.
+ * Creates handlers for the requests that brokers send to share coordinators (KIP-932). Each partition of a
+ * request can belong to a different shard.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { deleteShareGroupStateApi } from '../../protocol/messages/deleteShareGroupState.ts';
@@ -29,9 +29,9 @@ type PartitionState<A extends StateApi> = Omit<
 
 interface ShareStateDefinition<A extends StateApi> {
   readonly api: A;
-  /** What an answer has beside an error. */
+  /** The values of the remaining response fields when there is no state to return. */
   readonly emptyState: PartitionState<A>;
-  /** Calls back once, with an outcome or with what was found. */
+  /** Processes one partition. Calls either `done` or `onState`, exactly once. */
   handle(
     shard: ShareStateShard,
     id: SharePartitionId,

@@ -1,4 +1,7 @@
-/** Every handler there is. ApiVersions is this table read aloud: an API that is not here is not spoken. */
+/**
+ * The table of all request handlers. The ApiVersions response is generated from it, so an API that is missing
+ * here is unsupported.
+ */
 import { produce } from './00-produce.ts';
 import { fetch } from './01-fetch.ts';
 import { listOffsets } from './02-list-offsets.ts';
@@ -89,7 +92,7 @@ import { unregisterController } from './94-unregister-controller.ts';
 import type { Handler } from './handler.ts';
 import { withFeature } from './withFeature.ts';
 
-/** By API key; what nodes ask of each other included. */
+/** All handlers by API key, including those used only between nodes. */
 export const allHandlers: ReadonlyMap<number, Handler> = new Map(
   [
     produce,
@@ -182,7 +185,7 @@ export const allHandlers: ReadonlyMap<number, Handler> = new Map(
   ].map((handler) => [handler.api.key, handler]),
 );
 
-/** What clients may call, by API key. */
+/** The handlers that clients may call, by API key. */
 export const clientHandlers: ReadonlyMap<number, Handler> = new Map(
   [...allHandlers].filter(([, handler]) => handler.forClients),
 );

@@ -1,6 +1,4 @@
-/**
- * Handlers that change rights: without an authorizer there is nobody to go by them, and the client hears so.
- */
+/** Wraps a handler that changes ACLs, so that it fails with SECURITY_DISABLED if there is no authorizer. */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 

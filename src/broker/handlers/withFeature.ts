@@ -1,10 +1,11 @@
-/**
- * Handlers of what a feature of the cluster brings: while it is at level 0, they answer that it is not there.
- */
+/** Wraps a handler so that it fails with UNSUPPORTED_VERSION while its feature is at level 0. */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Handler } from './handler.ts';
 
-/** There before clusters named their features: one that was stored then is served all the same. */
+/**
+ * Features that Eddy supported before it stored feature levels. They stay enabled in clusters that were
+ * persisted without a level.
+ */
 const enabledByDefault: ReadonlySet<string> = new Set(['group.version']);
 
 export function withFeature(name: string, inner: Handler): Handler {

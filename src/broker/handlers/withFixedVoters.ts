@@ -1,6 +1,6 @@
 /**
- * Handlers that would change who votes for the controller (KIP-853), which is fixed here: clients hear what
- * Kafka says as long as `kraft.version` is 0.
+ * Creates the handlers for changing the quorum's voters (KIP-853). The voters are static, so the handlers
+ * return the same errors as Kafka with `kraft.version` 0.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -12,7 +12,6 @@ import { type Handler, handler } from './handler.ts';
 interface VoterChangeDefinition {
   readonly api: typeof addRaftVoterApi | typeof removeRaftVoterApi;
   readonly change: 'adding' | 'removing';
-  /** What is said of a voter that cannot be one. */
   readonly invalidVoterMessage: string;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Handlers of delegation tokens, which there are not here: clients hear what Kafka's brokers say as long as
- * `delegation.token.secret.key` is not set.
+ * Creates the handlers for delegation tokens, which are not supported. They return the same errors as Kafka
+ * without `delegation.token.secret.key`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api } from '../../protocol/schema.ts';
