@@ -26,7 +26,7 @@ import { ControllerChannel } from './controllerChannel.ts';
 import type { Disk } from './disk.ts';
 import { FetchSessionCache } from './fetch/fetchSessionCache.ts';
 import { GroupCoordinator } from './groupCoordinator.ts';
-import { createPeerContext } from './handlers/contextOfNode.ts';
+import { createPeerContext } from './handlers/peerContext.ts';
 import { allHandlers } from './handlers/table.ts';
 import type { MemoryLimit } from './memoryLimit.ts';
 import type { Peers, Reply } from './peers.ts';

@@ -1,6 +1,6 @@
 /** CreateDelegationToken: always fails, because delegation tokens are not supported. */
 import { createDelegationTokenApi } from '../../protocol/messages/createDelegationToken.ts';
-import { delegationTokenHandler } from './withoutTokens.ts';
+import { delegationTokenHandler } from './delegationTokenHandler.ts';
 
 export const createDelegationToken = delegationTokenHandler({
   api: createDelegationTokenApi,

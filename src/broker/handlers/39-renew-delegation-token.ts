@@ -1,6 +1,6 @@
 /** RenewDelegationToken: always fails, because delegation tokens are not supported. */
 import { renewDelegationTokenApi } from '../../protocol/messages/renewDelegationToken.ts';
-import { delegationTokenHandler } from './withoutTokens.ts';
+import { delegationTokenHandler } from './delegationTokenHandler.ts';
 
 export const renewDelegationToken = delegationTokenHandler({
   api: renewDelegationTokenApi,

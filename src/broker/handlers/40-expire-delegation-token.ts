@@ -1,6 +1,6 @@
 /** ExpireDelegationToken: always fails, because delegation tokens are not supported. */
 import { expireDelegationTokenApi } from '../../protocol/messages/expireDelegationToken.ts';
-import { delegationTokenHandler } from './withoutTokens.ts';
+import { delegationTokenHandler } from './delegationTokenHandler.ts';
 
 export const expireDelegationToken = delegationTokenHandler({
   api: expireDelegationTokenApi,

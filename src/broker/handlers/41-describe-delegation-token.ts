@@ -1,6 +1,6 @@
 /** DescribeDelegationToken: always fails, because delegation tokens are not supported. */
 import { describeDelegationTokenApi } from '../../protocol/messages/describeDelegationToken.ts';
-import { delegationTokenHandler } from './withoutTokens.ts';
+import { delegationTokenHandler } from './delegationTokenHandler.ts';
 
 export const describeDelegationToken = delegationTokenHandler({
   api: describeDelegationTokenApi,

@@ -1,6 +1,6 @@
 /** AddRaftVoter: always fails, because the set of voters is static. */
 import { addRaftVoterApi } from '../../protocol/messages/addRaftVoter.ts';
-import { staticVotersHandler } from './withFixedVoters.ts';
+import { staticVotersHandler } from './staticVotersHandler.ts';
 
 export const addRaftVoter = staticVotersHandler({
   api: addRaftVoterApi,

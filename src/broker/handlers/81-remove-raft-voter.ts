@@ -1,6 +1,6 @@
 /** RemoveRaftVoter: always fails, because the set of voters is static. */
 import { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter.ts';
-import { staticVotersHandler } from './withFixedVoters.ts';
+import { staticVotersHandler } from './staticVotersHandler.ts';
 
 export const removeRaftVoter = staticVotersHandler({
   api: removeRaftVoterApi,
