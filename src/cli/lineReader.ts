@@ -2,7 +2,7 @@
 import { isUtf8 } from 'node:buffer';
 import { isMessageLine, readJsonLine } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
-import { english } from '../naming/sentence.ts';
+import { toEnglish } from '../naming/sentence.ts';
 import { encodeMessageLine, encodeValueLine, type LineEncoders } from './lineEncoders.ts';
 import { splitLines } from './lines.ts';
 
@@ -75,7 +75,7 @@ export class LineReader {
       if (text === '') continue;
       const parsed = text === undefined ? notText : readJsonLine(text);
       if ('refusal' in parsed)
-        return { messages, fault: { line: this.#line, reason: english(parsed.refusal) } };
+        return { messages, fault: { line: this.#line, reason: toEnglish(parsed.refusal) } };
       const encoded = encodeMessageLine(text ?? '', parsed.message, this.#encoders);
       if ('reason' in encoded) return { messages, fault: { line: this.#line, ...encoded } };
       messages.push({ line: this.#line, ...encoded });

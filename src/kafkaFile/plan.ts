@@ -37,10 +37,10 @@ import {
   readTimestamp,
   type StartPosition,
 } from './values.ts';
-import { fillText } from './variables/fill.ts';
+import { substituteText } from './variables/fill.ts';
 import { readRowSource, splitValue } from './variables/rows.ts';
-import type { Scope } from './variables/scope.ts';
-import { secretsNamed } from './variables/secrets.ts';
+import type { VariableScope } from './variables/scope.ts';
+import { referencedSecrets } from './variables/secrets.ts';
 
 /** A record created from a producer block. It has the same shape as the record that the client sends. */
 export interface FileRecord {
@@ -109,7 +109,7 @@ export type PlanResult<T> =
 export function planProducer(
   block: ProducerBlock,
   functions?: TemplateFunctions,
-  scope?: Scope,
+  scope?: VariableScope,
 ): PlanResult<ProducerPlan> {
   const problems = initialProblems(block, scope);
   const add = (error: KafkaFileProblem) => problems.push(error);
@@ -208,7 +208,7 @@ export function planFields(
 /**
  * Returns the plan for a consumer block, or all of its problems. Without a scope, variables are not resolved.
  */
-export function planConsumer(block: ConsumerBlock, scope?: Scope): PlanResult<ConsumerPlan> {
+export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanResult<ConsumerPlan> {
   const problems = initialProblems(block, scope);
   const read = <T>(text: TextSpan | undefined, reader: (text: string) => ValueOrProblem<T>) =>
     readOptional(text, reader, (error) => problems.push(error));
@@ -259,11 +259,11 @@ function readConsumerFormat(text: string): ValueOrProblem<DataFormat> {
  */
 function resolveVariables(
   text: TextSpan | undefined,
-  scope: Scope | undefined,
+  scope: VariableScope | undefined,
   problems: KafkaFileProblem[],
 ): TextSpan | undefined {
   if (text?.text.includes('{{') !== true) return text;
-  const secret = scope && secretsNamed(text.text, scope)[0];
+  const secret = scope && referencedSecrets(text.text, scope)[0];
   if (secret !== undefined) {
     const template =
       'Secret "{0}" would be visible here. Use it only in keys, headers, values and expectations.';
@@ -274,19 +274,22 @@ function resolveVariables(
     scope &&
     readOptional(
       text,
-      (formatText) => fillText(formatText, scope),
+      (formatText) => substituteText(formatText, scope),
       (error) => problems.push(error),
     );
   return resolved === undefined ? undefined : { ...text, text: resolved };
 }
 
-function initialProblems({ pragmas, kind }: KafkaFileBlock, scope: Scope | undefined): KafkaFileProblem[] {
-  return [...(scope?.brokenGuard ? [scope.brokenGuard] : []), ...pragmaProblems(pragmas, kind)];
+function initialProblems(
+  { pragmas, kind }: KafkaFileBlock,
+  scope: VariableScope | undefined,
+): KafkaFileProblem[] {
+  return [...(scope?.malformedGuard ? [scope.malformedGuard] : []), ...pragmaProblems(pragmas, kind)];
 }
 
 function resolveTopic(
   block: KafkaFileBlock,
-  scope: Scope | undefined,
+  scope: VariableScope | undefined,
   problems: KafkaFileProblem[],
 ): TextSpan {
   const topic = findProperty(block, 'topic');

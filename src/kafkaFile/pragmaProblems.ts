@@ -11,12 +11,12 @@ import {
   type TextSpan,
 } from './syntax.ts';
 import { findSimilarName, normalizeLookalikes } from './typos.ts';
-import { type Place, pragmas } from './vocabulary.ts';
+import { pragmas, type SyntaxLocation } from './vocabulary.ts';
 
 const names = pragmas.map(({ name }) => name);
 const criticalPragmas = /^(?:cluster|expect|do$)/;
 
-const misplacedMessages: Readonly<Record<Place, string>> = {
+const misplacedMessages: Readonly<Record<SyntaxLocation, string>> = {
   producer: '"@{0}" has no effect here. Move it into a PRODUCER block, above the value.',
   consumer: '"@{0}" has no effect here. Move it into a CONSUMER block.',
   outside: '"@{0}" has no effect here. Move it between blocks, below a ### line.',
@@ -24,10 +24,10 @@ const misplacedMessages: Readonly<Record<Place, string>> = {
 
 export function pragmaProblems(
   parsedPragmas: readonly Pragma[],
-  location: Place,
+  location: SyntaxLocation,
 ): readonly KafkaFileProblem[] {
   return parsedPragmas.flatMap(({ name }) => {
-    const places = pragmas.find((term) => term.name === name.text)?.places;
+    const places = pragmas.find((term) => term.name === name.text)?.locations;
     if (places === undefined) return unknownPragmaProblem(name);
     if (places.includes(location)) return [];
     const severity = criticalPragmas.test(name.text) ? 'error' : 'warning';

@@ -8,8 +8,8 @@ import { readArguments } from './arguments.ts';
 import { findReplacement, legacyCallProblem, removedFunctionHints } from './legacyFunctions.ts';
 import { literalAt, unopenedCall } from './literal.ts';
 import { createProblem, type KafkaFileProblem, type Span, type ValueOrProblem } from './syntax.ts';
-import { type Reference, referenceAt } from './variables/reference.ts';
-import { clocks } from './vocabulary.ts';
+import { referenceAt, type VariableReference } from './variables/reference.ts';
+import { clockVariables } from './vocabulary.ts';
 
 /**
  * The functions that templates can call. They are injected because there are hundreds of them and their
@@ -24,12 +24,12 @@ export interface TemplateFunctions {
   call(module: string, method: string, values: readonly unknown[]): unknown;
 }
 
-export type ClockVariable = (typeof clocks)[number]['text'];
-const clockNames = clocks.map(({ text }) => text);
+export type ClockVariable = (typeof clockVariables)[number]['text'];
+const clockNames = clockVariables.map(({ text }) => text);
 
 /** A recognized `{{…}}` expression. The span includes the braces. */
 export type TemplateCall =
-  | Reference
+  | VariableReference
   | (Span & { readonly kind: 'clock'; readonly name: ClockVariable })
   /** Escaped text that is sent unchanged, such as `{{'{{name}}'}}`. */
   | (Span & { readonly kind: 'literal'; readonly text: string })
@@ -180,7 +180,7 @@ export function tryRendering(render: () => string): ValueOrProblem<string> {
 function renderCall(call: TemplateCall, now: number, functions: TemplateFunctions | undefined): string {
   if (call.kind === 'clock') return renderClock(call.name, now);
   if (call.kind === 'literal') return call.text;
-  if (call.kind === 'reference') return `{{${call.written}}}`;
+  if (call.kind === 'reference') return `{{${call.source}}}`;
   const value = invokeFunction(call, functions);
   const isPlain =
     value !== null && typeof value === 'object' && Object.getPrototypeOf(value) === Object.prototype;

@@ -1,9 +1,9 @@
 /** Collects the topic uses of all scanned paths for the report, and assigns each use to a service. */
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
-import { isManifest, Services } from '../naming/services.ts';
-import { topicPlaces } from '../naming/topicMap.ts';
-import { unresolvedPlaces } from '../naming/unresolvedPlaces.ts';
+import { isManifest, ServiceResolver } from '../naming/services.ts';
+import { topicLocations } from '../naming/topicMap.ts';
+import { unresolvedLocations } from '../naming/unresolvedPlaces.ts';
 import type { FolderScanResult } from './folderScan.ts';
 import { findWorkTree } from './ignoreRules.ts';
 import type { ReportedUse } from './report/lintReport.ts';
@@ -22,17 +22,17 @@ export async function collectTopicUses(targets: readonly ScannedTarget[]): Promi
       ...result.projects.map((path) => join(folder, path)),
     ]),
   );
-  const services = new Services(folders.flat().map(toPosixPath));
+  const services = new ServiceResolver(folders.flat().map(toPosixPath));
   const uses = targets.flatMap(({ folder, result, toDisplayPath }) => {
     const names = result.files.flatMap(({ path, names: inFile }) =>
       inFile.map((name) => ({ ...name, path })),
     );
-    return [...topicPlaces(names, result.uses), ...unresolvedPlaces(result.uses)].map((use) => {
+    return [...topicLocations(names, result.uses), ...unresolvedLocations(result.uses)].map((use) => {
       const absolutePath = toPosixPath(join(folder, use.path));
       return {
         ...use,
         whole: absolutePath,
-        service: services.of(absolutePath),
+        service: services.serviceForFile(absolutePath),
         file: toDisplayPath(use.path),
       };
     });

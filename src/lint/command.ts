@@ -10,11 +10,11 @@ import { decodeText } from '../base/decodeText.ts';
 import { errorCode, errorMessage } from '../base/errors.ts';
 import { lineNumberAt } from '../base/lineIndex.ts';
 import type { LintThread } from '../host/lintThread.ts';
-import { asyncApiDocument } from '../naming/asyncApiDocument.ts';
-import { defaultConvention, type Severity } from '../naming/convention.ts';
-import { type Agreement, Judge } from '../naming/judge.ts';
-import { mermaidDiagram } from '../naming/mermaidDiagram.ts';
-import { english } from '../naming/sentence.ts';
+import { formatAsyncApi } from '../naming/asyncApiDocument.ts';
+import { defaultConvention, type FindingSeverity } from '../naming/convention.ts';
+import { type LintConfig, NameLinter } from '../naming/judge.ts';
+import { formatMermaidDiagram } from '../naming/mermaidDiagram.ts';
+import { toEnglish } from '../naming/sentence.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../naming/teamConfig.ts';
 import { serviceTopics } from '../naming/topicMap.ts';
 import { TopicOrigins } from '../naming/topicOrigins.ts';
@@ -76,9 +76,9 @@ export async function runLintCommand(
       return scanner.close();
     });
     if (format === 'json') writeOutput(formatJsonReport(report, all));
-    else if (format === 'mermaid') writeOutput(mermaidDiagram(serviceTopics(report.topics)));
+    else if (format === 'mermaid') writeOutput(formatMermaidDiagram(serviceTopics(report.topics)));
     else if (format === 'asyncapi')
-      writeOutput(asyncApiDocument(documentTitle(paths), serviceTopics(report.topics)));
+      writeOutput(formatAsyncApi(documentTitle(paths), serviceTopics(report.topics)));
     else if (format === 'sarif') {
       const directory = process.cwd();
       const root = (await findWorkTree(paths[0] ?? directory)) ?? directory;
@@ -259,25 +259,25 @@ function checkNames(
       }));
     }),
   );
-  const judge = new Judge({ ...toLintConfig(config), originOf: (name) => origins.of(name) });
-  for (const name of usages) judge.learn(name);
+  const judge = new NameLinter({ ...toLintConfig(config), originOf: (name) => origins.getOrigin(name) });
+  for (const name of usages) judge.add(name);
   return usages.map(({ given, file, place, through, ...one }) => ({
     given,
     file,
     place,
     through,
     isAgreed: config !== undefined,
-    ...judge.judge(one),
+    ...judge.evaluate(one),
   }));
 }
 
-function toLintConfig(loaded: LoadedConfig | undefined): Agreement {
+function toLintConfig(loaded: LoadedConfig | undefined): LintConfig {
   const config = loaded?.config;
   return {
     conventionFor: (path) => (config === undefined ? defaultConvention : conventionFor(config, path)),
     baseline: config?.baseline ?? new Set(),
     service: config?.service,
-    isAgreed: config !== undefined,
+    hasTeamConfig: config !== undefined,
   };
 }
 
@@ -341,7 +341,7 @@ async function loadConfig(file: string): Promise<LoadedConfig> {
   if ('problems' in parseResult) {
     const messages = parseResult.problems.map(({ start, path, sentence }) => {
       const line = lineNumberAt(text, start);
-      return `${file}:${line}: ${path === '' ? '' : `${path}: `}${english(sentence)}`;
+      return `${file}:${line}: ${path === '' ? '' : `${path}: `}${toEnglish(sentence)}`;
     });
     throw new UsageError(`invalid configuration:\n${messages.join('\n')}`);
   }
@@ -349,6 +349,6 @@ async function loadConfig(file: string): Promise<LoadedConfig> {
   return { root, config: parseResult.config };
 }
 
-function severityRank(severity: Severity): number {
+function severityRank(severity: FindingSeverity): number {
   return severityRanks[severity] ?? 0;
 }

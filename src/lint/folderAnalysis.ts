@@ -4,7 +4,7 @@
  * steps, so the cache only saves time.
  */
 import { getHeapStatistics } from 'node:v8';
-import { isTest } from '../naming/topicMap.ts';
+import { isTestPath } from '../naming/topicMap.ts';
 import { maxStepsPerFile } from '../scan/code/workBudget.ts';
 import { AnalysisCache } from './analysisCache.ts';
 import { CrossFileIndex, type KeyedContext } from './crossFileIndex.ts';
@@ -216,6 +216,6 @@ const testLayer = 2;
 
 /** Returns 0 for application code, 1 for test helpers, and 2 for tests. */
 function getLayer({ path }: SourceFile): number {
-  if (!isTest(path)) return 0;
-  return isTest(path.slice(path.lastIndexOf('/') + 1)) ? testLayer : 1;
+  if (!isTestPath(path)) return 0;
+  return isTestPath(path.slice(path.lastIndexOf('/') + 1)) ? testLayer : 1;
 }

@@ -5,7 +5,7 @@
 
 import { addTo } from '../base/multimap.ts';
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
-import { isTest } from '../naming/topicMap.ts';
+import { isTestPath } from '../naming/topicMap.ts';
 import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
 import type { Role } from '../scan/recogniser.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
@@ -53,7 +53,7 @@ export class FolderLinker {
     );
     for (const { name, mention, tentative } of analyses.flatMap(({ names }) => names))
       if (!mention && tentative === undefined) this.#topics.add(name);
-    const uses = analyses.flatMap((analysis) => analysis.uses).filter(({ path }) => !isTest(path));
+    const uses = analyses.flatMap((analysis) => analysis.uses).filter(({ path }) => !isTestPath(path));
     this.#declarations = uses.filter(({ isAdministrative }) => isAdministrative);
     for (const use of uses) {
       if (use.supplies !== undefined) this.#suppliedSinks.add(use.supplies);

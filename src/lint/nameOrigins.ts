@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { decodeText } from '../base/decodeText.ts';
-import { connectorRulesIn, mayDefineConnector } from '../naming/derivedNames.ts';
+import { findConnectorRules, mayDefineConnector } from '../naming/derivedNames.ts';
 import { isManifest } from '../naming/services.ts';
 import type { NameOrigins } from '../naming/topicOrigins.ts';
 import { manifestName, springApplicationName } from '../scan/declaredNames.ts';
@@ -30,7 +30,7 @@ export function readNameOrigins(
     serviceNames: { ...Object.fromEntries(modules), '.': root },
     connectorRules: paths
       .filter(mayDefineConnector)
-      .flatMap((path) => connectorRulesIn(path, readText(join(folder, path)))),
+      .flatMap((path) => findConnectorRules(path, readText(join(folder, path)))),
   };
 }
 

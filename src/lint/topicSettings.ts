@@ -7,8 +7,8 @@
 import { posix } from 'node:path';
 import { LineIndex } from '../base/lineIndex.ts';
 import { addTo } from '../base/multimap.ts';
-import { nearestTo, Services } from '../naming/services.ts';
-import { isTest } from '../naming/topicMap.ts';
+import { nearestFiles, ServiceResolver } from '../naming/services.ts';
+import { isTestPath } from '../naming/topicMap.ts';
 import { unknownPrefix } from '../scan/code/sections.ts';
 import type { Occurrence } from '../scan/recogniser.ts';
 import { type ConfigNode, settingsOf } from '../scan/text/configTree.ts';
@@ -35,7 +35,7 @@ export class TopicSettings {
   /** The settings, by normalised key and by each normalised key suffix. */
   readonly #bySuffix = new Map<string, TopicSetting[]>();
   readonly #lookups = new Map<string, readonly TopicSetting[]>();
-  readonly #services: Services;
+  readonly #services: ServiceResolver;
   /** The services that have topic settings. */
   readonly #configuredServices: ReadonlySet<string>;
 
@@ -48,7 +48,7 @@ export class TopicSettings {
         addTo(this.#bySuffix, suffix, setting);
       }
     }
-    this.#services = new Services([
+    this.#services = new ServiceResolver([
       '',
       ...projects.filter((project) => project !== '.').map((project) => `/${project}`),
     ]);
@@ -82,7 +82,7 @@ export class TopicSettings {
     if (fromConfigServer.length > 0 || this.#configuredServices.has(this.#getService(path)))
       return fromConfigServer;
     // A module without configuration of its own belongs to the application next to it.
-    const nearest = nearestTo(path, matches);
+    const nearest = nearestFiles(path, matches);
     const isOneApplication = isUniform(
       nearest,
       (setting) => `${this.#getService(setting.path)} ${getFileName(setting).replace(/[-.].*/, '')}`,
@@ -140,7 +140,7 @@ export class TopicSettings {
     const [section = '', ...parts] = key.slice(unknownPrefix.length).split('.');
     const matches = this.#bySuffix.get(normaliseKey(parts.join(''))) ?? [];
     const inService = this.#filterByService(path, matches);
-    const nearest = nearestTo(
+    const nearest = nearestFiles(
       path,
       this.#configuredServices.has(this.#getService(path)) ? inService : matches,
     );
@@ -158,7 +158,7 @@ export class TopicSettings {
   }
 
   #getService(path: string): string {
-    return this.#services.of(`/${path}`);
+    return this.#services.serviceForFile(`/${path}`);
   }
 }
 
@@ -168,7 +168,7 @@ export function findTopicSettings(
   text: string,
   names: readonly Occurrence[],
 ): readonly TopicSetting[] {
-  if (names.length === 0 || isTest(path)) return [];
+  if (names.length === 0 || isTestPath(path)) return [];
   const settings = parseConfigTrees(path, text)
     .flatMap((tree) => settingsOf(tree))
     .sort((a, b) => a.text.start - b.text.start);

@@ -3,22 +3,22 @@
  * they make together. The ruler and the suggestion are two views of it; it judges no severity.
  */
 import type { NameContext, RulerSegment } from './convention.ts';
-import { distribute, serviceOf } from './distribute.ts';
+import { assignFreeSegments, effectiveService } from './distribute.ts';
 import { isEnvironment } from './environments.ts';
-import { extract, isNamespace, isNoise, type Part, withoutEnvironments } from './extract.ts';
-import type { SegmentRule, Shape } from './shape.ts';
-import { isAction, isCommand, isLogNoun, isOutcomeVerb, pastOf } from './verbs.ts';
-import { joinWords, piecesOf } from './words.ts';
+import { extractKnownParts, isNamespace, isNoise, type NamePart, withoutEnvironments } from './extract.ts';
+import type { NameTemplate, SegmentRule } from './shape.ts';
+import { isAction, isCommand, isLogNoun, isOutcomeVerb, toPastTense } from './verbs.ts';
+import { joinWords, splitAtSeparator } from './words.ts';
 
-export interface Slot extends RulerSegment {
+export interface SegmentSlot extends RulerSegment {
   readonly rule: SegmentRule;
   /** Where the name has this segment; undefined when it lacks it. */
-  readonly source: Part | undefined;
+  readonly source: NamePart | undefined;
 }
 
 export interface Arrangement {
-  readonly slots: readonly Slot[];
-  readonly environments: readonly Part[];
+  readonly slots: readonly SegmentSlot[];
+  readonly environments: readonly NamePart[];
   /** The slots' texts joined: the name itself when it conforms. */
   readonly suggestion: string;
 }
@@ -26,24 +26,28 @@ export interface Arrangement {
 /** What a name is to another, for whose messages that failed it stands. */
 const deadLetters = 'dl[qt]|dead[._-]?letters?(?:[._-]?(?:queue|topic))?';
 const retries = 'retry(?:[._-]?\\d+[a-z]*)?|retries';
-const roles = [
+const failureMarkers = [
   new RegExp(`(?<=[a-z0-9])(?<joiner>[._-])(?<word>${deadLetters}|${retries})(?:$|[._-](?=v\\d+$))`, 'i'),
   // In front, `retry` is a verb.
   new RegExp(`^(?<word>${deadLetters})(?<joiner>[._-])(?=[a-z0-9])`, 'i'),
 ];
 
 /** A role stays, and stands at the end of a better name. */
-export function arrange(name: string, shape: Shape, given: NameContext): Arrangement {
-  const context = given.origin?.isPrefix === true ? { ...given, service: serviceOf(given) } : given;
+export function arrange(name: string, shape: NameTemplate, callerContext: NameContext): Arrangement {
+  const context =
+    callerContext.origin?.isPrefix === true
+      ? { ...callerContext, service: effectiveService(callerContext) }
+      : callerContext;
   const whole = arrangeSegments(name, shape, context);
-  const role = roles.map((pattern) => pattern.exec(name)).find((found) => found !== null);
-  if (role === undefined || whole.suggestion === name) return whole;
-  const [{ length }] = role;
+  const marker = failureMarkers.map((pattern) => pattern.exec(name)).find((match) => match !== null);
+  if (marker === undefined || whole.suggestion === name) return whole;
+  const [{ length }] = marker;
   // Separators in its place leave the others where they stand.
-  const others = name.slice(0, role.index) + shape.separator.repeat(length) + name.slice(role.index + length);
-  const { slots, ...rest } = arrangeSegments(others, shape, context);
+  const withoutMarker =
+    name.slice(0, marker.index) + shape.separator.repeat(length) + name.slice(marker.index + length);
+  const { slots, ...rest } = arrangeSegments(withoutMarker, shape, context);
   const last = slots.at(-1);
-  const end = `${role.groups?.joiner}${role.groups?.word}`;
+  const end = `${marker.groups?.joiner}${marker.groups?.word}`;
   return {
     ...rest,
     slots: last === undefined ? slots : slots.with(-1, { ...last, text: last.text + end }),
@@ -51,11 +55,11 @@ export function arrange(name: string, shape: Shape, given: NameContext): Arrange
   };
 }
 
-function arrangeSegments(name: string, shape: Shape, context: NameContext): Arrangement {
-  const all = piecesOf(name, shape.separator).map((piece) => ({ ...piece, whole: true }));
-  const { sources, environments } = sourcesOf(all, shape, context);
+function arrangeSegments(name: string, shape: NameTemplate, context: NameContext): Arrangement {
+  const all = splitAtSeparator(name, shape.separator).map((piece) => ({ ...piece, whole: true }));
+  const { sources, environments } = matchSegments(all, shape, context);
   const slots = withPastOutcome(
-    shape.segments.map((rule) => slotOf(rule, sources.get(rule), shape, context, sources)),
+    shape.segments.map((rule) => createSlot(rule, sources.get(rule), shape, context, sources)),
     sources,
   );
   return { slots, environments, suggestion: slots.map((slot) => slot.text).join(shape.separator) };
@@ -64,20 +68,20 @@ function arrangeSegments(name: string, shape: Shape, context: NameContext): Arra
 /**
  * Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion causes no hint.
  */
-function withPastOutcome(slots: readonly Slot[], sources: Sources): readonly Slot[] {
+function withPastOutcome(slots: readonly SegmentSlot[], sources: SegmentSources): readonly SegmentSlot[] {
   const isEvent = slots.some(
     ({ rule, state, text }) => rule.kind === 'type' && state === 'added' && text === 'event',
   );
   if (!isEvent || !endsInOutcome(sources)) return slots;
   return slots.map((slot) =>
     slot.segment === 'description'
-      ? { ...slot, text: slot.text.replace(/[a-z]+$/, (verb) => pastOf(verb) ?? verb) }
+      ? { ...slot, text: slot.text.replace(/[a-z]+$/, (verb) => toPastTense(verb) ?? verb) }
       : slot,
   );
 }
 
 /** Returns true for `order-complete`, but not for `complete-order`. */
-function endsInOutcome(sources: Sources): boolean {
+function endsInOutcome(sources: SegmentSources): boolean {
   const parts = [...sources].filter(([{ kind }]) => kind === 'free').map(([, part]) => part);
   const last = parts.toSorted((a, b) => a.end - b.end).at(-1);
   return isOutcomeVerb(
@@ -87,31 +91,32 @@ function endsInOutcome(sources: Sources): boolean {
   );
 }
 
-interface Found {
-  readonly sources: Sources;
-  readonly environments: readonly Part[];
+interface SegmentMatch {
+  readonly sources: SegmentSources;
+  readonly environments: readonly NamePart[];
 }
 
-function sourcesOf(all: readonly Part[], shape: Shape, context: NameContext): Found {
-  const placed = positional(all, shape);
-  if (placed !== undefined) {
-    const hides = ([rule, part]: readonly [SegmentRule, Part]) => hidesEnvironment(rule, part.text, shape);
-    const environments = [...placed].filter(hides).map(([, part]) => part);
-    return { environments, sources: new Map([...placed].filter((entry) => !hides(entry))) };
+function matchSegments(all: readonly NamePart[], shape: NameTemplate, context: NameContext): SegmentMatch {
+  const byPosition = matchByPosition(all, shape);
+  if (byPosition !== undefined) {
+    const hides = ([rule, part]: readonly [SegmentRule, NamePart]) =>
+      hidesEnvironment(rule, part.text, shape);
+    const environments = [...byPosition].filter(hides).map(([, part]) => part);
+    return { environments, sources: new Map([...byPosition].filter((entry) => !hides(entry))) };
   }
   const { environments, parts } = withoutEnvironments(all);
-  return { environments, sources: positional(parts, shape) ?? recognised(parts, shape, context) };
+  return { environments, sources: matchByPosition(parts, shape) ?? matchByContent(parts, shape, context) };
 }
 
 /** An environment in a segment that names a service or an area; a description may well be `test`. */
-function hidesEnvironment(rule: SegmentRule, text: string, shape: Shape): boolean {
+function hidesEnvironment(rule: SegmentRule, text: string, shape: NameTemplate): boolean {
   return isEnvironment(text) && isNamespace(rule, shape) && !rule.values.includes(text);
 }
 
-type Sources = ReadonlyMap<SegmentRule, Part>;
+type SegmentSources = ReadonlyMap<SegmentRule, NamePart>;
 
 /** As many parts as segments, and the recognisable ones in their places: each part is what its place says. */
-function positional(parts: readonly Part[], shape: Shape): Sources | undefined {
+function matchByPosition(parts: readonly NamePart[], shape: NameTemplate): SegmentSources | undefined {
   if (parts.length !== shape.segments.length) {
     return undefined;
   }
@@ -120,14 +125,15 @@ function positional(parts: readonly Part[], shape: Shape): Sources | undefined {
   const shifted = parts.some(({ text }, index) =>
     index === type ? isAction(text.toLowerCase()) : shape.segments[type]?.allows(text) || isNoise(text),
   );
-  const sources = new Map<SegmentRule, Part>();
+  const sources = new Map<SegmentRule, NamePart>();
   for (const [index, rule] of shape.segments.entries()) {
     const part = parts[index];
-    const bound = rule.kind === 'version' || rule.kind === 'fixed' || (rule.kind === 'type' && shifted);
+    const isConstrained =
+      rule.kind === 'version' || rule.kind === 'fixed' || (rule.kind === 'type' && shifted);
     const fits =
       part !== undefined &&
       (rule.kind === 'fixed' ? rule.allows(part.text) : rule.repair(part.text) !== undefined);
-    if (part === undefined || (bound && !fits)) {
+    if (part === undefined || (isConstrained && !fits)) {
       return undefined;
     }
     sources.set(rule, part);
@@ -135,11 +141,15 @@ function positional(parts: readonly Part[], shape: Shape): Sources | undefined {
   return sources;
 }
 
-function recognised(parts: readonly Part[], shape: Shape, context: NameContext): Sources {
-  const extracted = extract(parts, shape);
-  const sources = new Map(distribute(extracted, shape, context));
+function matchByContent(
+  parts: readonly NamePart[],
+  shape: NameTemplate,
+  context: NameContext,
+): SegmentSources {
+  const extracted = extractKnownParts(parts, shape);
+  const sources = new Map(assignFreeSegments(extracted, shape, context));
   for (const rule of shape.segments) {
-    const found =
+    const match =
       rule.kind === 'version'
         ? extracted.version
         : rule.kind === 'type'
@@ -147,44 +157,44 @@ function recognised(parts: readonly Part[], shape: Shape, context: NameContext):
           : rule.kind === 'fixed'
             ? parts.find((part) => rule.allows(part.text))
             : undefined;
-    if (found !== undefined) {
-      sources.set(rule, found);
+    if (match !== undefined) {
+      sources.set(rule, match);
     }
   }
   return sources;
 }
 
-function slotOf(
+function createSlot(
   rule: SegmentRule,
-  source: Part | undefined,
-  shape: Shape,
+  source: NamePart | undefined,
+  shape: NameTemplate,
   context: NameContext,
-  sources: Sources,
-): Slot {
+  sources: SegmentSources,
+): SegmentSlot {
   const segment = rule.name;
   if (source === undefined) {
-    const text = guess(rule, context, sources) ?? `<${segment}>`;
+    const text = guessSegment(rule, context, sources) ?? `<${segment}>`;
     return { rule, segment, source, text, state: 'added' };
   }
   // Words that were cut out of the name are joined by "_", but a service has its own joiner.
   const words =
     segment === 'service' && !source.whole ? source.text.replaceAll('_', rule.joiner) : source.text;
-  const repaired = rule.repair(words) ?? guess(rule, {}, sources);
+  const repaired = rule.repair(words) ?? guessSegment(rule, {}, sources);
   // `test` names no service and no domain: the name lacks one.
   if (repaired !== undefined && hidesEnvironment(rule, repaired, shape)) {
-    return slotOf(rule, undefined, shape, context, sources);
+    return createSlot(rule, undefined, shape, context, sources);
   }
   if (repaired === undefined) {
     return { rule, segment, source, text: `<${segment}>`, state: 'wrong' };
   }
-  const same = source.whole
+  const isUnchanged = source.whole
     ? repaired === source.text
     : joinWords(repaired, '_') === joinWords(source.text, '_');
-  return { rule, segment, source, text: repaired, state: same ? 'kept' : 'wrong' };
+  return { rule, segment, source, text: repaired, state: isUnchanged ? 'kept' : 'wrong' };
 }
 
 /** What a segment holds when the name does not say: the first version, the type its verb suggests. */
-function guess(rule: SegmentRule, context: NameContext, sources: Sources): string | undefined {
+function guessSegment(rule: SegmentRule, context: NameContext, sources: SegmentSources): string | undefined {
   switch (rule.kind) {
     case 'fixed':
       return rule.repair('');
@@ -193,18 +203,18 @@ function guess(rule: SegmentRule, context: NameContext, sources: Sources): strin
     case 'type':
       return guessType(rule, sources);
     case 'free': {
-      const service = rule.name === 'service' ? serviceOf(context) : undefined;
+      const service = rule.name === 'service' ? effectiveService(context) : undefined;
       const repaired = service === undefined ? undefined : rule.repair(service);
       return repaired !== undefined && !isEnvironment(repaired) ? repaired : undefined;
     }
   }
 }
 
-function guessType(rule: SegmentRule, sources: Sources): string | undefined {
-  const [described, last] = [...sources].findLast(([{ kind }]) => kind === 'free') ?? [];
+function guessType(rule: SegmentRule, sources: SegmentSources): string | undefined {
+  const [lastFreeRule, last] = [...sources].findLast(([{ kind }]) => kind === 'free') ?? [];
   const words = joinWords(last?.text ?? '', '_').split('_');
   const preferred =
-    described?.name !== 'domain' && isCommand(words) && !endsInOutcome(sources)
+    lastFreeRule?.name !== 'domain' && isCommand(words) && !endsInOutcome(sources)
       ? ['cmd', 'command', 'event']
       : [...(isLogNoun(words.at(-1) ?? '') ? ['log'] : []), 'event'];
   return preferred.find((type) => rule.values.includes(type)) ?? rule.values[0];

@@ -8,16 +8,16 @@ import type { ServiceTopic } from './topicMap.ts';
 /** No topic can have this name, because it contains parentheses. */
 const unknownChannel = '(unknown)';
 
-export function asyncApiDocument(title: string, topics: readonly ServiceTopic[]): string {
-  const channels = topics.flatMap(channel);
+export function formatAsyncApi(title: string, topics: readonly ServiceTopic[]): string {
+  const channels = topics.flatMap(channelLines);
   const operations = topics.flatMap(({ name, writers, readers }) => [
-    ...writers.flatMap((service) => operation(service, 'send', name || unknownChannel)),
-    ...readers.flatMap((service) => operation(service, 'receive', name || unknownChannel)),
+    ...writers.flatMap((service) => operationLines(service, 'send', name || unknownChannel)),
+    ...readers.flatMap((service) => operationLines(service, 'receive', name || unknownChannel)),
   ]);
   const lines = [
     'asyncapi: 3.0.0',
     'info:',
-    `  title: ${yamlText(title)}`,
+    `  title: ${yamlString(title)}`,
     '  version: 1.0.0',
     '  description: Kafka topics, and the services that send to them and receive from them.',
     ...section('channels', channels),
@@ -26,30 +26,30 @@ export function asyncApiDocument(title: string, topics: readonly ServiceTopic[])
   return lines.map((line) => `${line}\n`).join('');
 }
 
-function channel({ name, unknownDirection }: ServiceTopic): readonly string[] {
+function channelLines({ name, unknownDirection }: ServiceTopic): readonly string[] {
   if (name === '') {
     // AsyncAPI defines a null address as unknown.
     const description = 'Topics whose names are set at run time, or could not be determined.';
-    return [`  ${yamlText(unknownChannel)}:`, '    address: null', `    description: ${description}`];
+    return [`  ${yamlString(unknownChannel)}:`, '    address: null', `    description: ${description}`];
   }
-  const lines = [`  ${yamlText(name)}:`, `    address: ${yamlText(name)}`];
+  const lines = [`  ${yamlString(name)}:`, `    address: ${yamlString(name)}`];
   if (unknownDirection.length === 0) return lines;
   // An operation must either send or receive, so the channel lists these services.
   return [
     ...lines,
-    `    description: ${yamlText(`Used by ${unknownDirection.join(', ')}. The direction is unknown.`)}`,
-    `    x-unknown-direction: [${unknownDirection.map(yamlText).join(', ')}]`,
+    `    description: ${yamlString(`Used by ${unknownDirection.join(', ')}. The direction is unknown.`)}`,
+    `    x-unknown-direction: [${unknownDirection.map(yamlString).join(', ')}]`,
   ];
 }
 
-function operation(service: string, action: 'send' | 'receive', topic: string): readonly string[] {
+function operationLines(service: string, action: 'send' | 'receive', topic: string): readonly string[] {
   return [
-    `  ${yamlText(`${service}.${action}.${topic}`)}:`,
+    `  ${yamlString(`${service}.${action}.${topic}`)}:`,
     `    action: ${action}`,
     '    channel:',
-    `      $ref: ${yamlText(`#/channels/${topic}`)}`,
+    `      $ref: ${yamlString(`#/channels/${topic}`)}`,
     '    tags:',
-    `      - name: ${yamlText(service)}`,
+    `      - name: ${yamlString(service)}`,
   ];
 }
 
@@ -58,7 +58,7 @@ function section(name: string, lines: readonly string[]): readonly string[] {
 }
 
 /** Quoted as JSON, which YAML reads, where YAML might take it for something else than a text. */
-function yamlText(text: string): string {
+function yamlString(text: string): string {
   const isPlain = /^[a-z][\w.-]*$/i.test(text) && !/^(?:true|false|null|yes|no|on|off|y|n)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);
 }

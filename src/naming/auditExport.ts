@@ -1,7 +1,7 @@
 /** An audit for spreadsheets and scripts: every name, in English whatever the editor speaks. Pure. */
 import { cell } from '../messages/csvRow.ts';
-import type { Audit, AuditedName } from './audit.ts';
-import type { Convention } from './convention.ts';
+import type { AuditedName, NamingAudit } from './audit.ts';
+import type { NamingConvention } from './convention.ts';
 
 export type AuditFormat = 'csv' | 'json';
 
@@ -9,10 +9,10 @@ export interface AuditSource {
   readonly cluster: string;
   /** ISO 8601. */
   readonly at: string;
-  readonly convention: Convention;
+  readonly convention: NamingConvention;
 }
 
-export function auditText(audit: Audit, source: AuditSource, format: AuditFormat): string {
+export function exportAudit(audit: NamingAudit, source: AuditSource, format: AuditFormat): string {
   switch (format) {
     case 'csv':
       return auditCsv(audit);
@@ -22,11 +22,19 @@ export function auditText(audit: Audit, source: AuditSource, format: AuditFormat
 }
 
 /** A line a finding; a name of which there is nothing to say has one, too. */
-function auditCsv({ names }: Audit): string {
+function auditCsv({ names }: NamingAudit): string {
   const lines = names.flatMap(({ name, verdict, findings }) => {
     if (findings.length === 0) return [[cell(name), verdict, '', '', '', '', ''].join(',')];
     return findings.map(({ code, severity, segment, message, suggestion }) =>
-      [cell(name), verdict, code, severity, optional(segment), cell(message), optional(suggestion)].join(','),
+      [
+        cell(name),
+        verdict,
+        code,
+        severity,
+        optionalCell(segment),
+        cell(message),
+        optionalCell(suggestion),
+      ].join(','),
     );
   });
   return ['name,verdict,code,severity,segment,message,suggestion', ...lines]
@@ -35,11 +43,11 @@ function auditCsv({ names }: Audit): string {
 }
 
 function auditJson(
-  { counts, names, collisions, versions, nearDuplicates }: Audit,
+  { counts, names, collisions, versions, nearDuplicates }: NamingAudit,
   source: AuditSource,
 ): string {
-  const shown = { ...source, counts, collisions, versions, nearDuplicates, names: names.map(jsonName) };
-  return `${JSON.stringify(shown, undefined, 2)}\n`;
+  const report = { ...source, counts, collisions, versions, nearDuplicates, names: names.map(jsonName) };
+  return `${JSON.stringify(report, undefined, 2)}\n`;
 }
 
 function jsonName({ name, verdict, findings }: AuditedName): unknown {
@@ -56,6 +64,6 @@ function jsonName({ name, verdict, findings }: AuditedName): unknown {
   };
 }
 
-function optional(text: string | undefined): string {
+function optionalCell(text: string | undefined): string {
   return text === undefined ? '' : cell(text);
 }

@@ -4,11 +4,11 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { Audit, AuditedName } from './audit.ts';
-import type { Verdict } from './check.ts';
-import type { Finding, FindingCode } from './convention.ts';
+import type { AuditedName, NamingAudit } from './audit.ts';
+import type { NameVerdict } from './check.ts';
+import type { FindingCode, NamingFinding } from './convention.ts';
 
-export interface AuditHead {
+export interface AuditReportHeader {
   readonly cluster: string;
   /** In the reader's words. */
   readonly time: string;
@@ -16,31 +16,35 @@ export interface AuditHead {
 }
 
 /** More rows than anybody reads: the others are in the CSV. */
-const mostRows = 1_000;
+const maxRows = 1_000;
 /** Names that are only listed. */
-const mostListed = 50;
+const maxListedNames = 50;
 /** Columns are as wide as their texts up to here. */
-const widest = 40;
+const maxColumnWidth = 40;
 /** On names that conform. */
-const remarks: ReadonlySet<FindingCode> = new Set(['event-imperative', 'command-past-tense']);
+const hintCodes: ReadonlySet<FindingCode> = new Set(['event-imperative', 'command-past-tense']);
 /** Said in sections of their own. */
-const ofNeighbours: ReadonlySet<FindingCode> = new Set(['near-duplicate', 'several-versions']);
+const similarNameCodes: ReadonlySet<FindingCode> = new Set(['near-duplicate', 'several-versions']);
 
-export function auditReport(audit: Audit, head: AuditHead, words: FormattingLocalizer): string {
+export function formatAuditReport(
+  audit: NamingAudit,
+  header: AuditReportHeader,
+  l10n: FormattingLocalizer,
+): string {
   const { collisions, versions, nearDuplicates, names } = audit;
   const ignored = names.filter(({ verdict }) => verdict === 'ignored').map(({ name }) => name);
   const sections = [
-    summary(audit, head, words),
-    findings(names, words),
-    section(words.t('Colliding names'), groups(collisions, words), [
-      words.t(
+    summarySection(audit, header, l10n),
+    findings(names, l10n),
+    section(l10n.t('Colliding names'), groupLines(collisions, l10n), [
+      l10n.t(
         'Kafka replaces "." with "_" in metric names, so it does not allow topics that differ only in these characters.',
       ),
     ]),
-    section(words.t('Topics with several versions'), groups(versions, words)),
-    section(words.t('Names that are almost the same'), groups(nearDuplicates, words)),
-    section(words.t('Names not checked'), listed(ignored, words), [
-      words.t(
+    section(l10n.t('Topics with several versions'), groupLines(versions, l10n)),
+    section(l10n.t('Names that are almost the same'), groupLines(nearDuplicates, l10n)),
+    section(l10n.t('Names not checked'), nameListLines(ignored, l10n), [
+      l10n.t(
         'Kafka or a framework created these names, or your team excluded them from the naming convention.',
       ),
     ]),
@@ -48,71 +52,71 @@ export function auditReport(audit: Audit, head: AuditHead, words: FormattingLoca
   return sections.filter((text) => text !== '').join('\n');
 }
 
-function summary(
-  { counts, names }: Audit,
-  { cluster, time, template }: AuditHead,
-  words: FormattingLocalizer,
+function summarySection(
+  { counts, names }: NamingAudit,
+  { cluster, time, template }: AuditReportHeader,
+  l10n: FormattingLocalizer,
 ): string {
-  const rows: readonly (readonly [Verdict, string])[] = [
-    ['illegal', words.t('Invalid in Kafka')],
-    ['collision', words.t('Colliding')],
-    ['convention', words.t('Against the naming convention')],
-    ['conforming', words.t('Following the naming convention')],
-    ['ignored', words.t('Not checked')],
+  const rows: readonly (readonly [NameVerdict, string])[] = [
+    ['illegal', l10n.t('Invalid in Kafka')],
+    ['collision', l10n.t('Colliding')],
+    ['convention', l10n.t('Against the naming convention')],
+    ['conforming', l10n.t('Following the naming convention')],
+    ['ignored', l10n.t('Not checked')],
   ];
   const lines = table([
-    [words.t('Topics'), words.count(names.length)],
+    [l10n.t('Topics'), l10n.count(names.length)],
     ...rows
       .filter(([verdict]) => counts[verdict] > 0)
-      .map(([verdict, text]) => [text, words.count(counts[verdict])]),
+      .map(([verdict, text]) => [text, l10n.count(counts[verdict])]),
   ]);
-  const convention = words.t('Naming convention: {0}.', code(template));
-  return [`# ${words.t('Topic Names on {0}', cluster)}`, '', `${time}. ${convention}`, '', ...lines, ''].join(
+  const convention = l10n.t('Naming convention: {0}.', inlineCode(template));
+  return [`# ${l10n.t('Topic Names on {0}', cluster)}`, '', `${time}. ${convention}`, '', ...lines, ''].join(
     '\n',
   );
 }
 
-function findings(names: readonly AuditedName[], words: FormattingLocalizer): string {
-  const rows = names.flatMap(({ name, findings: said }) =>
-    said
-      .filter(({ code: about }) => !ofNeighbours.has(about))
+function findings(names: readonly AuditedName[], l10n: FormattingLocalizer): string {
+  const rows = names.flatMap(({ name, findings: nameFindings }) =>
+    nameFindings
+      .filter(({ code: findingCode }) => !similarNameCodes.has(findingCode))
       .map((finding) => [
-        code(name),
-        verdictText(finding, words),
+        inlineCode(name),
+        verdictText(finding, l10n),
         finding.segment ?? '',
-        finding.suggestion === undefined ? '' : code(finding.suggestion),
-        sentenceOf(finding, words),
+        finding.suggestion === undefined ? '' : inlineCode(finding.suggestion),
+        formatReason(finding, l10n),
       ]),
   );
   const header = [
-    words.t('Name'),
-    words.t('Result'),
-    words.t('Segment'),
-    words.t('Suggestion'),
-    words.t('Reason'),
+    l10n.t('Name'),
+    l10n.t('Result'),
+    l10n.t('Segment'),
+    l10n.t('Suggestion'),
+    l10n.t('Reason'),
   ];
   const more =
-    rows.length > mostRows
+    rows.length > maxRows
       ? [
           '',
-          words.t(
+          l10n.t(
             '{0} more problems are not shown. Save the report as CSV or JSON to see them all.',
-            words.count(rows.length - mostRows),
+            l10n.count(rows.length - maxRows),
           ),
         ]
       : [];
-  if (rows.length === 0) return `## ${words.t('Problems')}\n\n${words.t('No problems found.')}\n`;
-  return section(words.t('Problems'), [...table([header, ...rows.slice(0, mostRows)]), ...more]);
+  if (rows.length === 0) return `## ${l10n.t('Problems')}\n\n${l10n.t('No problems found.')}\n`;
+  return section(l10n.t('Problems'), [...table([header, ...rows.slice(0, maxRows)]), ...more]);
 }
 
-function verdictText({ level, code: about }: Finding, words: FormattingLocalizer): string {
+function verdictText({ level, code: findingCode }: NamingFinding, l10n: FormattingLocalizer): string {
   switch (level) {
     case 'illegal':
-      return words.t('invalid');
+      return l10n.t('invalid');
     case 'collision':
-      return words.t('collision');
+      return l10n.t('collision');
     case 'convention':
-      return remarks.has(about) ? words.t('info') : words.t('violation');
+      return hintCodes.has(findingCode) ? l10n.t('info') : l10n.t('violation');
   }
 }
 
@@ -120,12 +124,12 @@ function verdictText({ level, code: about }: Finding, words: FormattingLocalizer
  * The finding's sentence; what stands in quotes in it stands as code here. What most findings are is said
  * shorter: the name stands beside it, the convention above.
  */
-function sentenceOf(
-  { code: about, sentence: { template, values } }: Finding,
-  words: FormattingLocalizer,
+function formatReason(
+  { code: findingCode, sentence: { template, values } }: NamingFinding,
+  l10n: FormattingLocalizer,
 ): string {
-  if (about === 'missing-segment') return words.t('missing {0}', values[1] ?? '');
-  return words.t(template, ...values.map(code)).replace(/"(`+[^`]+`+)"/g, '$1');
+  if (findingCode === 'missing-segment') return l10n.t('missing {0}', values[1] ?? '');
+  return l10n.t(template, ...values.map(inlineCode)).replace(/"(`+[^`]+`+)"/g, '$1');
 }
 
 function section(title: string, lines: readonly string[], before: readonly string[] = []): string {
@@ -133,19 +137,19 @@ function section(title: string, lines: readonly string[], before: readonly strin
   return lines.length === 0 ? '' : [`## ${title}`, '', ...intro, ...lines, ''].join('\n');
 }
 
-function groups(all: readonly (readonly string[])[], words: FormattingLocalizer): readonly string[] {
-  const shown = all.slice(0, mostRows).map((names) => `- ${names.map(code).join(' · ')}`);
-  return [...shown, ...rest(all.length - shown.length, words).map((text) => `- ${text}`)];
+function groupLines(all: readonly (readonly string[])[], l10n: FormattingLocalizer): readonly string[] {
+  const shown = all.slice(0, maxRows).map((names) => `- ${names.map(inlineCode).join(' · ')}`);
+  return [...shown, ...overflowNote(all.length - shown.length, l10n).map((text) => `- ${text}`)];
 }
 
-function listed(names: readonly string[], words: FormattingLocalizer): readonly string[] {
+function nameListLines(names: readonly string[], l10n: FormattingLocalizer): readonly string[] {
   if (names.length === 0) return [];
-  const shown = names.slice(0, mostListed);
-  return [[...shown.map(code), ...rest(names.length - shown.length, words)].join(', ')];
+  const shown = names.slice(0, maxListedNames);
+  return [[...shown.map(inlineCode), ...overflowNote(names.length - shown.length, l10n)].join(', ')];
 }
 
-function rest(count: number, words: FormattingLocalizer): readonly string[] {
-  return count > 0 ? [words.t('and {0} more', words.count(count))] : [];
+function overflowNote(count: number, l10n: FormattingLocalizer): readonly string[] {
+  return count > 0 ? [l10n.t('and {0} more', l10n.count(count))] : [];
 }
 
 /** The first row is the header. The last column is as wide as it comes. */
@@ -155,24 +159,24 @@ function table(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = header.map((_, column) =>
     column === header.length - 1
       ? 3
-      : Math.max(3, ...cells.map((row) => Math.min(widest, widthOf(row[column] ?? '')))),
+      : Math.max(3, ...cells.map((row) => Math.min(maxColumnWidth, displayWidth(row[column] ?? '')))),
   );
   const line = (row: readonly string[]): string =>
-    `| ${row.map((text, column) => text + ' '.repeat(Math.max(0, (widths[column] ?? 0) - widthOf(text)))).join(' | ')} |`;
-  const rule = `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`;
+    `| ${row.map((text, column) => text + ' '.repeat(Math.max(0, (widths[column] ?? 0) - displayWidth(text)))).join(' | ')} |`;
+  const separatorRow = `| ${widths.map((width) => '-'.repeat(width)).join(' | ')} |`;
   const [first = '', ...others] = cells.map(line);
-  return [first, rule, ...others];
+  return [first, separatorRow, ...others];
 }
 
 /** In columns of an editor: Hangul and Han take two. */
-function widthOf(text: string): number {
+function displayWidth(text: string): number {
   return (
     text.length +
     (text.match(/[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff00-\uff60]/g)?.length ?? 0)
   );
 }
 
-function code(text: string): string {
+function inlineCode(text: string): string {
   if (text === '') return '';
   return text.includes('`') ? `\`\` ${text} \`\`` : `\`${text}\``;
 }

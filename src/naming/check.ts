@@ -2,86 +2,112 @@
  * The topic-name linter's judgement of one name: Kafka's rule, collisions, the convention. The same for
  * `.kafka` files, Create topic, the tree and the command line. It does not look for names in text.
  */
-import { type Arrangement, arrange, type Slot } from './arrange.ts';
-import type { Convention, Finding, FindingCode, NameContext, RulerSegment, Severity } from './convention.ts';
-import { derivationOf } from './derivedNames.ts';
+import { type Arrangement, arrange, type SegmentSlot } from './arrange.ts';
+import type {
+  FindingCode,
+  FindingSeverity,
+  NameContext,
+  NamingConvention,
+  NamingFinding,
+  RulerSegment,
+} from './convention.ts';
+import { explainDerivedName } from './derivedNames.ts';
 import { isIgnored } from './ignored.ts';
-import { collidingName, gapIn, type Illegality, illegality, legalised } from './legality.ts';
-import { nearDuplicate, otherVersion } from './neighbours.ts';
-import { english, type Sentence, sentence } from './sentence.ts';
-import { type Shape, shapeOf } from './shape.ts';
-import { spelling } from './typos.ts';
-import { imperativeOf, isExchange, isImperative, isPast, isResult, pastOf } from './verbs.ts';
+import {
+  findCollidingName,
+  findPlaceholder,
+  type TopicNameError,
+  toValidName,
+  validateTopicName,
+} from './legality.ts';
+import { findNearDuplicate, findOtherVersion } from './neighbours.ts';
+import { type Sentence, sentence, toEnglish } from './sentence.ts';
+import { getNameTemplate, type NameTemplate } from './shape.ts';
+import { normalizeSpelling } from './typos.ts';
+import { isExchange, isImperative, isPastTense, isResult, toImperative, toPastTense } from './verbs.ts';
 
-export type Verdict = 'conforming' | 'convention' | 'illegal' | 'collision' | 'ignored';
+export type NameVerdict = 'conforming' | 'convention' | 'illegal' | 'collision' | 'ignored';
 
 /**
  * Everything there is to say about a topic name, the gravest first; an illegal name gets that one finding.
  * A convention whose template cannot be read has nothing to say.
  */
-export function check(name: string, convention: Convention, context: NameContext = {}): readonly Finding[] {
+export function checkTopicName(
+  name: string,
+  convention: NamingConvention,
+  context: NameContext = {},
+): readonly NamingFinding[] {
   if (isPattern(name, context)) {
     return [];
   }
-  const illegal = illegality(name);
+  const illegal = validateTopicName(name);
   if (illegal !== undefined) {
     return [illegalFinding(name, illegal, convention, context)];
   }
   const findings = collisionFindings(name, context);
-  const shape = shapeOf(convention);
-  if (convention.severity === 'off' || shape === undefined || isIgnored(name, convention, context)) {
+  const template = getNameTemplate(convention);
+  if (convention.severity === 'off' || template === undefined || isIgnored(name, convention, context)) {
     return findings;
   }
-  const arrangement = arrange(name, shape, context);
-  const derivation = context.origin === undefined ? derivationOf(name) : context.origin.derivation;
+  const arrangement = arrange(name, template, context);
+  const derivation = context.origin === undefined ? explainDerivedName(name) : context.origin.derivation;
   if (derivation !== undefined && arrangement.suggestion !== name) {
     const base = { level: 'convention', severity: convention.severity, start: 0, end: name.length } as const;
     return [...findings, finding({ ...base, code: 'derived-name', sentence: derivation })];
   }
   return [
     ...findings,
-    ...segmentFindings(name, arrangement, shape, convention.severity),
-    ...moodFindings(name, arrangement, shape),
-    ...neighbourFindings(name, arrangement.suggestion, context),
+    ...segmentFindings(name, arrangement, template, convention.severity),
+    ...tenseFindings(name, arrangement, template),
+    ...similarNameFindings(name, arrangement.suggestion, context),
   ];
 }
 
 /** One word for a name; hints and remarks about its neighbours leave it conforming. */
-export function verdictOf(name: string, convention: Convention, context: NameContext = {}): Verdict {
-  return verdictBy(check(name, { ...convention, severity: 'warning' }, context), name, convention, context);
+export function getVerdict(
+  name: string,
+  convention: NamingConvention,
+  context: NameContext = {},
+): NameVerdict {
+  return verdictFromFindings(
+    checkTopicName(name, { ...convention, severity: 'warning' }, context),
+    name,
+    convention,
+    context,
+  );
 }
 
 /**
  * The findings and the verdict, for who wants both: the name is looked at once where departures are loud
  * anyway.
  */
-export function examine(
+export function evaluateName(
   name: string,
-  convention: Convention,
+  convention: NamingConvention,
   context: NameContext = {},
-): { readonly findings: readonly Finding[]; readonly verdict: Verdict } {
-  const findings = check(name, convention, context);
-  const isLoud = convention.severity === 'error' || convention.severity === 'warning';
-  const verdict = isLoud
-    ? verdictBy(findings, name, convention, context)
-    : verdictOf(name, convention, context);
+): { readonly findings: readonly NamingFinding[]; readonly verdict: NameVerdict } {
+  const findings = checkTopicName(name, convention, context);
+  const reportsViolations = convention.severity === 'error' || convention.severity === 'warning';
+  const verdict = reportsViolations
+    ? verdictFromFindings(findings, name, convention, context)
+    : getVerdict(name, convention, context);
   return { findings, verdict };
 }
 
 /** The verdict by what is said where the convention is as loud as a warning. */
-function verdictBy(
-  findings: readonly Finding[],
+function verdictFromFindings(
+  findings: readonly NamingFinding[],
   name: string,
-  convention: Convention,
+  convention: NamingConvention,
   context: NameContext,
-): Verdict {
+): NameVerdict {
   if (isPattern(name, context)) {
     return 'ignored';
   }
-  const shape = shapeOf(convention);
+  const template = getNameTemplate(convention);
   const first = findings.find((finding) => finding.severity === 'error' || finding.severity === 'warning');
   if (first === undefined) {
-    return shape === undefined || isIgnored(name, convention, context) ? 'ignored' : 'conforming';
+    return template === undefined || isIgnored(name, convention, context) ? 'ignored' : 'conforming';
   }
   return first.level;
 }
@@ -90,20 +116,24 @@ function verdictBy(
  * The suggested name segment by segment, for the ruler under a form; all `kept` when the name conforms.
  * Empty when the name is illegal, ignored or empty, or the template cannot be read.
  */
-export function ruler(
+export function getRulerSegments(
   name: string,
-  convention: Convention,
+  convention: NamingConvention,
   context: NameContext = {},
 ): readonly RulerSegment[] {
-  const shape = shapeOf(convention);
-  if (shape === undefined || illegality(name) !== undefined || isIgnored(name, convention, context)) {
+  const template = getNameTemplate(convention);
+  if (
+    template === undefined ||
+    validateTopicName(name) !== undefined ||
+    isIgnored(name, convention, context)
+  ) {
     return [];
   }
-  return arrange(name, shape, context).slots.map(({ segment, text, state }) => ({ segment, text, state }));
+  return arrange(name, template, context).slots.map(({ segment, text, state }) => ({ segment, text, state }));
 }
 
 /** False for suggestions with a segment nobody could guess, such as `<service>.order.event.created.v1`. */
-export function isComplete(suggestion: string): boolean {
+export function isCompleteSuggestion(suggestion: string): boolean {
   return !suggestion.includes('<');
 }
 
@@ -113,8 +143,8 @@ function isPattern(name: string, context: NameContext): boolean {
 
 interface FindingFields {
   readonly code: FindingCode;
-  readonly level: Finding['level'];
-  readonly severity: Severity;
+  readonly level: NamingFinding['level'];
+  readonly severity: FindingSeverity;
   readonly segment?: string | undefined;
   readonly start: number;
   readonly end: number;
@@ -122,11 +152,11 @@ interface FindingFields {
   readonly suggestion?: string | undefined;
 }
 
-function finding(fields: FindingFields): Finding {
+function finding(fields: FindingFields): NamingFinding {
   const { segment, suggestion, ...rest } = fields;
   return {
     ...rest,
-    message: english(fields.sentence),
+    message: toEnglish(fields.sentence),
     ...(segment === undefined ? {} : { segment }),
     ...(suggestion === undefined ? {} : { suggestion }),
   };
@@ -134,10 +164,10 @@ function finding(fields: FindingFields): Finding {
 
 function illegalFinding(
   name: string,
-  { why, start, end }: Illegality,
-  convention: Convention,
+  { reason, start, end }: TopicNameError,
+  convention: NamingConvention,
   context: NameContext,
-): Finding {
+): NamingFinding {
   const suggestion = legalSuggestion(name, convention, context);
   return finding({
     code: 'illegal',
@@ -145,26 +175,30 @@ function illegalFinding(
     severity: 'error',
     start,
     end,
-    sentence: why,
+    sentence: reason,
     suggestion,
   });
 }
 
 /** The conventional name if the words suffice for one, else merely a legal one. */
-function legalSuggestion(name: string, convention: Convention, context: NameContext): string | undefined {
+function legalSuggestion(
+  name: string,
+  convention: NamingConvention,
+  context: NameContext,
+): string | undefined {
   // What is left to the person nobody can guess.
-  const legal = gapIn(name) === undefined ? legalised(name) : '';
-  const shape = convention.severity === 'off' ? undefined : shapeOf(convention);
-  if (legal === '' || shape === undefined) {
+  const legal = findPlaceholder(name) === undefined ? toValidName(name) : '';
+  const template = convention.severity === 'off' ? undefined : getNameTemplate(convention);
+  if (legal === '' || template === undefined) {
     return legal === '' ? undefined : legal;
   }
   // The module's service is not used: a project without a convention needs only a legal name.
-  const { suggestion } = arrange(legal, shape, { service: context.service });
-  return isComplete(suggestion) && illegality(suggestion) === undefined ? suggestion : legal;
+  const { suggestion } = arrange(legal, template, { service: context.service });
+  return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined ? suggestion : legal;
 }
 
-function collisionFindings(name: string, context: NameContext): readonly Finding[] {
-  const other = collidingName(name, context.existing ?? []);
+function collisionFindings(name: string, context: NameContext): readonly NamingFinding[] {
+  const other = findCollidingName(name, context.existing ?? []);
   if (other === undefined) {
     return [];
   }
@@ -180,13 +214,13 @@ function collisionFindings(name: string, context: NameContext): readonly Finding
 function segmentFindings(
   name: string,
   arrangement: Arrangement,
-  shape: Shape,
-  severity: Severity,
-): readonly Finding[] {
+  template: NameTemplate,
+  severity: FindingSeverity,
+): readonly NamingFinding[] {
   const { slots, environments, suggestion } = arrangement;
   const base = { level: 'convention', severity, suggestion } as const;
   const whole = { start: 0, end: name.length };
-  const findings: Finding[] = environments.map(({ text, start, end }) =>
+  const findings: NamingFinding[] = environments.map(({ text, start, end }) =>
     finding({
       ...base,
       code: 'environment',
@@ -201,7 +235,12 @@ function segmentFindings(
   );
   const missing = slots.filter((slot) => slot.state === 'added');
   if (missing.length > 0) {
-    const text = sentence('"{0}" is missing {1}. Expected format: {2}.', name, list(missing), shape.template);
+    const text = sentence(
+      '"{0}" is missing {1}. Expected format: {2}.',
+      name,
+      segmentNames(missing),
+      template.source,
+    );
     const segment = missing[0]?.segment;
     findings.push(finding({ ...base, code: 'missing-segment', segment, ...whole, sentence: text }));
   }
@@ -209,7 +248,7 @@ function segmentFindings(
     if (state === 'wrong' && source !== undefined) {
       const span = { start: source.start, end: source.end };
       findings.push(
-        finding({ ...base, code: 'wrong-segment', segment, ...span, sentence: rule.why(source.text) }),
+        finding({ ...base, code: 'wrong-segment', segment, ...span, sentence: rule.explain(source.text) }),
       );
     }
   }
@@ -217,19 +256,23 @@ function segmentFindings(
     const text = sentence(
       '"{0}" has all segments, but not in the expected format {1}.',
       name,
-      shape.template,
+      template.source,
     );
     findings.push(finding({ ...base, code: 'segment-order', ...whole, sentence: text }));
   }
   return findings;
 }
 
-function list(slots: readonly Slot[]): string {
+function segmentNames(slots: readonly SegmentSlot[]): string {
   return slots.map((slot) => slot.segment).join(', ');
 }
 
 /** An event that reads like a command, or the other way round: only when the name conforms otherwise. */
-function moodFindings(name: string, arrangement: Arrangement, shape: Shape): readonly Finding[] {
+function tenseFindings(
+  name: string,
+  arrangement: Arrangement,
+  template: NameTemplate,
+): readonly NamingFinding[] {
   const slot = arrangement.slots.find(({ segment }) => segment === 'description');
   const type = arrangement.slots.find(({ rule }) => rule.kind === 'type');
   if (slot?.source === undefined || type === undefined || arrangement.suggestion !== name) {
@@ -239,57 +282,61 @@ function moodFindings(name: string, arrangement: Arrangement, shape: Shape): rea
   const words = slot.text.split(joiner);
   const change = (from: (word: string) => boolean, to: (word: string) => string | undefined) => {
     const changed = words.map((word) => (from(word) ? to(word) : word));
-    const texts = arrangement.slots.map((each) => (each === slot ? changed.join(joiner) : each.text));
-    return changed.includes(undefined) ? undefined : texts.join(shape.separator);
+    const texts = arrangement.slots.map((other) => (other === slot ? changed.join(joiner) : other.text));
+    return changed.includes(undefined) ? undefined : texts.join(template.separator);
   };
   const span = { start: slot.source.start, end: slot.source.end };
   const base = { level: 'convention', severity: 'hint', segment: 'description', ...span } as const;
   const isCommand = type.text === 'cmd' || type.text === 'command';
-  const isDone =
-    words.some(isPast) ||
+  const describesResult =
+    words.some(isPastTense) ||
     words.slice(1).some(isResult) ||
     (words.length > 1 && isExchange(words.at(-1) ?? ''));
-  if (type.text === 'event' && isImperative(words[0] ?? '', words.length === 1) && !isDone) {
+  if (type.text === 'event' && isImperative(words[0] ?? '', words.length === 1) && !describesResult) {
     const text = sentence(
       'Event names describe what happened, but "{0}" reads like a command. Use the past tense.',
       slot.text,
     );
-    const suggestion = change((word) => word === words[0], pastOf);
+    const suggestion = change((word) => word === words[0], toPastTense);
     return [finding({ ...base, code: 'event-imperative', sentence: text, suggestion })];
   }
-  if (isCommand && isPast(words.at(-1) ?? '')) {
+  if (isCommand && isPastTense(words.at(-1) ?? '')) {
     const text = sentence(
       'Command names describe what to do, but "{0}" reads like an event. Use the base form of the verb.',
       slot.text,
     );
-    const suggestion = change(isPast, imperativeOf);
+    const suggestion = change(isPastTense, toImperative);
     return [finding({ ...base, code: 'command-past-tense', sentence: text, suggestion })];
   }
   return [];
 }
 
-function neighbourFindings(name: string, suggestion: string, context: NameContext): readonly Finding[] {
+function similarNameFindings(
+  name: string,
+  suggestion: string,
+  context: NameContext,
+): readonly NamingFinding[] {
   const others = context.existing ?? [];
   if (others.length === 0) return [];
   const base = { level: 'convention', severity: 'information', start: 0, end: name.length } as const;
-  const twin = nearDuplicate(name, others);
-  const version = otherVersion(name, others);
+  const duplicate = findNearDuplicate(name, others);
+  const version = findOtherVersion(name, others);
   return [
     // That the name is to be the other one is said already where that is the suggestion.
-    ...(twin === undefined || twin === suggestion
+    ...(duplicate === undefined || duplicate === suggestion
       ? []
       : [
           finding({
             ...base,
             code: 'near-duplicate',
             sentence: sentence(
-              spelling(twin) === spelling(name)
+              normalizeSpelling(duplicate) === normalizeSpelling(name)
                 ? '"{0}" differs from "{1}" only in separators or case. Use one spelling.'
                 : '"{0}" differs from "{1}" by one character. Check for a typo.',
               name,
-              twin,
+              duplicate,
             ),
-            suggestion: twin,
+            suggestion: duplicate,
           }),
         ]),
     ...(version === undefined

@@ -4,9 +4,9 @@
  */
 import type { Sentence } from './sentence.ts';
 
-export type Severity = 'error' | 'warning' | 'information' | 'hint';
+export type FindingSeverity = 'error' | 'warning' | 'information' | 'hint';
 
-export interface Convention {
+export interface NamingConvention {
   /** Segments in braces, one separator character between them; text outside braces is a fixed segment. */
   readonly template: string;
   /** What `{type}` may be. */
@@ -14,11 +14,11 @@ export interface Convention {
   /** What `{domain}` may be; empty = any. */
   readonly domains: readonly string[];
   /** What further segments may hold, by their name in the template. */
-  readonly segments?: Readonly<Record<string, SegmentContent>>;
+  readonly segments?: Readonly<Record<string, SegmentConstraint>>;
   /** Globs (`*` any text, `?` one character) of names the convention says nothing about. */
   readonly ignore: readonly string[];
   /** How loudly a departure from the convention is reported; illegal names and collisions always speak. */
-  readonly severity: Severity | 'off';
+  readonly severity: FindingSeverity | 'off';
   /** False to hear nothing of topics that are only published to, or only read. */
   readonly unusedTopics?: boolean;
   /** False to hear nothing of defaults in code that differ from the configuration. */
@@ -26,7 +26,7 @@ export interface Convention {
 }
 
 /** What a segment may hold; without either, anything that is well written. */
-export interface SegmentContent {
+export interface SegmentConstraint {
   /** The only texts allowed. */
   readonly values?: readonly string[];
   /** A regular expression that the whole segment matches. */
@@ -34,7 +34,7 @@ export interface SegmentContent {
 }
 
 /** The convention of the product: `ecommerce.order.event.created.v1`. */
-export const defaultConvention: Convention = {
+export const defaultConvention: NamingConvention = {
   template: '{service}.{domain}.{type}.{description}.{version}',
   types: ['event', 'cmd', 'log'],
   domains: [],
@@ -67,7 +67,7 @@ export interface NameContext {
 }
 
 /** The three levels of findings: Kafka's own rule, names that clash in metrics, the team's convention. */
-export type Level = 'illegal' | 'collision' | 'convention';
+export type FindingLevel = 'illegal' | 'collision' | 'convention';
 
 export type FindingCode =
   | 'illegal'
@@ -85,10 +85,10 @@ export type FindingCode =
   | 'other-default'
   | 'derived-name';
 
-export interface Finding {
+export interface NamingFinding {
   readonly code: FindingCode;
-  readonly level: Level;
-  readonly severity: Severity;
+  readonly level: FindingLevel;
+  readonly severity: FindingSeverity;
   /** The segment of the template the finding is about; the first one when several are missing. */
   readonly segment?: string;
   /** Offsets within the name; `end` is exclusive. */

@@ -30,15 +30,15 @@ export function mayDefineConnector(path: string): boolean {
   return configFile.test(path) && connectorPath.test(path.split('/').slice(-2).join('/'));
 }
 
-export function connectorRulesIn(path: string, text: string): readonly ConnectorRule[] {
+export function findConnectorRules(path: string, text: string): readonly ConnectorRule[] {
   if (!/debezium|connector/i.test(text)) return [];
   return [...text.matchAll(namingSetting)].flatMap(([, setting = '', value = '']) => {
-    const pattern = patternOf(setting, value.replaceAll('\\', ''), text);
+    const pattern = topicPattern(setting, value.replaceAll('\\', ''), text);
     return pattern === undefined ? [] : [{ pattern, setting, path }];
   });
 }
 
-function patternOf(setting: string, value: string, text: string): string | undefined {
+function topicPattern(setting: string, value: string, text: string): string | undefined {
   const literals = value.split(/\$+\{[^}]*\}/);
   // Without literal text, the pattern would match every name.
   if (!/[a-z]/i.test(literals.join(''))) return undefined;
@@ -51,7 +51,7 @@ function patternOf(setting: string, value: string, text: string): string | undef
 }
 
 /** Explains which tool derives the name and what to change instead. Returns undefined for any other name. */
-export function derivationOf(name: string, rules: readonly ConnectorRule[] = []): Sentence | undefined {
+export function explainDerivedName(name: string, rules: readonly ConnectorRule[] = []): Sentence | undefined {
   const rule = rules.find(({ pattern }) => new RegExp(`^${pattern}$`).test(name));
   if (rule !== undefined) {
     return sentence(

@@ -3,26 +3,30 @@
  * `order`, description `created`. Guesses by position and by verbs; only for suggestions.
  */
 import type { NameContext } from './convention.ts';
-import { type Extracted, type Part, partOfWords } from './extract.ts';
-import type { SegmentRule, Shape } from './shape.ts';
+import { type ExtractedParts, type NamePart, wordsToPart } from './extract.ts';
+import type { NameTemplate, SegmentRule } from './shape.ts';
 import { isAction, isDataNoun, isObject, startsDescription, startsWithNoun } from './verbs.ts';
-import { joinWords, type Piece, wordsOf } from './words.ts';
+import { joinWords, type NameSpan, splitWords } from './words.ts';
 
-export type Assignment = ReadonlyMap<SegmentRule, Part>;
+export type SegmentAssignment = ReadonlyMap<SegmentRule, NamePart>;
 
-export function distribute(extracted: Extracted, shape: Shape, context: NameContext): Assignment {
+export function assignFreeSegments(
+  extracted: ExtractedParts,
+  shape: NameTemplate,
+  context: NameContext,
+): SegmentAssignment {
   const { before, after, type } = extracted;
   const free = shape.segments.filter((segment) => segment.kind === 'free');
   const all = [...before, ...after];
   if (type?.whole !== true || before.length === 0 || all.length === free.length) {
     return assign(all, free, { free, shape, context });
   }
-  const place = shape.segments.findIndex((segment) => segment.kind === 'type');
-  const head = free.filter((segment) => shape.segments.indexOf(segment) < place);
-  const tail = free.filter((segment) => shape.segments.indexOf(segment) > place);
+  const typeIndex = shape.segments.findIndex((segment) => segment.kind === 'type');
+  const head = free.filter((segment) => shape.segments.indexOf(segment) < typeIndex);
+  const tail = free.filter((segment) => shape.segments.indexOf(segment) > typeIndex);
   if (after.length > 0 && tail.length > 0) {
-    const setting = { free, shape, context };
-    return new Map([...assign(before, head, setting), ...assign(after, tail, setting)]);
+    const assignmentContext = { free, shape, context };
+    return new Map([...assign(before, head, assignmentContext), ...assign(after, tail, assignmentContext)]);
   }
   // `shop.order.event`: the parts stand where they belong, only the description is lacking.
   const isCommand = /^(?:cmd|command)/i.test(type.text);
@@ -31,15 +35,15 @@ export function distribute(extracted: Extracted, shape: Shape, context: NameCont
   return inPlace ? zip(before, head) : assign(all, free, { free, shape, context });
 }
 
-interface Setting {
+interface AssignmentContext {
   readonly free: readonly SegmentRule[];
-  readonly shape: Shape;
+  readonly shape: NameTemplate;
   readonly context: NameContext;
 }
 
 /** `created` and `create` act, `orders` does not. */
-function endsInAction(part: Part | undefined, isAtEnd = false): boolean {
-  const words = part === undefined ? [] : wordsOf(part);
+function endsInAction(part: NamePart | undefined, isAtEnd = false): boolean {
+  const words = part === undefined ? [] : splitWords(part);
   return words.some(({ text }) => isAction(text.toLowerCase(), isAtEnd && words.length === 1));
 }
 
@@ -47,7 +51,11 @@ function endsInAction(part: Part | undefined, isAtEnd = false): boolean {
  * A description begins with what is done, and what is done to stands before it: `city.create.reply` → `city`,
  * `create_reply`; `get.city` → `city`, `get`.
  */
-function describedLast(parts: readonly Part[], most: number, context: NameContext): readonly Part[] {
+function moveDescriptionLast(
+  parts: readonly NamePart[],
+  maxParts: number,
+  context: NameContext,
+): readonly NamePart[] {
   const first = isService(parts[0], context) ? 1 : 0;
   const words = parts.map(({ text }) => text.toLowerCase());
   const at = words.findIndex((word, index) =>
@@ -57,40 +65,52 @@ function describedLast(parts: readonly Part[], most: number, context: NameContex
   );
   const [action, next, ...others] = parts.slice(at);
   if (at === -1 || action === undefined || next === undefined) return parts;
-  const isNextObject = isObject(next.text.toLowerCase()) && (at === first || parts.length <= most);
-  const description = joined(isNextObject ? [action, ...others] : [action, next, ...others], '_');
+  const isNextObject = isObject(next.text.toLowerCase()) && (at === first || parts.length <= maxParts);
+  const description = mergeParts(isNextObject ? [action, ...others] : [action, next, ...others], '_');
   return [...parts.slice(0, at), ...(isNextObject ? [next] : []), ...description];
 }
 
-function assign(given: readonly Part[], slots: readonly SegmentRule[], setting: Setting): Assignment {
-  const describes = slots.at(-1) === setting.free.at(-1);
-  const parts = describes && slots.length > 1 ? describedLast(given, slots.length, setting.context) : given;
+function assign(
+  inputParts: readonly NamePart[],
+  slots: readonly SegmentRule[],
+  assignmentContext: AssignmentContext,
+): SegmentAssignment {
+  const includesDescription = slots.at(-1) === assignmentContext.free.at(-1);
+  const parts =
+    includesDescription && slots.length > 1
+      ? moveDescriptionLast(inputParts, slots.length, assignmentContext.context)
+      : inputParts;
   if (parts.length > slots.length) {
     // A reversed internet domain identifies the company, not the service.
-    if (describes && /^(?:com|org|io|net)$/.test(parts[0]?.text ?? ''))
-      return assign(parts.slice(2), slots, setting);
-    return zip(absorb(parts, slots.length, describes, setting.shape.separator), slots);
+    if (includesDescription && /^(?:com|org|io|net)$/.test(parts[0]?.text ?? ''))
+      return assign(parts.slice(2), slots, assignmentContext);
+    return zip(
+      mergeSurplusParts(parts, slots.length, includesDescription, assignmentContext.shape.separator),
+      slots,
+    );
   }
-  const lacking = slots.length - parts.length;
-  const split = lacking > 0 && describes ? splitLast(parts, slots, setting.context) : undefined;
+  const missingCount = slots.length - parts.length;
+  const split =
+    missingCount > 0 && includesDescription ? splitLast(parts, slots, assignmentContext.context) : undefined;
   if (split !== undefined) {
-    return assign(split, slots, setting);
+    return assign(split, slots, assignmentContext);
   }
-  if (lacking === 0) return zip(parts, slots);
-  const hasService = isService(parts[0], setting.context);
+  if (missingCount === 0) return zip(parts, slots);
+  const hasService = isService(parts[0], assignmentContext.context);
   const hasDomain = parts.length > (hasService ? 2 : 1);
   const last = parts.at(-1);
   // If the service is known, the name does not have to supply it, so its last part is the description.
-  const isNoun = serviceOf(setting.context) !== undefined || isDataNoun(last?.text.toLowerCase() ?? '');
-  const isDescribed = describes && (endsInAction(last, hasDomain) || (hasDomain && isNoun));
+  const isNoun =
+    effectiveService(assignmentContext.context) !== undefined || isDataNoun(last?.text.toLowerCase() ?? '');
+  const hasDescription = includesDescription && (endsInAction(last, hasDomain) || (hasDomain && isNoun));
   if (hasService) {
-    const end = isDescribed ? -1 : parts.length;
+    const end = hasDescription ? -1 : parts.length;
     return new Map([...zip(parts.slice(0, end), slots), ...zip(parts.slice(end), slots.slice(-1))]);
   }
-  return zip(parts, slots.slice(describes && !isDescribed ? lacking - 1 : lacking));
+  return zip(parts, slots.slice(includesDescription && !hasDescription ? missingCount - 1 : missingCount));
 }
 
-export function serviceOf({ service, origin }: NameContext): string | undefined {
+export function effectiveService({ service, origin }: NameContext): string | undefined {
   return service ?? origin?.service;
 }
 
@@ -98,12 +118,12 @@ export function serviceOf({ service, origin }: NameContext): string | undefined 
  * Only the configured service counts. A module is often named after its domain: `order` publishes
  * `order-created`.
  */
-function isService(part: Part | undefined, { service }: NameContext): boolean {
+function isService(part: NamePart | undefined, { service }: NameContext): boolean {
   return part !== undefined && service !== undefined && joinWords(part.text, '-') === joinWords(service, '-');
 }
 
-function zip(parts: readonly Part[], slots: readonly SegmentRule[]): Assignment {
-  const assignment = new Map<SegmentRule, Part>();
+function zip(parts: readonly NamePart[], slots: readonly SegmentRule[]): SegmentAssignment {
+  const assignment = new Map<SegmentRule, NamePart>();
   for (const [index, slot] of slots.entries()) {
     const part = parts[index];
     if (part !== undefined) {
@@ -116,20 +136,20 @@ function zip(parts: readonly Part[], slots: readonly SegmentRule[]): Assignment 
 /**
  * Too many parts: the description takes the last ones together, else `com.acme` in front makes one service.
  */
-function absorb(
-  parts: readonly Part[],
+function mergeSurplusParts(
+  parts: readonly NamePart[],
   count: number,
-  describes: boolean,
+  includesDescription: boolean,
   separator: string,
-): readonly Part[] {
+): readonly NamePart[] {
   const surplus = parts.length - count + 1;
-  const from = describes ? parts.length - surplus : 0;
-  const taken = joined(parts.slice(from, from + surplus), separator);
-  return [...parts.slice(0, from), ...taken, ...parts.slice(from + surplus)];
+  const from = includesDescription ? parts.length - surplus : 0;
+  const merged = mergeParts(parts.slice(from, from + surplus), separator);
+  return [...parts.slice(0, from), ...merged, ...parts.slice(from + surplus)];
 }
 
 /** Neighbours as one part; none of none. */
-function joined(parts: readonly Part[], joiner: string): readonly Part[] {
+function mergeParts(parts: readonly NamePart[], joiner: string): readonly NamePart[] {
   const first = parts[0];
   const last = parts.at(-1);
   if (first === undefined || last === undefined) return [];
@@ -139,15 +159,15 @@ function joined(parts: readonly Part[], joiner: string): readonly Part[] {
 
 /** One part more by splitting the last one into its words; undefined when it should stay in one piece. */
 function splitLast(
-  parts: readonly Part[],
+  parts: readonly NamePart[],
   slots: readonly SegmentRule[],
   context: NameContext,
-): readonly Part[] | undefined {
+): readonly NamePart[] | undefined {
   const last = parts.at(-1);
   if (last === undefined || !maySplit(parts, last, context)) {
     return undefined;
   }
-  const words = wordsOf(last);
+  const words = splitWords(last);
   const head = parts.slice(0, -1);
   const service = context.service === undefined ? [] : joinWords(context.service, '_').split('_');
   const lower = words.map((word) => word.text.toLowerCase());
@@ -157,23 +177,23 @@ function splitLast(
     words.length > service.length &&
     service.every((word, at) => word === lower[at])
   ) {
-    return [...head, ...cut(words, service.length)];
+    return [...head, ...splitWordsAt(words, service.length)];
   }
   const domains = slots.find((slot) => slot.name === 'domain')?.values ?? [];
   const domain = lower.findIndex((word) => domains.includes(word));
   if (isAction(lower[0] ?? '') && !startsWithNoun(lower) && domain <= 1) {
     if (!isObject(lower[1] ?? '')) return undefined;
     const [verb, object, ...rest] = words;
-    const action = partOfWords(verb === undefined ? [] : [verb, ...rest]);
-    const thing = partOfWords(object === undefined ? [] : [object]);
-    return thing === undefined || action === undefined ? undefined : [...head, thing, action];
+    const action = wordsToPart(verb === undefined ? [] : [verb, ...rest]);
+    const objectPart = wordsToPart(object === undefined ? [] : [object]);
+    return objectPart === undefined || action === undefined ? undefined : [...head, objectPart, action];
   }
-  return [...head, ...cut(words, domain > 0 ? domain : 1)];
+  return [...head, ...splitWordsAt(words, domain > 0 ? domain : 1)];
 }
 
 /** Snake case is how descriptions are written, so it only splits when the name has nothing else. */
-function maySplit(parts: readonly Part[], last: Part, context: NameContext): boolean {
-  if (wordsOf(last).length < 2) {
+function maySplit(parts: readonly NamePart[], last: NamePart, context: NameContext): boolean {
+  if (splitWords(last).length < 2) {
     return false;
   }
   if (parts.length === 1) {
@@ -182,9 +202,10 @@ function maySplit(parts: readonly Part[], last: Part, context: NameContext): boo
   return last.whole
     ? !/^[a-z0-9]+(?:_[a-z0-9]+)*$/.test(last.text)
     : !/[A-Z]/.test(last.text) &&
-        (serviceOf(context) === undefined || isService(parts[0], { service: serviceOf(context) }));
+        (effectiveService(context) === undefined ||
+          isService(parts[0], { service: effectiveService(context) }));
 }
 
-function cut(words: readonly Piece[], at: number): readonly Part[] {
-  return [partOfWords(words.slice(0, at)), partOfWords(words.slice(at))].filter((part) => part !== undefined);
+function splitWordsAt(words: readonly NameSpan[], at: number): readonly NamePart[] {
+  return [wordsToPart(words.slice(0, at)), wordsToPart(words.slice(at))].filter((part) => part !== undefined);
 }

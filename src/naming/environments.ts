@@ -12,7 +12,7 @@ const environments = new Set(
 /**
  * Those that stand for an environment even as a word inside a segment: `prod-orders`, but not `test-orders`.
  */
-const unmistakable = new Set('dev preprod prd prod production qa stage staging stg uat'.split(' '));
+const unambiguousWords = new Set('dev preprod prd prod production qa stage staging stg uat'.split(' '));
 
 /** True for a whole segment such as `dev` or `PROD`. */
 export function isEnvironment(text: string): boolean {
@@ -21,5 +21,5 @@ export function isEnvironment(text: string): boolean {
 
 /** True for a word of a segment that can hardly mean anything else. */
 export function isEnvironmentWord(text: string): boolean {
-  return unmistakable.has(text.toLowerCase());
+  return unambiguousWords.has(text.toLowerCase());
 }

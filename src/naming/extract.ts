@@ -3,28 +3,28 @@
  * noise such as "topic". What is left are the words of the free segments. Guesses, so only for suggestions.
  */
 import { isEnvironment, isEnvironmentWord } from './environments.ts';
-import type { SegmentRule, Shape } from './shape.ts';
-import { type Piece, wordsOf } from './words.ts';
+import type { NameTemplate, SegmentRule } from './shape.ts';
+import { type NameSpan, splitWords } from './words.ts';
 
 /**
  * A piece of the name; `whole` when it stood between separators, not when it was cut out of a longer word.
  */
-export interface Part extends Piece {
+export interface NamePart extends NameSpan {
   readonly whole: boolean;
 }
 
-export interface Extracted {
-  readonly version: Part | undefined;
-  readonly type: Part | undefined;
+export interface ExtractedParts {
+  readonly version: NamePart | undefined;
+  readonly type: NamePart | undefined;
   /** Parts of the free segments before and after the type; all are in `before` when no type was found. */
-  readonly before: readonly Part[];
-  readonly after: readonly Part[];
+  readonly before: readonly NamePart[];
+  readonly after: readonly NamePart[];
 }
 
 /** The parts of a name without its environment segments. */
-export function withoutEnvironments(parts: readonly Part[]): {
-  readonly environments: readonly Part[];
-  readonly parts: readonly Part[];
+export function withoutEnvironments(parts: readonly NamePart[]): {
+  readonly environments: readonly NamePart[];
+  readonly parts: readonly NamePart[];
 } {
   const [only] = parts;
   if (parts.length === 1 && only !== undefined) {
@@ -37,15 +37,15 @@ export function withoutEnvironments(parts: readonly Part[]): {
 }
 
 /** Segments in which an environment would hide: the free ones but the last, which describes. */
-export function isNamespace(rule: SegmentRule, shape: Shape): boolean {
+export function isNamespace(rule: SegmentRule, shape: NameTemplate): boolean {
   const free = shape.segments.filter((segment) => segment.kind === 'free');
   return rule.kind === 'free' && rule !== free.at(-1);
 }
 
 /** Version, type and the rest of the parts of a name. */
-export function extract(allParts: readonly Part[], shape: Shape): Extracted {
-  const { version, rest: unversioned } = takeVersion(withoutNoise(allParts), ruleOf(shape, 'version'));
-  const rule = ruleOf(shape, 'type');
+export function extractKnownParts(allParts: readonly NamePart[], shape: NameTemplate): ExtractedParts {
+  const { version, rest: unversioned } = takeVersion(withoutNoise(allParts), findRule(shape, 'version'));
+  const rule = findRule(shape, 'type');
   const fixed = shape.segments.filter((segment) => segment.kind === 'fixed');
   const parts = unversioned.filter((part) => !fixed.some((segment) => segment.allows(part.text)));
   if (rule === undefined) {
@@ -65,7 +65,7 @@ export function extract(allParts: readonly Part[], shape: Shape): Extracted {
 }
 
 /** A part made of neighbouring words: their text with "_" between, and the stretch they cover. */
-export function partOfWords(words: readonly Piece[]): Part | undefined {
+export function wordsToPart(words: readonly NameSpan[]): NamePart | undefined {
   const first = words[0];
   const last = words.at(-1);
   if (first === undefined || last === undefined) {
@@ -74,20 +74,20 @@ export function partOfWords(words: readonly Piece[]): Part | undefined {
   return { text: words.map((word) => word.text).join('_'), start: first.start, end: last.end, whole: false };
 }
 
-function ruleOf(shape: Shape, kind: SegmentRule['kind']): SegmentRule | undefined {
+function findRule(shape: NameTemplate, kind: SegmentRule['kind']): SegmentRule | undefined {
   return shape.segments.find((segment) => segment.kind === kind);
 }
 
-function withoutEnvironmentWord(part: Part): {
-  readonly environments: readonly Part[];
-  readonly parts: readonly Part[];
+function withoutEnvironmentWord(part: NamePart): {
+  readonly environments: readonly NamePart[];
+  readonly parts: readonly NamePart[];
 } {
-  const words = wordsOf(part);
-  const isFound = (word: Piece | undefined) =>
+  const words = splitWords(part);
+  const isEnvironmentAffix = (word: NameSpan | undefined) =>
     word !== undefined && words.length > 1 && isEnvironmentWord(word.text);
-  const from = isFound(words[0]) ? 1 : 0;
-  const to = from === 0 && isFound(words.at(-1)) ? words.length - 1 : words.length;
-  const rest = partOfWords(words.slice(from, to));
+  const from = isEnvironmentAffix(words[0]) ? 1 : 0;
+  const to = from === 0 && isEnvironmentAffix(words.at(-1)) ? words.length - 1 : words.length;
+  const rest = wordsToPart(words.slice(from, to));
   if (rest === undefined || (from === 0 && to === words.length)) {
     return { environments: [], parts: [part] };
   }
@@ -105,21 +105,21 @@ export function isNoise(text: string): boolean {
   return noise.has(text.toLowerCase());
 }
 
-function withoutNoise(parts: readonly Part[]): readonly Part[] {
+function withoutNoise(parts: readonly NamePart[]): readonly NamePart[] {
   if (!parts.some(({ text }) => /topic|kafka|queue/i.test(text))) return parts;
-  const kept = parts.flatMap((part) => {
-    const words = wordsOf(part);
-    const telling = words.filter((word) => !isNoise(word.text));
-    const rest = telling.length === words.length ? part : partOfWords(telling);
+  const remaining = parts.flatMap((part) => {
+    const words = splitWords(part);
+    const meaningful = words.filter((word) => !isNoise(word.text));
+    const rest = meaningful.length === words.length ? part : wordsToPart(meaningful);
     return rest === undefined ? [] : [rest];
   });
-  return kept.length > 0 ? kept : parts;
+  return remaining.length > 0 ? remaining : parts;
 }
 
 function takeVersion(
-  parts: readonly Part[],
+  parts: readonly NamePart[],
   rule: SegmentRule | undefined,
-): { readonly version: Part | undefined; readonly rest: readonly Part[] } {
+): { readonly version: NamePart | undefined; readonly rest: readonly NamePart[] } {
   const last = parts.at(-1);
   if (rule === undefined || last === undefined) {
     return { version: undefined, rest: parts };
@@ -130,12 +130,12 @@ function takeVersion(
   if (whole !== undefined) {
     return { version: whole, rest: parts.filter((part) => part !== whole) };
   }
-  const words = wordsOf(last);
+  const words = splitWords(last);
   const word = words.findLast(({ text }) => /^v\d+$/i.test(text));
   if (word === undefined || words.length < 2) {
     return { version: undefined, rest: parts };
   }
-  const rest = partOfWords(words.filter((one) => one !== word));
+  const rest = wordsToPart(words.filter((other) => other !== word));
   return {
     version: { ...word, whole: false },
     rest: [...parts.slice(0, -1), ...(rest === undefined ? [] : [rest])],
@@ -145,18 +145,18 @@ function takeVersion(
 /**
  * A whole part that is the type: where the template has it even misspelt, elsewhere only when it is exact.
  */
-function typeIndex(parts: readonly Part[], rule: SegmentRule, shape: Shape): number {
+function typeIndex(parts: readonly NamePart[], rule: SegmentRule, shape: NameTemplate): number {
   const expected = shape.segments.indexOf(rule);
-  const atPlace = parts[expected];
-  if (atPlace !== undefined && rule.allows(atPlace.text)) {
+  const atExpectedIndex = parts[expected];
+  if (atExpectedIndex !== undefined && rule.allows(atExpectedIndex.text)) {
     return expected;
   }
   const exact = parts.findIndex((part) => rule.allows(part.text));
   if (exact >= 0) {
     return exact;
   }
-  const atPlaceMisspelt = atPlace !== undefined && rule.repair(atPlace.text) !== undefined;
-  return atPlaceMisspelt ? expected : parts.findIndex((part) => isTypeWord(part.text, rule));
+  const isMisspelledType = atExpectedIndex !== undefined && rule.repair(atExpectedIndex.text) !== undefined;
+  return isMisspelledType ? expected : parts.findIndex((part) => isTypeWord(part.text, rule));
 }
 
 function isTypeWord(text: string, rule: SegmentRule): boolean {
@@ -168,20 +168,24 @@ function isTypeWord(text: string, rule: SegmentRule): boolean {
 
 /** The type as a word inside a part: `OrderCreatedEvent`, `order-events`, `order-event-created`. */
 function takeTypeWord(
-  parts: readonly Part[],
+  parts: readonly NamePart[],
   rule: SegmentRule,
-): { readonly type: Part | undefined; readonly before: readonly Part[]; readonly after: readonly Part[] } {
+): {
+  readonly type: NamePart | undefined;
+  readonly before: readonly NamePart[];
+  readonly after: readonly NamePart[];
+} {
   for (let index = parts.length - 1; index >= 0; index -= 1) {
     const part = parts[index];
-    const words = part === undefined ? [] : wordsOf(part);
+    const words = part === undefined ? [] : splitWords(part);
     const at = words.findLastIndex((word) => isTypeWord(word.text, rule));
     const word = words[at];
     const isInside = at > 0 && at < words.length - 1;
     if (word === undefined || words.length < 2 || (isInside && parts.length > 1)) {
       continue;
     }
-    const left = partOfWords(words.slice(0, at));
-    const right = partOfWords(words.slice(at + 1));
+    const left = wordsToPart(words.slice(0, at));
+    const right = wordsToPart(words.slice(at + 1));
     const before = [...parts.slice(0, index), ...(left === undefined ? [] : [left])];
     const after = [...(right === undefined ? [] : [right]), ...parts.slice(index + 1)];
     return { type: { ...word, whole: false }, before, after };

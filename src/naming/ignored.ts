@@ -2,7 +2,7 @@
  * Names the convention says nothing about: those that frameworks make by themselves, and those the team
  * has excused. Kafka's own rule and collisions hold for them all the same.
  */
-import type { Convention, NameContext } from './convention.ts';
+import type { NameContext, NamingConvention } from './convention.ts';
 
 const frameworkNames: readonly RegExp[] = [
   // Spring Kafka's retry and dead-letter topics.
@@ -38,7 +38,7 @@ const debeziumNames: readonly RegExp[] = [
 ];
 
 /** True when no convention finding is due: a framework's name, or one the team's globs excuse. */
-export function isIgnored(name: string, convention: Convention, context: NameContext): boolean {
+export function isIgnored(name: string, convention: NamingConvention, context: NameContext): boolean {
   return (
     frameworkNames.some((pattern) => pattern.test(name)) ||
     convention.ignore.some((glob) => globPattern(glob).test(name)) ||
@@ -50,10 +50,17 @@ export function isIgnored(name: string, convention: Convention, context: NameCon
  * Teams, too, have names of three parts: without a sign of a database, or with a part that the team uses,
  * they are its own.
  */
-function looksLikeDebezium(name: string, { types, domains }: Convention, { service }: NameContext): boolean {
+function looksLikeDebezium(
+  name: string,
+  { types, domains }: NamingConvention,
+  { service }: NameContext,
+): boolean {
   if (!debeziumNames.some((pattern) => pattern.test(name))) return false;
   const [prefix = '', schema = ''] = name.split('.');
-  return prefix !== service && ![...types, ...domains].some((own) => own === prefix || own === schema);
+  return (
+    prefix !== service &&
+    ![...types, ...domains].some((teamValue) => teamValue === prefix || teamValue === schema)
+  );
 }
 
 function globPattern(glob: string): RegExp {

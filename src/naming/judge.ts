@@ -2,15 +2,21 @@
  * The judgement of names where they stand: `check`'s findings, as loud as the place deserves. The same for a
  * folder on the command line and for files in the editor. It finds no names and reads no files.
  */
-import { examine, type Verdict } from './check.ts';
-import type { Convention, Finding, NameContext, Severity, TopicOrigin } from './convention.ts';
+import { evaluateName, type NameVerdict } from './check.ts';
+import type {
+  FindingSeverity,
+  NameContext,
+  NamingConvention,
+  NamingFinding,
+  TopicOrigin,
+} from './convention.ts';
 import { isIgnored } from './ignored.ts';
 import { NameIndex } from './nameIndex.ts';
-import { isTest } from './topicMap.ts';
-import { type Usage, usageFindings } from './usage.ts';
+import { isTestPath } from './topicMap.ts';
+import { type TopicUsage, usageFindings } from './usage.ts';
 
 /** A name in use, and where. */
-export interface UsedName extends Usage {
+export interface UsedName extends TopicUsage {
   readonly name: string;
   /** The file, relative to the folder, with `/`. */
   readonly path: string;
@@ -19,100 +25,108 @@ export interface UsedName extends Usage {
 }
 
 /** What holds in a folder. */
-export interface Agreement {
+export interface LintConfig {
   /** The convention for a file of the folder; the same object for files of the same convention. */
-  readonly conventionFor: (path: string) => Convention;
+  readonly conventionFor: (path: string) => NamingConvention;
   readonly baseline: ReadonlySet<string>;
   readonly service: string | undefined;
   readonly originOf?: ((name: string) => TopicOrigin) | undefined;
   /** A team config says what holds, so departures from it are warnings. */
-  readonly isAgreed: boolean;
+  readonly hasTeamConfig: boolean;
 }
 
-export interface Judgement {
-  readonly verdict: Verdict;
+export interface NameEvaluation {
+  readonly verdict: NameVerdict;
   /** The gravest first; empty for a name of which there is nothing to say. */
-  readonly findings: readonly Finding[];
+  readonly findings: readonly NamingFinding[];
 }
 
 /** How loud a finding is; an index says how grave. */
-const severities: readonly Severity[] = ['hint', 'information', 'warning', 'error'];
+const severities: readonly FindingSeverity[] = ['hint', 'information', 'warning', 'error'];
 
-export class Judge {
-  readonly #agreement: Agreement;
+export class NameLinter {
+  readonly #config: LintConfig;
   readonly #index = new NameIndex();
   /** The convention is in use: agreed on, or followed by some name. */
   #isAdopted: boolean;
   /** What names are by themselves, by convention: of those that were met before one conformed. */
-  readonly #alone = new Map<Convention, Map<string, Judgement>>();
+  readonly #standaloneResults = new Map<NamingConvention, Map<string, NameEvaluation>>();
   /** What has been said before, by convention. */
-  readonly #known = new Map<Convention, Map<string, Judgement>>();
+  readonly #cache = new Map<NamingConvention, Map<string, NameEvaluation>>();
 
-  constructor(agreement: Agreement) {
-    this.#agreement = agreement;
-    this.#isAdopted = agreement.isAgreed;
+  constructor(config: LintConfig) {
+    this.#config = config;
+    this.#isAdopted = config.hasTeamConfig;
   }
 
   /** Takes note of a name that is in use. All names are to be known before one of them is judged. */
-  learn({ name, path, mention }: UsedName): void {
+  add({ name, path, mention }: UsedName): void {
     this.#index.add(name);
     // A document that explains the convention does not adopt it.
     if (this.#isAdopted || mention) return;
-    const convention = this.#agreement.conventionFor(path);
-    const alone = this.#alone.get(convention) ?? new Map<string, Judgement>();
-    if (alone.has(name)) return;
-    const judgement = examine(name, convention, this.#contextOf(name));
-    this.#alone.set(convention, alone.set(name, judgement));
-    this.#isAdopted = judgement.verdict === 'conforming';
+    const convention = this.#config.conventionFor(path);
+    const standalone = this.#standaloneResults.get(convention) ?? new Map<string, NameEvaluation>();
+    if (standalone.has(name)) return;
+    const evaluation = evaluateName(name, convention, this.#createContext(name));
+    this.#standaloneResults.set(convention, standalone.set(name, evaluation));
+    this.#isAdopted = evaluation.verdict === 'conforming';
   }
 
-  judge(used: UsedName): Judgement {
-    const convention = this.#agreement.conventionFor(used.path);
-    const known = this.#known.get(convention) ?? new Map<string, Judgement>();
-    this.#known.set(convention, known);
-    const loudest = this.#loudest(used);
-    const key = `${loudest} ${used.name}`;
-    const judgement = known.get(key) ?? this.#judge(used.name, convention, loudest);
-    known.set(key, judgement);
-    const remarks = this.#remarks(used, convention, judgement);
-    return remarks.length === 0 ? judgement : { ...judgement, findings: [...judgement.findings, ...remarks] };
+  evaluate(used: UsedName): NameEvaluation {
+    const convention = this.#config.conventionFor(used.path);
+    const cache = this.#cache.get(convention) ?? new Map<string, NameEvaluation>();
+    this.#cache.set(convention, cache);
+    const maxSeverity = this.#maxSeverity(used);
+    const key = `${maxSeverity} ${used.name}`;
+    const evaluation = cache.get(key) ?? this.#evaluate(used.name, convention, maxSeverity);
+    cache.set(key, evaluation);
+    const usageNotes = this.#usageFindings(used, convention, evaluation);
+    return usageNotes.length === 0
+      ? evaluation
+      : { ...evaluation, findings: [...evaluation.findings, ...usageNotes] };
   }
 
   /** Of its use. Names that were there before the convention are used as any others. */
-  #remarks(used: UsedName, convention: Convention, { verdict }: Judgement): readonly Finding[] {
+  #usageFindings(
+    used: UsedName,
+    convention: NamingConvention,
+    { verdict }: NameEvaluation,
+  ): readonly NamingFinding[] {
     const { name, path, mention } = used;
     if (used.oneSided === undefined && used.configured === undefined) return [];
-    const isAside = mention || isTest(path) || verdict === 'illegal' || convention.severity === 'off';
-    if (isAside || isIgnored(name, convention, { service: this.#agreement.service })) return [];
+    const isExempt = mention || isTestPath(path) || verdict === 'illegal' || convention.severity === 'off';
+    if (isExempt || isIgnored(name, convention, { service: this.#config.service })) return [];
     return usageFindings(used, convention);
   }
 
-  #judge(name: string, convention: Convention, loudest: Severity): Judgement {
-    const existing = this.#index.near(name);
-    const alone = existing.length < 2 ? this.#alone.get(convention)?.get(name) : undefined;
-    const { findings, verdict } = alone ?? examine(name, convention, { ...this.#contextOf(name), existing });
-    if (!this.#agreement.baseline.has(name)) {
-      return { verdict, findings: findings.map((finding) => atMost(finding, loudest)) };
+  #evaluate(name: string, convention: NamingConvention, maxSeverity: FindingSeverity): NameEvaluation {
+    const existing = this.#index.findRelated(name);
+    const standalone = existing.length < 2 ? this.#standaloneResults.get(convention)?.get(name) : undefined;
+    const { findings, verdict } =
+      standalone ?? evaluateName(name, convention, { ...this.#createContext(name), existing });
+    if (!this.#config.baseline.has(name)) {
+      return { verdict, findings: findings.map((finding) => capSeverity(finding, maxSeverity)) };
     }
-    const grave = findings.filter(({ level }) => level !== 'convention');
-    return { verdict: grave.length > 0 ? verdict : 'ignored', findings: grave };
+    const nonConvention = findings.filter(({ level }) => level !== 'convention');
+    return { verdict: nonConvention.length > 0 ? verdict : 'ignored', findings: nonConvention };
   }
 
-  #contextOf(name: string): NameContext {
-    return { service: this.#agreement.service, origin: this.#agreement.originOf?.(name) };
+  #createContext(name: string): NameContext {
+    return { service: this.#config.service, origin: this.#config.originOf?.(name) };
   }
 
   /**
    * How loud a departure from the convention may be: in documentation, and before anybody follows it, hardly.
    */
-  #loudest({ path, mention }: UsedName): Severity {
+  #maxSeverity({ path, mention }: UsedName): FindingSeverity {
     if (mention) return 'hint';
     return this.#isAdopted || path.endsWith('.kafka') ? 'error' : 'information';
   }
 }
 
-function atMost(finding: Finding, loudest: Severity): Finding {
+function capSeverity(finding: NamingFinding, maxSeverity: FindingSeverity): NamingFinding {
   if (finding.level !== 'convention') return finding;
-  const severity = severities[Math.min(severities.indexOf(finding.severity), severities.indexOf(loudest))];
-  return { ...finding, severity: severity ?? loudest };
+  const severity =
+    severities[Math.min(severities.indexOf(finding.severity), severities.indexOf(maxSeverity))];
+  return { ...finding, severity: severity ?? maxSeverity };
 }

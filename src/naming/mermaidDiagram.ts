@@ -5,30 +5,34 @@
 import type { ServiceTopic } from './topicMap.ts';
 
 /** Omits the topics that no service uses. Dotted lines show an unknown direction or an unknown topic. */
-export function mermaidDiagram(topics: readonly ServiceTopic[]): string {
-  const usersOf = (topic: ServiceTopic) => [...topic.writers, ...topic.readers, ...topic.unknownDirection];
-  const drawn = topics.filter((topic) => topic.name !== '' && usersOf(topic).length > 0);
+export function formatMermaidDiagram(topics: readonly ServiceTopic[]): string {
+  const servicesUsing = (topic: ServiceTopic) => [
+    ...topic.writers,
+    ...topic.readers,
+    ...topic.unknownDirection,
+  ];
+  const drawn = topics.filter((topic) => topic.name !== '' && servicesUsing(topic).length > 0);
   const unknown = topics.find(({ name }) => name === '');
-  const services = [...new Set(topics.flatMap(usersOf))].sort();
-  const idOf = (service: string) => `service${services.indexOf(service) + 1}`;
+  const services = [...new Set(topics.flatMap(servicesUsing))].sort();
+  const nodeId = (service: string) => `service${services.indexOf(service) + 1}`;
   // Each use gets its own node. A shared node would show a flow between unrelated services.
   const unknownNode = (id: string) => `${id}(["unknown topic"])`;
   const lines = [
     'flowchart LR',
-    ...services.map((service) => `  ${idOf(service)}[${label(service)}]`),
+    ...services.map((service) => `  ${nodeId(service)}[${label(service)}]`),
     ...drawn.map(({ name }, index) => `  topic${index + 1}([${label(name)}])`),
     ...drawn.flatMap(({ writers, readers, unknownDirection }, index) => [
-      ...writers.map((service) => `  ${idOf(service)} --> topic${index + 1}`),
-      ...readers.map((service) => `  topic${index + 1} --> ${idOf(service)}`),
-      ...unknownDirection.map((service) => `  ${idOf(service)} -.-|direction unknown| topic${index + 1}`),
+      ...writers.map((service) => `  ${nodeId(service)} --> topic${index + 1}`),
+      ...readers.map((service) => `  topic${index + 1} --> ${nodeId(service)}`),
+      ...unknownDirection.map((service) => `  ${nodeId(service)} -.-|direction unknown| topic${index + 1}`),
     ]),
-    ...(unknown?.writers ?? []).map(idOf).map((id) => `  ${id} -.-> ${unknownNode(`${id}out`)}`),
-    ...(unknown?.readers ?? []).map(idOf).map((id) => `  ${unknownNode(`${id}in`)} -.-> ${id}`),
+    ...(unknown?.writers ?? []).map(nodeId).map((id) => `  ${id} -.-> ${unknownNode(`${id}out`)}`),
+    ...(unknown?.readers ?? []).map(nodeId).map((id) => `  ${unknownNode(`${id}in`)} -.-> ${id}`),
   ];
   return lines.map((line) => `${line}\n`).join('');
 }
 
 /** What Mermaid or HTML would read as more than a letter is written by its number. */
 function label(text: string): string {
-  return `"${text.replace(/["#&<>`]/g, (letter) => `#${letter.charCodeAt(0)};`)}"`;
+  return `"${text.replace(/["#&<>`]/g, (character) => `#${character.charCodeAt(0)};`)}"`;
 }

@@ -2,27 +2,27 @@
  * What a name's neighbours on the cluster say about it: one that is most likely meant to be the same, or the
  * same name in another version. Both may be meant, so they are worth a word and no more.
  */
-import { unified } from './legality.ts';
-import { differByTypo, spelling } from './typos.ts';
+import { toMetricName } from './legality.ts';
+import { differByTypo, normalizeSpelling } from './typos.ts';
 
-const shortestComparable = 5;
+const minComparableLength = 5;
 
 /**
  * A name that differs by a typo, or only in separators and case; those that collide in metrics are told of as
  * such.
  */
-export function nearDuplicate(name: string, others: readonly string[]): string | undefined {
-  if (name.length < shortestComparable) return undefined;
+export function findNearDuplicate(name: string, others: readonly string[]): string | undefined {
+  if (name.length < minComparableLength) return undefined;
   return others.find(
     (other) =>
       other !== name &&
-      unified(other) !== unified(name) &&
-      (spelling(other) === spelling(name) || differByTypo(name, other)),
+      toMetricName(other) !== toMetricName(name) &&
+      (normalizeSpelling(other) === normalizeSpelling(name) || differByTypo(name, other)),
   );
 }
 
 /** The same name in another version: `….created.v2` beside `….created.v1`. */
-export function otherVersion(name: string, others: readonly string[]): string | undefined {
+export function findOtherVersion(name: string, others: readonly string[]): string | undefined {
   const stem = versionStem(name);
   return stem === undefined
     ? undefined

@@ -3,12 +3,12 @@
  * so that both refuse with the same sentence. Names that Kafka refuses by itself, and collisions, are not its
  * matter.
  */
-import { check } from './check.ts';
-import type { Convention, Finding } from './convention.ts';
+import { checkTopicName } from './check.ts';
+import type { NamingConvention, NamingFinding } from './convention.ts';
 
 /** Plain data: it crosses from the editor's thread to the cluster's. */
 export interface NamingPolicy {
-  readonly convention: Convention;
+  readonly convention: NamingConvention;
   /** The team's service, as in `NameContext`. */
   readonly service?: string | undefined;
   /** Names that were there when the convention was adopted. */
@@ -16,17 +16,17 @@ export interface NamingPolicy {
 }
 
 /** Why an enforced convention forbids a topic of this name; undefined when it does not. */
-export function violation(
+export function findViolation(
   name: string,
   { convention, service, baseline }: NamingPolicy,
-): Finding | undefined {
+): NamingFinding | undefined {
   if (baseline?.has(name) === true) return undefined;
-  return check(name, convention, { service }).find(
-    (finding) => finding.level === 'convention' && isDeparture(finding),
+  return checkTopicName(name, convention, { service }).find(
+    (finding) => finding.level === 'convention' && isViolation(finding),
   );
 }
 
 /** Remarks and hints do not make a name a wrong one. */
-export function isDeparture({ severity }: Finding): boolean {
+export function isViolation({ severity }: NamingFinding): boolean {
   return severity === 'error' || severity === 'warning';
 }

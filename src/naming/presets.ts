@@ -1,7 +1,7 @@
 /** Conventions that are in use elsewhere, by name: what a team may begin with in `.eddy/naming.json`. */
-import { type Convention, defaultConvention } from './convention.ts';
+import { defaultConvention, type NamingConvention } from './convention.ts';
 
-export const presets: Readonly<Record<string, Pick<Convention, 'template' | 'types' | 'segments'>>> = {
+export const presets: Readonly<Record<string, Pick<NamingConvention, 'template' | 'types' | 'segments'>>> = {
   /** `ecommerce.order.event.created.v1` */
   eddy: { template: defaultConvention.template, types: defaultConvention.types },
   /** `tracking.clicks.page_views`: what kind of data, the data set, what exactly. */

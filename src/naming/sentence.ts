@@ -15,6 +15,6 @@ export function sentence(template: string, ...values: readonly string[]): Senten
 }
 
 /** The English text of a sentence. */
-export function english({ template, values }: Sentence): string {
+export function toEnglish({ template, values }: Sentence): string {
   return fillPlaceholders(template, ...values);
 }

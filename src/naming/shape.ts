@@ -2,11 +2,11 @@
  * A convention's template, understood: its separator and, for each segment, which texts it may hold and how
  * to say so. It does not know any name to check.
  */
-import type { Convention, SegmentContent } from './convention.ts';
+import type { NamingConvention, SegmentConstraint } from './convention.ts';
 import { type Sentence, sentence } from './sentence.ts';
 import { joinWords, withinOneEdit } from './words.ts';
 
-/** `free` segments hold words of the team's choice, `fixed` ones stand literally in the template. */
+/** `freeRule` segments hold words of the team's choice, `fixedRule` ones stand literally in the template. */
 export type SegmentKind = 'free' | 'type' | 'version' | 'fixed';
 
 export interface SegmentRule {
@@ -20,77 +20,81 @@ export interface SegmentRule {
   /** The text as this segment would hold it; undefined when nothing can be made of it. */
   repair(text: string): string | undefined;
   /** Why a text is not allowed here. */
-  why(text: string): Sentence;
+  explain(text: string): Sentence;
 }
 
-export interface Shape {
-  readonly template: string;
+export interface NameTemplate {
+  readonly source: string;
   readonly separator: string;
   readonly segments: readonly SegmentRule[];
 }
 
-const shapes = new WeakMap<Convention, { readonly shape: Shape | undefined }>();
+const templateCache = new WeakMap<NamingConvention, { readonly shape: NameTemplate | undefined }>();
 
 /**
  * The shape of a convention; undefined when its template cannot be read: no segment, segments that touch,
  * two segments of one name, or two kinds of separator.
  */
-export function shapeOf(convention: Convention): Shape | undefined {
-  const known = shapes.get(convention) ?? { shape: readShape(convention) };
-  shapes.set(convention, known);
-  return known.shape;
+export function getNameTemplate(convention: NamingConvention): NameTemplate | undefined {
+  const cached = templateCache.get(convention) ?? { shape: parseNameTemplate(convention) };
+  templateCache.set(convention, cached);
+  return cached.shape;
 }
 
-function readShape(convention: Convention): Shape | undefined {
-  const { template } = convention;
-  const separator = /\}([._-])/.exec(template)?.[1] ?? /([._-])\{/.exec(template)?.[1] ?? '.';
-  const parts = template.split(separator);
-  if (!template.includes('{') || new Set(parts).size !== parts.length) {
+function parseNameTemplate(convention: NamingConvention): NameTemplate | undefined {
+  const { template: source } = convention;
+  const separator = /\}([._-])/.exec(source)?.[1] ?? /([._-])\{/.exec(source)?.[1] ?? '.';
+  const parts = source.split(separator);
+  if (!source.includes('{') || new Set(parts).size !== parts.length) {
     return undefined;
   }
   const segments: SegmentRule[] = [];
   for (const part of parts) {
-    const rule = ruleOf(part, separator, convention);
+    const rule = parseSegment(part, separator, convention);
     if (rule === undefined) {
       return undefined;
     }
     segments.push(rule);
   }
-  return { template, separator, segments };
+  return { source, separator, segments };
 }
 
-function ruleOf(part: string, separator: string, convention: Convention): SegmentRule | undefined {
+function parseSegment(
+  part: string,
+  separator: string,
+  convention: NamingConvention,
+): SegmentRule | undefined {
   const name = /^\{([A-Za-z][A-Za-z0-9_-]*)\}$/.exec(part)?.[1];
   if (name === undefined) {
-    return /^[a-zA-Z0-9._-]+$/.test(part) ? fixed(part) : undefined;
+    return /^[a-zA-Z0-9._-]+$/.test(part) ? fixedRule(part) : undefined;
   }
   const content = convention.segments?.[name];
   if (content?.pattern !== undefined) {
-    return matching(name, separator, content.pattern);
+    return patternRule(name, separator, content.pattern);
   }
   switch (name) {
     case 'type':
-      return type(content?.values ?? convention.types);
+      return typeRule(content?.values ?? convention.types);
     case 'version':
-      return content?.values === undefined ? version() : free(name, separator, content.values);
+      return content?.values === undefined ? versionRule() : freeRule(name, separator, content.values);
     case 'domain':
-      return free(name, separator, content?.values ?? convention.domains);
+      return freeRule(name, separator, content?.values ?? convention.domains);
     default:
-      return free(name, separator, content?.values ?? []);
+      return freeRule(name, separator, content?.values ?? []);
   }
 }
 
 /** A segment that the team describes by a regular expression; undefined when that is none. */
-function matching(
+function patternRule(
   name: string,
   separator: string,
-  pattern: NonNullable<SegmentContent['pattern']>,
+  pattern: NonNullable<SegmentConstraint['pattern']>,
 ): SegmentRule | undefined {
-  const expression = wholeOf(pattern);
+  const expression = compileSegmentPattern(pattern);
   if (expression === undefined) {
     return undefined;
   }
-  const joiner = joinerOf(name, separator);
+  const joiner = wordJoiner(name, separator);
   const allows = (text: string): boolean => expression.test(text);
   return {
     name,
@@ -99,12 +103,12 @@ function matching(
     joiner,
     allows,
     repair: (text) => [text, joinWords(text, joiner)].find(allows),
-    why: (text) => sentence('The {0} "{1}" does not match the pattern {2}.', name, text, pattern),
+    explain: (text) => sentence('The {0} "{1}" does not match the pattern {2}.', name, text, pattern),
   };
 }
 
 /** The expression that matches whole segments; undefined when the pattern is no regular expression. */
-export function wholeOf(pattern: string): RegExp | undefined {
+export function compileSegmentPattern(pattern: string): RegExp | undefined {
   try {
     return new RegExp(`^(?:${pattern})$`);
   } catch {
@@ -112,7 +116,7 @@ export function wholeOf(pattern: string): RegExp | undefined {
   }
 }
 
-function fixed(text: string): SegmentRule {
+function fixedRule(text: string): SegmentRule {
   return {
     name: text,
     kind: 'fixed',
@@ -120,11 +124,11 @@ function fixed(text: string): SegmentRule {
     joiner: '',
     allows: (other) => other === text,
     repair: () => text,
-    why: (other) => sentence('Expected "{1}" instead of "{0}".', other, text),
+    explain: (other) => sentence('Expected "{1}" instead of "{0}".', other, text),
   };
 }
 
-function version(): SegmentRule {
+function versionRule(): SegmentRule {
   return {
     name: 'version',
     kind: 'version',
@@ -135,7 +139,7 @@ function version(): SegmentRule {
       const digits = /^v?0*(\d+)$/i.exec(text)?.[1];
       return digits === undefined ? undefined : `v${digits === '0' ? '1' : digits}`;
     },
-    why: (text) => sentence('The version "{0}" must be written as v1, v2, and so on.', text),
+    explain: (text) => sentence('The version "{0}" must be written as v1, v2, and so on.', text),
   };
 }
 
@@ -152,7 +156,7 @@ const typeSynonyms: Readonly<Record<string, string>> = {
   logs: 'log',
 };
 
-function type(values: readonly string[]): SegmentRule {
+function typeRule(values: readonly string[]): SegmentRule {
   const lowerCase = values.map((value) => value.toLowerCase());
   const repair = (text: string): string | undefined => {
     if (values.includes(text)) return text;
@@ -171,15 +175,16 @@ function type(values: readonly string[]): SegmentRule {
     joiner: '',
     allows: (text) => values.includes(text),
     repair,
-    why: (text) => sentence('Unknown type "{0}". Use one of: {1}.', text, values.join(', ')),
+    explain: (text) => sentence('Unknown type "{0}". Use one of: {1}.', text, values.join(', ')),
   };
 }
 
-function free(name: string, separator: string, values: readonly string[]): SegmentRule {
-  const joiner = joinerOf(name, separator);
+function freeRule(name: string, separator: string, values: readonly string[]): SegmentRule {
+  const joiner = wordJoiner(name, separator);
   const joiners = name === 'description' ? joiner : separator === '-' ? '_' : separator === '_' ? '-' : '_-';
-  const written = new RegExp(`^(?=.*[a-z])[a-z0-9]+(?:[${joiners}][a-z0-9]+)*$`);
-  const allows = (text: string): boolean => (values.length > 0 ? values.includes(text) : written.test(text));
+  const wellFormed = new RegExp(`^(?=.*[a-z])[a-z0-9]+(?:[${joiners}][a-z0-9]+)*$`);
+  const allows = (text: string): boolean =>
+    values.length > 0 ? values.includes(text) : wellFormed.test(text);
   return {
     name,
     kind: 'free',
@@ -187,12 +192,12 @@ function free(name: string, separator: string, values: readonly string[]): Segme
     joiner,
     allows,
     repair: (text) => repairFree(text, joiner, values, allows),
-    why: (text) => whyFree(name, text, joiner, values, separator),
+    explain: (text) => explainFree(name, text, joiner, values, separator),
   };
 }
 
 /** Descriptions are snake case; names of services are more often written with hyphens. */
-function joinerOf(name: string, separator: string): string {
+function wordJoiner(name: string, separator: string): string {
   const preferred = name === 'service' ? '-' : '_';
   return preferred !== separator ? preferred : separator === '-' ? '_' : '-';
 }
@@ -208,13 +213,13 @@ function repairFree(
   }
   const joined = joinWords(text, joiner);
   if (values.length > 0) {
-    const same = (value: string) => joinWords(value, joiner) === joined;
-    return values.find(same) ?? values.find((value) => withinOneEdit(value, joined));
+    const isSame = (value: string) => joinWords(value, joiner) === joined;
+    return values.find(isSame) ?? values.find((value) => withinOneEdit(value, joined));
   }
   return allows(joined) ? joined : undefined;
 }
 
-function whyFree(
+function explainFree(
   name: string,
   text: string,
   joiner: string,

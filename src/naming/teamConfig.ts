@@ -3,9 +3,9 @@
  * into problems that say where and what to do; it reads no file. `configSyntax.ts` knows the keys.
  */
 import ignore from 'ignore';
-import { withListed } from './configList.ts';
-import { type ConfigProblem, readConfig, strayedSegments } from './configSyntax.ts';
-import { type Convention, defaultConvention } from './convention.ts';
+import { addToConfigList } from './configList.ts';
+import { type NamingConfigProblem, parseNamingConfig, unknownSegmentProblems } from './configSyntax.ts';
+import { defaultConvention, type NamingConvention } from './convention.ts';
 import { presets } from './presets.ts';
 
 export const teamConfigPath = '.eddy/naming.json';
@@ -16,15 +16,15 @@ export interface ConventionKeys {
   readonly template?: string;
   readonly types?: readonly string[];
   readonly domains?: readonly string[];
-  readonly segments?: Convention['segments'];
+  readonly segments?: NamingConvention['segments'];
   readonly ignore?: readonly string[];
-  readonly severity?: Convention['severity'];
+  readonly severity?: NamingConvention['severity'];
   readonly unusedTopics?: boolean;
   readonly differentDefaults?: boolean;
 }
 
 /** The file as it is written, checked. */
-export interface ConfigKeys extends ConventionKeys {
+export interface NamingConfigKeys extends ConventionKeys {
   readonly service?: string;
   readonly enforce?: boolean;
   readonly overrides?: readonly (ConventionKeys & { readonly files: readonly string[] })[];
@@ -32,39 +32,42 @@ export interface ConfigKeys extends ConventionKeys {
 }
 
 export interface TeamConfig {
-  readonly convention: Convention;
+  readonly convention: NamingConvention;
   /** The service to suggest for names that lack one. */
   readonly service?: string;
   /** Whether topics of other names may not be created. */
   readonly enforce: boolean;
-  readonly overrides: readonly Override[];
+  readonly overrides: readonly ConventionOverride[];
   /** Names that were there when the convention was adopted: the convention says nothing about them. */
   readonly baseline: ReadonlySet<string>;
 }
 
-export interface Override {
+export interface ConventionOverride {
   /** Whether it holds for a path, relative to the folder that `.eddy` lies in. */
-  readonly holdsFor: (path: string) => boolean;
-  readonly convention: Convention;
+  readonly appliesTo: (path: string) => boolean;
+  readonly convention: NamingConvention;
 }
 
-export type TeamConfigReading =
+export type TeamConfigResult =
   | { readonly config: TeamConfig }
   /** Not empty. */
-  | { readonly problems: readonly ConfigProblem[] };
+  | { readonly problems: readonly NamingConfigProblem[] };
 
 /** Reads the file's text. What it does not say is as in `base`, the convention of the settings. */
-export function readTeamConfig(text: string, base: Convention): TeamConfigReading {
-  const { keys, problems } = readConfig(text);
+export function readTeamConfig(text: string, base: NamingConvention): TeamConfigResult {
+  const { keys, problems } = parseNamingConfig(text);
   if (problems.length > 0) return { problems };
-  const convention = changed(base, keys);
+  const convention = applyKeys(base, keys);
   const overrides = (keys.overrides ?? []).map((override) => {
     const globs = ignore({ ignorecase: false }).add([...override.files]);
-    const holdsFor = (path: string): boolean => globs.ignores(path);
-    return { holdsFor, convention: changed(convention, override) };
+    const appliesTo = (path: string): boolean => globs.ignores(path);
+    return { holdsFor: appliesTo, convention: applyKeys(convention, override) };
   });
-  const strayed = strayedSegments(text, [convention, ...overrides.map((override) => override.convention)]);
-  if (strayed.length > 0) return { problems: strayed };
+  const unknownSegments = unknownSegmentProblems(text, [
+    convention,
+    ...overrides.map((override) => override.convention),
+  ]);
+  if (unknownSegments.length > 0) return { problems: unknownSegments };
   return {
     config: {
       convention,
@@ -77,22 +80,22 @@ export function readTeamConfig(text: string, base: Convention): TeamConfigReadin
 }
 
 /** The convention for a file; the last override that holds wins. `path` is relative, with `/`. */
-export function conventionFor(config: TeamConfig, path: string): Convention {
+export function conventionFor(config: TeamConfig, path: string): NamingConvention {
   const inside = path !== '' && !path.startsWith('../') && !path.startsWith('/');
-  const override = inside ? config.overrides.findLast(({ holdsFor }) => holdsFor(path)) : undefined;
+  const override = inside ? config.overrides.findLast(({ appliesTo }) => appliesTo(path)) : undefined;
   return override?.convention ?? config.convention;
 }
 
 /** The text of a new file that says what the settings said. */
-export function newTeamConfig(convention: Convention): string {
+export function formatTeamConfig(convention: NamingConvention): string {
   const { template, types, domains, ignore: ignored, severity, unusedTopics, differentDefaults } = convention;
-  const isUsual = (key: 'types' | 'domains' | 'ignore', value: readonly string[]) =>
+  const isDefault = (key: 'types' | 'domains' | 'ignore', value: readonly string[]) =>
     value.join('\n') === defaultConvention[key].join('\n');
-  const keys: ConfigKeys = {
+  const keys: NamingConfigKeys = {
     ...(template === defaultConvention.template ? { preset: 'eddy' } : { template }),
-    ...(isUsual('types', types) ? {} : { types }),
-    ...(isUsual('domains', domains) ? {} : { domains }),
-    ...(isUsual('ignore', ignored) ? {} : { ignore: ignored }),
+    ...(isDefault('types', types) ? {} : { types }),
+    ...(isDefault('domains', domains) ? {} : { domains }),
+    ...(isDefault('ignore', ignored) ? {} : { ignore: ignored }),
     ...(severity === defaultConvention.severity ? {} : { severity }),
     ...(unusedTopics === false ? { unusedTopics } : {}),
     ...(differentDefaults === false ? { differentDefaults } : {}),
@@ -101,16 +104,16 @@ export function newTeamConfig(convention: Convention): string {
 }
 
 /** The text of the file once these names, too, are part of its baseline. */
-export function adopted(text: string, names: readonly string[]): string {
-  return withListed(text, 'baseline', names);
+export function addToBaseline(text: string, names: readonly string[]): string {
+  return addToConfigList(text, 'baseline', names);
 }
 
 /** The text of the file with one more name that the convention is to say nothing about. */
-export function withIgnored(text: string, name: string): string {
-  return withListed(text, 'ignore', [name]);
+export function addToIgnoreList(text: string, name: string): string {
+  return addToConfigList(text, 'ignore', [name]);
 }
 
-function changed(base: Convention, keys: ConventionKeys): Convention {
+function applyKeys(base: NamingConvention, keys: ConventionKeys): NamingConvention {
   const preset = keys.preset === undefined ? undefined : presets[keys.preset];
   const {
     template,
@@ -122,8 +125,8 @@ function changed(base: Convention, keys: ConventionKeys): Convention {
     unusedTopics,
     differentDefaults,
   } = keys;
-  const start: Convention = preset === undefined ? base : { ...base, ...preset };
-  const said = Object.entries({
+  const start: NamingConvention = preset === undefined ? base : { ...base, ...preset };
+  const entries = Object.entries({
     template,
     types,
     domains,
@@ -134,7 +137,7 @@ function changed(base: Convention, keys: ConventionKeys): Convention {
   });
   return {
     ...start,
-    ...Object.fromEntries(said.filter(([, value]) => value !== undefined)),
+    ...Object.fromEntries(entries.filter(([, value]) => value !== undefined)),
     segments: { ...start.segments, ...segments },
   };
 }

@@ -2,10 +2,10 @@
  * The map of a folder's topics: which files write to each, which read it, and which merely name it. It finds
  * no names, and reads no files.
  */
-import { illegality } from './legality.ts';
+import { validateTopicName } from './legality.ts';
 
 /** A name where it is written. */
-export interface WrittenName {
+export interface NameOccurrence {
   readonly name: string;
   /** Relative to the folder, with `/`. */
   readonly path: string;
@@ -19,7 +19,7 @@ export interface WrittenName {
  * What a file does with a topic, whose name may be written elsewhere; '' where only the running program knows
  * it.
  */
-export interface UsedTopic extends Omit<WrittenName, 'mention'> {
+export interface UsedTopic extends Omit<NameOccurrence, 'mention'> {
   /** Undefined where nobody can tell. */
   readonly role: 'writes' | 'reads' | undefined;
   /** The use creates, describes or deletes the topic. */
@@ -27,7 +27,7 @@ export interface UsedTopic extends Omit<WrittenName, 'mention'> {
 }
 
 /** What a file has to do with a topic: configuration, scripts and tests only name it. */
-export interface TopicPlace extends Omit<UsedTopic, 'role'> {
+export interface TopicLocation extends Omit<UsedTopic, 'role'> {
   /**
    * `unknown` is a use whose direction could not be determined. The same file also has a `named` place or a
    * direction.
@@ -35,17 +35,17 @@ export interface TopicPlace extends Omit<UsedTopic, 'role'> {
   readonly act: 'writes' | 'reads' | 'named' | 'unknown';
 }
 
-export interface ServicePlace extends TopicPlace {
+export interface ServiceLocation extends TopicLocation {
   readonly service: string;
 }
 
-export interface MappedTopic<Place extends TopicPlace = TopicPlace> {
+export interface MappedTopic<Location extends TopicLocation = TopicLocation> {
   readonly name: string;
-  readonly writes: readonly Place[];
-  readonly reads: readonly Place[];
-  readonly named: readonly Place[];
+  readonly writes: readonly Location[];
+  readonly reads: readonly Location[];
+  readonly named: readonly Location[];
   /** Uses of unknown direction, in services that are not known to publish to the topic or to read it. */
-  readonly unknown: readonly Place[];
+  readonly unknown: readonly Location[];
 }
 
 /** A topic and the services that use it. */
@@ -62,73 +62,82 @@ export interface ServiceTopic {
  * The places of a folder's topics; where a file writes to a topic or reads it, that it also names it is no
  * news.
  */
-export function topicPlaces(
-  names: readonly WrittenName[],
+export function topicLocations(
+  names: readonly NameOccurrence[],
   uses: readonly UsedTopic[],
-): readonly TopicPlace[] {
-  const acts = uses.flatMap(({ role, isAdministrative: _, ...use }) =>
-    role === undefined || use.name === '' || isTest(use.path) ? [] : [{ ...use, act: role }],
+): readonly TopicLocation[] {
+  const directedUses = uses.flatMap(({ role, isAdministrative: _, ...use }) =>
+    role === undefined || use.name === '' || isTestPath(use.path) ? [] : [{ ...use, act: role }],
   );
-  const acting = new Set(acts.map(keyOf));
-  const written = names.filter((one) => !one.mention && !acting.has(keyOf(one)));
-  const known = new Set([...acting, ...written.map(keyOf)]);
-  const others = [...written, ...uses.filter((use) => use.name !== '' && !known.has(keyOf(use)))];
+  const directedKeys = new Set(directedUses.map(fileAndName));
+  const occurrences = names.filter(
+    (occurrence) => !occurrence.mention && !directedKeys.has(fileAndName(occurrence)),
+  );
+  const known = new Set([...directedKeys, ...occurrences.map(fileAndName)]);
+  const others = [...occurrences, ...uses.filter((use) => use.name !== '' && !known.has(fileAndName(use)))];
   const named = others.map(({ name, path, line }) => ({ name, path, line, act: 'named' }) as const);
-  const places = [...acts, ...named];
-  return [...new Map(places.map((place) => [`${place.act} ${place.line} ${keyOf(place)}`, place])).values()];
+  const locations = [...directedUses, ...named];
+  return [
+    ...new Map(
+      locations.map((location) => [`${location.act} ${location.line} ${fileAndName(location)}`, location]),
+    ).values(),
+  ];
 }
 
 /** Returns the topics in the order of their names, without the unknown topics. */
-export function topicMap<Place extends ServicePlace>(
-  places: readonly Place[],
-): readonly MappedTopic<Place>[] {
-  const byName = new Map<string, Place[]>();
-  for (const place of places) {
-    const same = byName.get(place.name) ?? [];
-    same.push(place);
-    if (place.name !== '') byName.set(place.name, same);
+export function buildTopicMap<Location extends ServiceLocation>(
+  locations: readonly Location[],
+): readonly MappedTopic<Location>[] {
+  const byName = new Map<string, Location[]>();
+  for (const location of locations) {
+    const topicUses = byName.get(location.name) ?? [];
+    topicUses.push(location);
+    if (location.name !== '') byName.set(location.name, topicUses);
   }
   return [...byName]
-    .map(([name, same]) => mappedTopic(name, same))
+    .map(([name, topicUses]) => mappedTopic(name, topicUses))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
 /** Returns the places that publish to or read a topic whose name could not be determined. */
-export function unknownTopics<Place extends ServicePlace>(
-  places: readonly Place[],
-): MappedTopic<Place> | undefined {
-  const unnamed = places.filter(({ name }) => name === '');
+export function unknownTopics<Location extends ServiceLocation>(
+  locations: readonly Location[],
+): MappedTopic<Location> | undefined {
+  const unnamed = locations.filter(({ name }) => name === '');
   return unnamed.length === 0 ? undefined : mappedTopic('', unnamed);
 }
 
-function mappedTopic<Place extends ServicePlace>(name: string, places: readonly Place[]): MappedTopic<Place> {
-  const having = (act: TopicPlace['act']) => places.filter((place) => place.act === act);
-  const [writes, reads] = [having('writes'), having('reads')];
-  const directed = servicesOf([...writes, ...reads]);
-  const unknown = having('unknown').filter(({ service }) => !directed.includes(service));
-  return { name, writes, reads, named: having('named'), unknown };
+function mappedTopic<Location extends ServiceLocation>(
+  name: string,
+  locations: readonly Location[],
+): MappedTopic<Location> {
+  const withAct = (act: TopicLocation['act']) => locations.filter((location) => location.act === act);
+  const [writes, reads] = [withAct('writes'), withAct('reads')];
+  const directed = serviceNamesIn([...writes, ...reads]);
+  const unknown = withAct('unknown').filter(({ service }) => !directed.includes(service));
+  return { name, writes, reads, named: withAct('named'), unknown };
 }
 
 /** Returns the services of each topic with a valid name. The entry for unknown topics is last. */
-export function serviceTopics(places: readonly ServicePlace[]): readonly ServiceTopic[] {
-  return topicMap(places)
-    .filter(({ name }) => illegality(name) === undefined)
-    .concat(unknownTopics(places) ?? [])
+export function serviceTopics(locations: readonly ServiceLocation[]): readonly ServiceTopic[] {
+  return buildTopicMap(locations)
+    .filter(({ name }) => validateTopicName(name) === undefined)
+    .concat(unknownTopics(locations) ?? [])
     .map(({ name, writes, reads, unknown }) => ({
       name,
-      writers: servicesOf(writes),
-      readers: servicesOf(reads),
-      unknownDirection: servicesOf(unknown),
+      writers: serviceNamesIn(writes),
+      readers: serviceNamesIn(reads),
+      unknownDirection: serviceNamesIn(unknown),
     }));
 }
 
 /** In the order of their names. */
-export function servicesOf(places: readonly { readonly service: string }[]): readonly string[] {
-  return [...new Set(places.map(({ service }) => service))].sort();
+export function serviceNamesIn(locations: readonly { readonly service: string }[]): readonly string[] {
+  return [...new Set(locations.map(({ service }) => service))].sort();
 }
 
 /** What tests do with a topic is no part of what the application does. */
-export function isTest(path: string): boolean {
+export function isTestPath(path: string): boolean {
   return (
     /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures|(?:android|integration|functional)-?tests?|[\w.]+\.\w*tests?)\//i.test(
       path,
@@ -139,10 +148,10 @@ export function isTest(path: string): boolean {
   );
 }
 
-export function isConfiguration(path: string): boolean {
+export function isConfigPath(path: string): boolean {
   return /\.(?:ya?ml|properties|json|toml|ini|conf|cfg|xml|env)$/.test(path);
 }
 
-function keyOf({ path, name }: { readonly path: string; readonly name: string }): string {
+function fileAndName({ path, name }: { readonly path: string; readonly name: string }): string {
   return `${path}\n${name}`;
 }

@@ -3,10 +3,10 @@
  * is the same at every place.
  */
 import type { TopicOrigin } from './convention.ts';
-import { type ConnectorRule, derivationOf } from './derivedNames.ts';
+import { type ConnectorRule, explainDerivedName } from './derivedNames.ts';
 import { isEnvironment } from './environments.ts';
 import { serviceSegment } from './serviceNames.ts';
-import { isConfiguration, isTest, type UsedTopic } from './topicMap.ts';
+import { isConfigPath, isTestPath, type UsedTopic } from './topicMap.ts';
 import { joinWords } from './words.ts';
 
 /** The facts about a folder that require reading files. */
@@ -24,7 +24,7 @@ export interface ScannedFolder {
   readonly uses: readonly UsedTopic[];
 }
 
-interface Reference {
+interface TopicReference {
   readonly role: UsedTopic['role'];
   readonly isCode: boolean;
   /** The service of the file. */
@@ -39,7 +39,7 @@ const serviceFolder = /(?:^|\/)(?:apps|cmd|(?:micro)?services)\/[^/]+$|[^/][._-]
 const sourceFolder = /(?:^|\/)(?:src|app|lib|internal|pkg)\//;
 
 export class TopicOrigins {
-  readonly #references = new Map<string, Reference[]>();
+  readonly #references = new Map<string, TopicReference[]>();
   readonly #rules: readonly ConnectorRule[];
   /**
    * The services of all modules, by their name and by each word that no other service has, in the singular.
@@ -52,18 +52,18 @@ export class TopicOrigins {
    * The project name, if versioned topics such as `shop.order.event.created.v1` already use it as their
    * service.
    */
-  readonly #established: string | undefined;
+  readonly #establishedService: string | undefined;
 
   constructor(folders: readonly ScannedFolder[]) {
     this.#rules = folders.flatMap(({ origins }) => origins.connectorRules);
-    this.#project = folders[0] && serviceOf('.', folders[0].origins);
+    this.#project = folders[0] && findService('.', folders[0].origins);
     for (const folder of folders) this.#add(folder);
-    this.#established = [...this.#references.keys()]
+    this.#establishedService = [...this.#references.keys()]
       .map((name) => /^([^.]+)\..+\.v\d+$/.exec(name)?.[1])
       .find((prefix) => prefix !== undefined && this.#systems.has(prefix));
   }
 
-  /** Changes whenever `of` can return another result. */
+  /** Changes whenever `getOrigin` can return another result. */
   get fingerprint(): string {
     return JSON.stringify([
       [...this.#references],
@@ -74,7 +74,7 @@ export class TopicOrigins {
     ]);
   }
 
-  of(name: string): TopicOrigin {
+  getOrigin(name: string): TopicOrigin {
     const references = name === '' ? [] : (this.#references.get(name) ?? []);
     const isPublishedByCode = references.some(({ role, isCode }) => role === 'writes' && isCode);
     const words = joinWords(name, '-')
@@ -84,23 +84,23 @@ export class TopicOrigins {
     return {
       service: isPrefix
         ? words[0]
-        : (this.#established ?? this.#ownerOf(references, this.#namesakeOf(words))),
+        : (this.#establishedService ?? this.#findOwner(references, this.#findServiceByPrefix(words))),
       isPrefix,
-      derivation: isPublishedByCode ? undefined : derivationOf(name, this.#rules),
+      derivation: isPublishedByCode ? undefined : explainDerivedName(name, this.#rules),
     };
   }
 
   #add({ origins, uses }: ScannedFolder): void {
-    const project = serviceOf('.', origins);
+    const project = findService('.', origins);
     const serviceByPath = new Map<string, string | undefined>();
     for (const { name, role, path } of uses) {
-      if (isTest(path)) continue;
-      if (!serviceByPath.has(path)) serviceByPath.set(path, serviceOf(parentOf(path), origins));
+      if (isTestPath(path)) continue;
+      if (!serviceByPath.has(path)) serviceByPath.set(path, findService(parentPath(path), origins));
       const references = this.#references.get(name) ?? [];
-      references.push({ role, isCode: !isConfiguration(path), service: serviceByPath.get(path), project });
+      references.push({ role, isCode: !isConfigPath(path), service: serviceByPath.get(path), project });
       this.#references.set(name, references);
     }
-    const modules = Object.keys(origins.serviceNames).map((module) => serviceOf(module, origins));
+    const modules = Object.keys(origins.serviceNames).map((module) => findService(module, origins));
     const services = new Set(
       [...modules, ...serviceByPath.values()].filter((service) => service !== undefined),
     );
@@ -115,13 +115,13 @@ export class TopicOrigins {
     for (const system of systemNames(origins)) this.#systems.add(system);
   }
 
-  #ownerOf(references: readonly Reference[], namesake: string | undefined): string | undefined {
+  #findOwner(references: readonly TopicReference[], prefixService: string | undefined): string | undefined {
     const publishers = servicesWith('writes', references);
     const project = references[0]?.project ?? this.#project;
     if (publishers.length === 1) return publishers[0];
     if (publishers.length > 1)
-      return publishers.find((service) => service === namesake) ?? project ?? publishers[0];
-    if (namesake !== undefined) return namesake;
+      return publishers.find((service) => service === prefixService) ?? project ?? publishers[0];
+    if (prefixService !== undefined) return prefixService;
     // A service that reads the topic does not own it, unless it also publishes to topics that could not be
     // determined.
     const isReader = (service: string) => servicesWith('reads', references).includes(service);
@@ -131,23 +131,26 @@ export class TopicOrigins {
   }
 
   /** Returns the service that the name starts with: `orders` for `order-created`. */
-  #namesakeOf(words: readonly string[]): string | undefined {
+  #findServiceByPrefix(words: readonly string[]): string | undefined {
     return [3, 2, 1]
       .map((count) => this.#services.get(singular(words.slice(0, count).join('-'))))
       .find((service) => service !== undefined);
   }
 }
 
-function servicesWith(role: Reference['role'], references: readonly Reference[]): readonly string[] {
+function servicesWith(
+  role: TopicReference['role'],
+  references: readonly TopicReference[],
+): readonly string[] {
   return [
     ...new Set(references.flatMap((reference) => (reference.role === role && reference.service) || [])),
   ].sort();
 }
 
 /** Returns the first usable name of the module that contains the folder, or of a folder above that module. */
-function serviceOf(folder: string, { serviceNames }: NameOrigins): string | undefined {
+function findService(folder: string, { serviceNames }: NameOrigins): string | undefined {
   let isModuleFound = false;
-  for (let current = folder; ; current = parentOf(current)) {
+  for (let current = folder; ; current = parentPath(current)) {
     const declared = Object.hasOwn(serviceNames, current) ? serviceNames[current] : undefined;
     isModuleFound ||= declared !== undefined || (serviceFolder.test(current) && !sourceFolder.test(current));
     const names = isModuleFound ? [...(declared ?? []), lastPart(current)] : [];
@@ -173,7 +176,7 @@ function lastPart(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
 }
 
-function parentOf(path: string): string {
+function parentPath(path: string): string {
   return path.includes('/') ? path.slice(0, path.lastIndexOf('/')) : '.';
 }
 

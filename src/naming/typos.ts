@@ -4,16 +4,16 @@
  * `prd`, are no typos.
  */
 import { isEnvironment } from './environments.ts';
-import { pieceAt, wordsOf } from './words.ts';
+import { createNameSpan, splitWords } from './words.ts';
 
 /** In shorter words one letter more or less makes another word as often as a typo. */
-const shortestWord = 5;
+const minWordLength = 5;
 /** One of these at the end of a word inflects it: `created`, `orders`, `publisher`, `taken`, `delivery`. */
-const endings = 'dsreny';
+const inflectionEndings = 'dsreny';
 const keyboard = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
 
 /** What is left of a name without case and separators, but for those between digits: `1-2` is not `12`. */
-export function spelling(name: string): string {
+export function normalizeSpelling(name: string): string {
   return name
     .toLowerCase()
     .replace(/(\d)[._-]+(?=\d)/g, '$1#')
@@ -31,7 +31,7 @@ export function differByTypo(a: string, b: string): boolean {
 }
 
 function lowerWords(name: string): readonly string[] {
-  return wordsOf(pieceAt(name, 0)).map(({ text }) => text.toLowerCase());
+  return splitWords(createNameSpan(name, 0)).map(({ text }) => text.toLowerCase());
 }
 
 /**
@@ -40,28 +40,28 @@ function lowerWords(name: string): readonly string[] {
  */
 function isTypo(a: string, b: string): boolean {
   const [short, long] = a.length <= b.length ? [a, b] : [b, a];
-  const isWord = short.length >= shortestWord && /^[a-z]+$/.test(a + b);
+  const isWord = short.length >= minWordLength && /^[a-z]+$/.test(a + b);
   if (!isWord || a[0] !== b[0] || isEnvironment(a) || isEnvironment(b)) return false;
   let at = 1;
   while (short[at] === long[at]) at += 1;
   const letter = long[at] ?? '';
-  const isEnding = at === long.length - 1 && endings.includes(letter);
+  const isEnding = at === long.length - 1 && inflectionEndings.includes(letter);
   if (short.length < long.length) {
     return short.slice(at) === long.slice(at + 1) && (!isEnding || letter === long[at - 1]);
   }
   const other = short[at] ?? '';
   if (short.slice(at + 1) === long.slice(at + 1)) {
-    return areNeighbours(letter, other) && !(isEnding && endings.includes(other));
+    return areAdjacentKeys(letter, other) && !(isEnding && inflectionEndings.includes(other));
   }
   return letter === short[at + 1] && other === long[at + 1] && short.slice(at + 2) === long.slice(at + 2);
 }
 
 /** Each key touches two of the row below: `w` touches `a` and `s`. */
-function areNeighbours(a: string, b: string): boolean {
-  const rowOf = (letter: string) => keyboard.findIndex((row) => row.includes(letter));
-  const [upper, lower] = rowOf(a) <= rowOf(b) ? [a, b] : [b, a];
+function areAdjacentKeys(a: string, b: string): boolean {
+  const rowIndex = (letter: string) => keyboard.findIndex((row) => row.includes(letter));
+  const [upper, lower] = rowIndex(a) <= rowIndex(b) ? [a, b] : [b, a];
   const columns =
-    (keyboard[rowOf(upper)] ?? '').indexOf(upper) - (keyboard[rowOf(lower)] ?? '').indexOf(lower);
-  const rows = rowOf(lower) - rowOf(upper);
+    (keyboard[rowIndex(upper)] ?? '').indexOf(upper) - (keyboard[rowIndex(lower)] ?? '').indexOf(lower);
+  const rows = rowIndex(lower) - rowIndex(upper);
   return rows === 0 ? Math.abs(columns) === 1 : rows === 1 && (columns === 0 || columns === 1);
 }

@@ -1,5 +1,5 @@
 /** Selects the uses that the map shows as uncertain: the direction is unknown, or the topic is. */
-import { isConfiguration, isTest, type TopicPlace, type UsedTopic } from './topicMap.ts';
+import { isConfigPath, isTestPath, type TopicLocation, type UsedTopic } from './topicMap.ts';
 
 /** Scripts and infrastructure create or inspect topics. They are not services that use them. */
 const tooling =
@@ -10,16 +10,18 @@ const administration =
   /(?:kafka[_-]?admin|topics?[_-]?(?:admin|config|creat|init|manager|provision|setup)|(?:create|ensure|init|setup)[_-]?topics?)[^/]*$|(?:^|\/)admin\.\w+$/i;
 
 /** Returns places with the act `unknown`, and places with the name '' that publish or read. */
-export function unresolvedPlaces(uses: readonly UsedTopic[]): readonly TopicPlace[] {
-  const places = uses
+export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicLocation[] {
+  const locations = uses
     .filter(({ name, role, path }) =>
       name === '' ? role !== undefined : role === undefined && !isManagement(path),
     )
-    .filter(({ role, path, isAdministrative }) => !isTest(path) && !(isAdministrative && role === undefined))
+    .filter(
+      ({ role, path, isAdministrative }) => !isTestPath(path) && !(isAdministrative && role === undefined),
+    )
     .map(({ name, role, path, line }) => ({ name, path, line, act: role ?? 'unknown' }) as const);
-  return [...new Map(places.map((place) => [JSON.stringify(place), place])).values()];
+  return [...new Map(locations.map((location) => [JSON.stringify(location), location])).values()];
 }
 
 function isManagement(path: string): boolean {
-  return tooling.test(path) || (isConfiguration(path) ? deployment : administration).test(path);
+  return tooling.test(path) || (isConfigPath(path) ? deployment : administration).test(path);
 }

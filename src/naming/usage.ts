@@ -2,58 +2,60 @@
  * Remarks on how files use a topic, whatever it is called: nothing reads it, nothing publishes to it, or code
  * and configuration name two. Silent wherever the files may not tell all: a wrong remark is worse than none.
  */
-import type { Convention, Finding, FindingCode } from './convention.ts';
-import { english, type Sentence, sentence } from './sentence.ts';
-import { isConfiguration, isTest, type UsedTopic } from './topicMap.ts';
+import type { FindingCode, NamingConvention, NamingFinding } from './convention.ts';
+import { type Sentence, sentence, toEnglish } from './sentence.ts';
+import { isConfigPath, isTestPath, type UsedTopic } from './topicMap.ts';
 
-export type OneSided = 'never-read' | 'never-written';
+export type OneSidedUsage = 'never-read' | 'never-written';
 
 /** What is known of a topic's use where its name stands. */
-export interface Usage {
-  readonly oneSided?: OneSided | undefined;
+export interface TopicUsage {
+  readonly oneSided?: OneSidedUsage | undefined;
   /** What the configuration has in place of this default, and where. */
   readonly configured?: { readonly name: string; readonly path: string } | undefined;
 }
 
 /** Dead letters wait for a person. */
-const waiting = /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
+const failureTopicPattern =
+  /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
 
 /**
  * Topics that the application only publishes to, or only reads. Unless most have both sides, the other one is
  * in another repository, and nothing is said. Nor is it of a topic of which something unknown is done, such
  * as by configuration.
  */
-export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSided> {
+export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSidedUsage> {
   const roles = new Map<string, Set<UsedTopic['role']>>();
   for (const { name, role, path } of uses) {
-    if (!isTest(path)) roles.set(name, (roles.get(name) ?? new Set()).add(role));
+    if (!isTestPath(path)) roles.set(name, (roles.get(name) ?? new Set()).add(role));
   }
   // Some topic is read, or published to, that only the running program knows.
   const unknown = roles.get('') ?? new Set();
-  const known = [...roles].filter(([name, did]) => name !== '' && !did.has(undefined));
-  const found = known.flatMap(([name, did]): readonly (readonly [string, OneSided])[] => {
-    if (did.size > 1) return [];
-    return [[name, did.has('writes') ? 'never-read' : 'never-written']];
+  const known = [...roles].filter(([name, topicRoles]) => name !== '' && !topicRoles.has(undefined));
+  const oneSided = known.flatMap(([name, topicRoles]): readonly (readonly [string, OneSidedUsage])[] => {
+    if (topicRoles.size > 1) return [];
+    return [[name, topicRoles.has('writes') ? 'never-read' : 'never-written']];
   });
-  if (found.length * 2 >= known.length || unknown.has(undefined)) return new Map();
+  if (oneSided.length * 2 >= known.length || unknown.has(undefined)) return new Map();
   return new Map(
-    found.filter(
-      ([name, side]) => !unknown.has(side === 'never-read' ? 'reads' : 'writes') && !waiting.test(name),
+    oneSided.filter(
+      ([name, side]) =>
+        !unknown.has(side === 'never-read' ? 'reads' : 'writes') && !failureTopicPattern.test(name),
     ),
   );
 }
 
 /** What there is to say of a topic's use where its name stands. */
 export function usageFindings(
-  { name, path, oneSided, configured }: Usage & { readonly name: string; readonly path: string },
-  { unusedTopics = true, differentDefaults = true }: Convention,
-): readonly Finding[] {
+  { name, path, oneSided, configured }: TopicUsage & { readonly name: string; readonly path: string },
+  { unusedTopics = true, differentDefaults = true }: NamingConvention,
+): readonly NamingFinding[] {
   return [
     // The remark is shown in code. Repeating it in the configuration adds nothing.
-    ...(oneSided === undefined || !unusedTopics || isConfiguration(path)
+    ...(oneSided === undefined || !unusedTopics || isConfigPath(path)
       ? []
       : [
-          remark(
+          usageFinding(
             name,
             oneSided,
             oneSided === 'never-read'
@@ -65,7 +67,7 @@ export function usageFindings(
       ? []
       : [
           {
-            ...remark(
+            ...usageFinding(
               name,
               'other-default',
               sentence(
@@ -81,14 +83,14 @@ export function usageFindings(
   ];
 }
 
-function remark(name: string, code: FindingCode, said: Sentence): Finding {
-  const place = { start: 0, end: name.length };
+function usageFinding(name: string, code: FindingCode, text: Sentence): NamingFinding {
+  const span = { start: 0, end: name.length };
   return {
     code,
     level: 'convention',
     severity: 'information',
-    ...place,
-    message: english(said),
-    sentence: said,
+    ...span,
+    message: toEnglish(text),
+    sentence: text,
   };
 }

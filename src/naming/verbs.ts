@@ -5,7 +5,7 @@
 
 /** Verbs that name what commands ask for; an entry with a value has an irregular past. */
 const verbs: ReadonlyMap<string, string | undefined> = new Map<string, string | undefined>([
-  ...regular(
+  ...regularVerbs(
     'accept activate add allocate apply approve archive assign authorize calculate cancel capture charge',
     'check close complete confirm create deactivate debit decline delete deliver deny describe disable',
     'dispatch download edit enable enroll expire export fail fetch finish fulfill generate import index',
@@ -29,7 +29,7 @@ const verbs: ReadonlyMap<string, string | undefined> = new Map<string, string | 
 ]);
 
 /** Verbs that are as often nouns: alone they prove nothing. */
-const nouns = new Set(
+const verbsAlsoNouns = new Set(
   (
     'charge debit download export import index issue load lock move order pick place process refund ' +
     'refresh release request reset return schedule sign start stop store sync transfer trigger upload'
@@ -37,7 +37,7 @@ const nouns = new Set(
 );
 
 /** Those that name a thing rather than what is done to it. */
-const things = new Set('index issue order place schedule store'.split(' '));
+const mostlyNouns = new Set('index issue order place schedule store'.split(' '));
 
 const irregularPasts = new Set(
   (
@@ -74,23 +74,23 @@ const stepNouns =
 const domainVerbs = new Set('dispatch install invite pay query search ship'.split(' '));
 
 /** Words that lead on from a verb to something else than its object. */
-const links = new Set('all and as at by for from in of on or out to up with'.split(' '));
+const connectingWords = new Set('all and as at by for from in of on or out to up with'.split(' '));
 
 /** Words that end in "ed" and are no pasts. */
-const falsePasts = new Set(
+const nonPastWords = new Set(
   'bed bleed breed embed exceed feed hundred indeed need proceed red sacred seed shed shred speed succeed wed weed'.split(
     ' ',
   ),
 );
 
 /** `created`, `paid`: something has happened. */
-export function isPast(word: string): boolean {
-  return irregularPasts.has(word) || (word.length > 3 && word.endsWith('ed') && !falsePasts.has(word));
+export function isPastTense(word: string): boolean {
+  return irregularPasts.has(word) || (word.length > 3 && word.endsWith('ed') && !nonPastWords.has(word));
 }
 
 /** `create`, `send`: a request; verbs that double as nouns only count when `nounsToo` says so. */
-export function isImperative(word: string, nounsToo = false): boolean {
-  return verbs.has(word) && (nounsToo || !nouns.has(word));
+export function isImperative(word: string, includeNouns = false): boolean {
+  return verbs.has(word) && (includeNouns || !verbsAlsoNouns.has(word));
 }
 
 /** `reply`, `request`: the word before it says to what. */
@@ -103,12 +103,12 @@ export function isExchange(word: string): boolean {
  * so at the end of a name: `payment.refund`, but not `refund.failed`.
  */
 export function isAction(word: string, isAtEnd = false): boolean {
-  return isResult(word) || isExchange(word) || isImperative(word, isAtEnd && !things.has(word));
+  return isResult(word) || isExchange(word) || isImperative(word, isAtEnd && !mostlyNouns.has(word));
 }
 
 /** Returns true for a word that reports what happened: `created`, `success`, `timeout`. */
 export function isResult(word: string): boolean {
-  return isPast(word) || outcomes.test(word);
+  return isPastTense(word) || outcomes.test(word);
 }
 
 export function isOutcomeVerb(word: string): boolean {
@@ -139,17 +139,17 @@ export function startsDescription(word: string, next = ''): boolean {
 
 /** `create`, `refund reply`: the words of a description ask for something, or answer. */
 export function isCommand([verb = '', ...others]: readonly string[]): boolean {
-  const isAlone = !things.has(verb) && others.every(isExchange);
+  const isAlone = !mostlyNouns.has(verb) && others.every(isExchange);
   return (isImperative(verb, isAlone) || others.at(-1) === 'request') && ![verb, ...others].some(isResult);
 }
 
 /** What a verb before it is done to: `user` in `get user`, but no word of `get by id` and `create reply`. */
 export function isObject(word: string): boolean {
-  return !isAction(word) && !links.has(word);
+  return !isAction(word) && !connectingWords.has(word);
 }
 
 /** `create` → `created`, `cancel` → `cancelled`, `pay` → `paid`; undefined for an unknown verb. */
-export function pastOf(verb: string): string | undefined {
+export function toPastTense(verb: string): string | undefined {
   if (!verbs.has(verb)) {
     return undefined;
   }
@@ -157,9 +157,9 @@ export function pastOf(verb: string): string | undefined {
 }
 
 /** `created` → `create`; undefined for an unknown verb. */
-export function imperativeOf(past: string): string | undefined {
+export function toImperative(past: string): string | undefined {
   for (const verb of verbs.keys()) {
-    if (pastOf(verb) === past || (verb === 'cancel' && past === 'canceled')) {
+    if (toPastTense(verb) === past || (verb === 'cancel' && past === 'canceled')) {
       return verb;
     }
   }
@@ -167,7 +167,7 @@ export function imperativeOf(past: string): string | undefined {
 }
 
 /** Verbs that double their last letter; `cancelled` is how most topics spell it. */
-const doubling = new Set(['cancel', 'ship', 'stop', 'submit', 'transfer']);
+const doublingVerbs = new Set(['cancel', 'ship', 'stop', 'submit', 'transfer']);
 
 function regularPast(verb: string): string {
   if (verb.endsWith('e')) {
@@ -176,9 +176,9 @@ function regularPast(verb: string): string {
   if (/[^aeiou]y$/.test(verb)) {
     return `${verb.slice(0, -1)}ied`;
   }
-  return doubling.has(verb) ? `${verb}${verb.at(-1) ?? ''}ed` : `${verb}ed`;
+  return doublingVerbs.has(verb) ? `${verb}${verb.at(-1) ?? ''}ed` : `${verb}ed`;
 }
 
-function regular(...lines: readonly string[]): readonly (readonly [string, undefined])[] {
+function regularVerbs(...lines: readonly string[]): readonly (readonly [string, undefined])[] {
   return lines.flatMap((line) => line.split(' ')).map((verb) => [verb, undefined] as const);
 }

@@ -4,7 +4,7 @@
  */
 
 /** A part of a name and where it stands in it. */
-export interface Piece {
+export interface NameSpan {
   readonly text: string;
   readonly start: number;
   readonly end: number;
@@ -16,37 +16,37 @@ const word = /\p{Lu}+(?![\p{Ll}])\d*|\p{Lu}?\p{Ll}+\d*|\p{L}+|\d+\p{Ll}*/gu;
 const plainWord = /^[a-z]+\d*$/;
 
 /** `orderHTTPCreated_v1` → order, HTTP, Created, v1. Digits stay with the letters before them. */
-export function wordsOf(piece: Piece): readonly Piece[] {
-  if (plainWord.test(piece.text)) return [pieceAt(piece.text, piece.start)];
+export function splitWords(piece: NameSpan): readonly NameSpan[] {
+  if (plainWord.test(piece.text)) return [createNameSpan(piece.text, piece.start)];
   let at = 0;
   // Between words are no letters, so that each is found where it was matched.
   return (piece.text.match(word) ?? []).map((text) => {
     const start = piece.text.indexOf(text, at);
     at = start + text.length;
-    return pieceAt(text, piece.start + start);
+    return createNameSpan(text, piece.start + start);
   });
 }
 
 /** Splits at a separator; empty pieces (`a..b`) are dropped. */
-export function piecesOf(name: string, separator: string): readonly Piece[] {
-  const pieces: Piece[] = [];
+export function splitAtSeparator(name: string, separator: string): readonly NameSpan[] {
+  const pieces: NameSpan[] = [];
   let start = 0;
   for (const text of name.split(separator)) {
     if (text !== '') {
-      pieces.push(pieceAt(text, start));
+      pieces.push(createNameSpan(text, start));
     }
     start += text.length + separator.length;
   }
   return pieces;
 }
 
-export function pieceAt(text: string, start: number): Piece {
+export function createNameSpan(text: string, start: number): NameSpan {
   return { text, start, end: start + text.length };
 }
 
 /** The lower-case words of a text joined by one character. */
 export function joinWords(text: string, joiner: string): string {
-  return wordsOf(pieceAt(text, 0))
+  return splitWords(createNameSpan(text, 0))
     .map((piece) => piece.text.toLowerCase())
     .join(joiner);
 }

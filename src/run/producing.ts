@@ -13,8 +13,8 @@ import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client
 import { failureOf } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/plan.ts';
 import type { KafkaFileProblem, ProducerBlock } from '../kafkaFile/syntax.ts';
-import { type MadeMessage, makeMessage, type Row } from '../kafkaFile/variables/message.ts';
-import { type BlockResult, type Scope, withoutSecrets } from '../kafkaFile/variables/scope.ts';
+import { type MessageRow, type RenderedMessage, renderMessage } from '../kafkaFile/variables/message.ts';
+import { type BlockResult, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { withEncoders } from './planEncoders.ts';
 import { insistsOnAnother, missingPartitions } from './preconditions.ts';
@@ -63,8 +63,8 @@ export interface ReadyProducer {
   readonly name: string;
   readonly plan: ProducerPlan;
   /** undefined without `-- @messages:`. */
-  readonly rows: readonly Row[] | undefined;
-  readonly scope: Scope;
+  readonly rows: readonly MessageRow[] | undefined;
+  readonly scope: VariableScope;
   readonly context: ProducingContext;
 }
 
@@ -72,12 +72,12 @@ export interface ReadyProducer {
 const batchSize = 500;
 const mostListed = 200;
 
-type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: MadeMessage['text'] };
+type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: RenderedMessage['text'] };
 
 /** Afterwards, other blocks of the run can name its last message. */
 export async function publishBlock(
   block: ProducerBlock,
-  scope: Scope,
+  scope: VariableScope,
   context: ProducingContext,
   options?: PublishOptions,
 ): Promise<Published> {
@@ -87,7 +87,7 @@ export async function publishBlock(
 
 export async function prepareProducer(
   block: ProducerBlock,
-  scope: Scope,
+  scope: VariableScope,
   context: ProducingContext,
 ): Promise<ReadyProducer | { readonly failure: PublishFailure }> {
   const refusal = insistsOnAnother(scope.cluster, context.service.profile, context.l10n);
@@ -102,11 +102,11 @@ export async function prepareProducer(
     rowFile === undefined
       ? { rows: values?.map((template) => ({ template })) }
       : await readRowFile(rowFile, context);
-  if ('failure' in read) return { failure: { message: withoutSecrets(read.failure, scope.variables) } };
+  if ('failure' in read) return { failure: { message: maskSecrets(read.failure, scope.variables) } };
   const loaded = await withEncoders(planned.plan, (request) => loadEncoder(request, context));
   if ('failure' in loaded) {
     return {
-      failure: { message: withoutSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
+      failure: { message: maskSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
     };
   }
   return { name: block.label.text, plan: loaded.plan, rows: read.rows, scope, context };
@@ -150,12 +150,12 @@ export async function publish(ready: ReadyProducer, options: PublishOptions = {}
   } catch (thrown) {
     const error = toKafkaError(thrown);
     const message = await reasonOf(error, ready);
-    return end({ message: withoutSecrets(message, scope.variables), error });
+    return end({ message: maskSecrets(message, scope.variables), error });
   }
 }
 
 /** Lazy, so that a record gets its timestamp when its batch is sent. */
-function* withTimestamps(made: readonly MadeMessage[], plan: ProducerPlan): Generator<TimedRecord> {
+function* withTimestamps(made: readonly RenderedMessage[], plan: ProducerPlan): Generator<TimedRecord> {
   for (const { record, text } of made) yield { ...record, text, timestamp: plan.timestamp ?? Date.now() };
 }
 
@@ -175,11 +175,11 @@ async function makeMessages(
   count: number,
   seed: number,
   signal: AbortSignal | undefined,
-): Promise<readonly MadeMessage[] | PublishFailure> {
-  const made: MadeMessage[] = [];
+): Promise<readonly RenderedMessage[] | PublishFailure> {
+  const made: RenderedMessage[] = [];
   for (let index = 0; index < count; index += 1) {
     const row = rows?.[index];
-    const read = makeMessage(plan, scope, row, seed + index, Date.now());
+    const read = renderMessage(plan, scope, row, seed + index, Date.now());
     if ('problem' in read) {
       const message = textOf(read.problem, scope, l10n);
       if (row === undefined) return { message };
@@ -199,12 +199,16 @@ function cancelled(l10n: Localizer): PublishFailure {
   return { message: l10n.t('Publishing was cancelled.'), isCancelled: true };
 }
 
-function textOf({ template, values }: KafkaFileProblem, { variables }: Scope, l10n: Localizer): string {
-  return withoutSecrets(l10n.t(template, ...values), variables);
+function textOf(
+  { template, values }: KafkaFileProblem,
+  { variables }: VariableScope,
+  l10n: Localizer,
+): string {
+  return maskSecrets(l10n.t(template, ...values), variables);
 }
 
-function shown(message: PublishedMessage, { variables }: Scope): PublishedMessage {
-  const hide = (text: string | null): string | null => text && withoutSecrets(text, variables);
+function shown(message: PublishedMessage, { variables }: VariableScope): PublishedMessage {
+  const hide = (text: string | null): string | null => text && maskSecrets(text, variables);
   const headers = message.headers.map(({ key, value }) => ({ key, value: hide(value) }));
   return { ...message, key: hide(message.key), value: hide(message.value), headers };
 }

@@ -6,7 +6,7 @@ import type { Localizer } from '../base/localizer.ts';
 import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import { type DataFormat, decode, plainText } from '../kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
-import { type Variables, withoutSecrets } from '../kafkaFile/variables/scope.ts';
+import { maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';
 import { hexOf, isReadable } from '../messages/bytes.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import type { Side } from '../schema/wire.ts';
@@ -21,7 +21,7 @@ export interface RecordFormats {
   /** Times are in UTC, else local. */
   readonly utc?: boolean;
   /** Their secrets are hidden. */
-  readonly variables?: Pick<Variables, 'secrets'> | undefined;
+  readonly variables?: Pick<RunVariables, 'secrets'> | undefined;
 }
 
 /** More of one value than this is a matter for the Messages view. */
@@ -34,7 +34,7 @@ export function recordText(record: ShownRecord, formats: RecordFormats, l10n: Lo
   const lines = [`${place}  ${timeText(record.timestamp, formats.utc, l10n)}`];
   const add = (label: string, text: string | undefined): void => {
     if (text !== undefined) {
-      const shown = formats.variables === undefined ? text : withoutSecrets(text, formats.variables);
+      const shown = formats.variables === undefined ? text : maskSecrets(text, formats.variables);
       lines.push(`    ${label}: ${shown.replaceAll(/\r\n|\n|\r/g, '\n      ')}`);
     }
   };

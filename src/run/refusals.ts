@@ -9,9 +9,9 @@ import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, KafkaFileProblem, ProblemCode } from '../kafkaFile/syntax.ts';
 import { normalizeLookalikes } from '../kafkaFile/typos.ts';
 import { clusterAt } from '../kafkaFile/variables/definitions.ts';
-import { undefinedVariables } from '../kafkaFile/variables/problems.ts';
+import { undefinedVariableProblems } from '../kafkaFile/variables/problems.ts';
 import { mayBeText } from '../kafkaFile/variables/reference.ts';
-import type { Variables } from '../kafkaFile/variables/scope.ts';
+import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { Action } from './actions.ts';
 import { expressionProblems } from './expecting/expressions.ts';
 import { insistsOnAnother } from './preconditions.ts';
@@ -65,9 +65,9 @@ export function refusalsOf(
 /** The editor only warns of them, since it does not know what a run will be given. */
 function missingVariables(
   file: KafkaFile,
-  { overrides, environment, secrets }: Variables,
+  { overrides, environment, secrets }: RunVariables,
 ): readonly KafkaFileProblem[] {
-  return undefinedVariables(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()])
+  return undefinedVariableProblems(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()])
     .filter(({ values: [name = ''] }) => !mayBeText({ name }))
     .map((found) => ({ ...found, severity: 'error' }));
 }

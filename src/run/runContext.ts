@@ -1,6 +1,6 @@
 /** What the command line and the editor hand to a run. Types only. */
 import type { ClusterService } from '../client/clusterService.ts';
-import type { Variables } from '../kafkaFile/variables/scope.ts';
+import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { Brokers } from './faults.ts';
 import type { ProducingContext } from './producing.ts';
 
@@ -8,6 +8,6 @@ export interface RunContext extends ProducingContext {
   readonly service: ClusterService;
   /** undefined on any cluster but the embedded one. */
   readonly brokers: Brokers | undefined;
-  readonly variables: Variables;
+  readonly variables: RunVariables;
   readonly signal: AbortSignal;
 }

@@ -9,7 +9,7 @@ import type { PartitionOffset } from '../client/model.ts';
 import { diagnoseBlock } from '../kafkaFile/diagnose.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
-import { type Scope, scopeAt, withoutSecrets } from '../kafkaFile/variables/scope.ts';
+import { maskSecrets, scopeAt, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import { type Action, actionsOf } from './actions.ts';
 import { beginningOf, checkBlock } from './expecting/checking.ts';
 import { Faults } from './faults.ts';
@@ -117,7 +117,7 @@ async function perform(action: Action, run: Run): Promise<Outcome> {
   return { ...outcome, text: [outcome.text, ...new Set(warnings)].join('\n') };
 }
 
-async function produce(block: ProducerBlock, scope: Scope, context: RunContext): Promise<Outcome> {
+async function produce(block: ProducerBlock, scope: VariableScope, context: RunContext): Promise<Outcome> {
   const { l10n, signal } = context;
   const { sent, messages, failure } = await publishBlock(block, scope, context, { signal });
   const count = sent[0] && l10n.t('Messages published to {0}: {1}.', sent[0].topic, sent.length);
@@ -134,7 +134,7 @@ function said(state: Outcome['state'], text: string): Outcome {
 
 function showable(result: Result, { variables }: RunContext): Result {
   const show = (whole: string): string => {
-    const text = withoutSecrets(whole, variables);
+    const text = maskSecrets(whole, variables);
     return text.length > longestText ? `${text.slice(0, longestText)}…` : text;
   };
   return { ...result, text: show(result.text), messages: result.messages.map((lines) => lines.map(show)) };

@@ -1,26 +1,26 @@
 /** What a debugger shows at a block: the variables in its scope, and what else its templates name. */
 import type { KafkaFile, PositionedBlock } from '../kafkaFile/syntax.ts';
-import { fillText } from '../kafkaFile/variables/fill.ts';
+import { substituteText } from '../kafkaFile/variables/fill.ts';
 import { referenceAt } from '../kafkaFile/variables/reference.ts';
-import { scopeAt, type Variables, withoutSecrets } from '../kafkaFile/variables/scope.ts';
+import { maskSecrets, type RunVariables, scopeAt } from '../kafkaFile/variables/scope.ts';
 
 export function shownVariables(
   file: KafkaFile,
   block: PositionedBlock,
-  variables: Variables,
+  variables: RunVariables,
 ): ReadonlyMap<string, string> {
   // Looking at a variable must not fix its value for the run.
   const scope = scopeAt(file, block, { ...variables, generated: new Map(variables.generated) });
   const text = file.text.slice(block.start, block.end);
   const names = [
-    ...[...text.matchAll(/\{\{/g)].flatMap(({ index }) => referenceAt(text, index)?.written ?? []),
+    ...[...text.matchAll(/\{\{/g)].flatMap(({ index }) => referenceAt(text, index)?.source ?? []),
     ...scope.definitions.map(({ name }) => name.text),
     ...variables.environment.keys(),
   ];
   return new Map(
     names.flatMap((name) => {
-      const read = fillText(`{{${name}}}`, scope);
-      return 'value' in read ? [[name, withoutSecrets(read.value, variables)]] : [];
+      const read = substituteText(`{{${name}}}`, scope);
+      return 'value' in read ? [[name, maskSecrets(read.value, variables)]] : [];
     }),
   );
 }

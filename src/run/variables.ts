@@ -1,16 +1,16 @@
 /** The variables that a run begins with. */
-import type { Variables } from '../kafkaFile/variables/scope.ts';
+import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { Environment } from './environments.ts';
 
 export interface VariableSources
-  extends Partial<Pick<Variables, 'overrides' | 'processEnvironment' | 'functions' | 'results'>> {
+  extends Partial<Pick<RunVariables, 'overrides' | 'processEnvironment' | 'functions' | 'results'>> {
   readonly environment?: Environment | undefined;
   /** The editor's. Without it, a secret is the environment variable of its name. */
   readonly storedSecrets?: ReadonlyMap<string, string>;
 }
 
 /** One for each run of a file. */
-export function newVariables(sources: VariableSources = {}): Variables {
+export function newVariables(sources: VariableSources = {}): RunVariables {
   const { environment, processEnvironment, storedSecrets, overrides = new Map<string, string>() } = sources;
   const secrets = storedSecrets ?? new Map(Object.entries(processEnvironment ?? {}));
   return {

@@ -1,7 +1,7 @@
 /**
  * The naming convention as the cluster's create-topic policy. It can change at any time, without a restart.
  */
-import { type NamingPolicy, violation } from '../naming/policy.ts';
+import { findViolation, type NamingPolicy } from '../naming/policy.ts';
 
 export class NamingGuard {
   readonly #log: (message: string) => void;
@@ -23,7 +23,7 @@ export class NamingGuard {
 
   /** Why no topic of this name may be created; undefined when one may. */
   refusal(name: string): string | undefined {
-    const reason = this.#policy === undefined ? undefined : violation(name, this.#policy)?.message;
+    const reason = this.#policy === undefined ? undefined : findViolation(name, this.#policy)?.message;
     if (reason !== undefined) this.#tell(`topic ${name} was not created: ${reason}`);
     return reason;
   }

@@ -5,9 +5,9 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { Finding } from '../naming/convention.ts';
-import { gapIn } from '../naming/legality.ts';
-import { isDeparture } from '../naming/policy.ts';
+import type { NamingFinding } from '../naming/convention.ts';
+import { findPlaceholder } from '../naming/legality.ts';
+import { isViolation } from '../naming/policy.ts';
 
 export interface NameChoice {
   /** `take` accepts the name, `edit` lets the user complete it first, and `refuse` blocks it. */
@@ -24,7 +24,7 @@ export interface NameRules {
   readonly existing: readonly string[];
   /** If true, a name that violates the convention is rejected. Otherwise it only gets a warning. */
   readonly enforce: boolean;
-  check(name: string, existing: readonly string[]): readonly Finding[];
+  check(name: string, existing: readonly string[]): readonly NamingFinding[];
 }
 
 export function nameChoices(
@@ -40,10 +40,10 @@ export function nameChoices(
     const description = l10n.t('already exists');
     return [{ action: 'refuse', name, icon: 'error', description, detail: undefined }];
   }
-  if (gapIn(name) !== undefined) return [suggestedChoice(name, l10n)];
+  if (findPlaceholder(name) !== undefined) return [suggestedChoice(name, l10n)];
   const findings = rules.check(name, rules.existing);
   const blockingFinding = findings.find((finding) => finding.level !== 'convention');
-  const violation = findings.find((finding) => finding.level === 'convention' && isDeparture(finding));
+  const violation = findings.find((finding) => finding.level === 'convention' && isViolation(finding));
   const suggestions = suggestedChoices(findings, name, l10n);
   if (blockingFinding !== undefined) {
     return [rejectedChoice(name, blockingFinding, l10n.t('not a valid topic name'), l10n), ...suggestions];
@@ -68,13 +68,13 @@ export function nameChoices(
 }
 
 /** Returns the localized message of a finding. */
-export function findingMessage(finding: Finding, l10n: FormattingLocalizer): string {
+export function findingMessage(finding: NamingFinding, l10n: FormattingLocalizer): string {
   return l10n.t(finding.sentence.template, ...finding.sentence.values);
 }
 
 function rejectedChoice(
   name: string,
-  finding: Finding,
+  finding: NamingFinding,
   description: string,
   l10n: FormattingLocalizer,
 ): NameChoice {
@@ -82,7 +82,7 @@ function rejectedChoice(
 }
 
 function suggestedChoices(
-  findings: readonly Finding[],
+  findings: readonly NamingFinding[],
   input: string,
   l10n: FormattingLocalizer,
 ): readonly NameChoice[] {
@@ -94,7 +94,7 @@ function suggestedChoices(
 }
 
 function suggestedChoice(name: string, l10n: FormattingLocalizer): NameChoice {
-  const isComplete = gapIn(name) === undefined;
+  const isComplete = findPlaceholder(name) === undefined;
   const description = isComplete
     ? l10n.t('suggested')
     : l10n.t('suggested: replace the text in angle brackets');

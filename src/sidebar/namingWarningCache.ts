@@ -4,20 +4,20 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { Finding } from '../naming/convention.ts';
-import { isDeparture } from '../naming/policy.ts';
+import type { NamingFinding } from '../naming/convention.ts';
+import { isViolation } from '../naming/policy.ts';
 import { findingMessage } from './nameChoices.ts';
 import type { NamingWarning } from './topicItems.ts';
 
 export class NamingWarningCache {
-  readonly #check: (name: string, existing: readonly string[]) => readonly Finding[];
+  readonly #check: (name: string, existing: readonly string[]) => readonly NamingFinding[];
   readonly #l10n: FormattingLocalizer;
   readonly #cache = new Map<string, NamingWarning | undefined>();
   #names: readonly string[] = [];
   #signature = '';
 
   constructor(
-    check: (name: string, existing: readonly string[]) => readonly Finding[],
+    check: (name: string, existing: readonly string[]) => readonly NamingFinding[],
     l10n: FormattingLocalizer,
   ) {
     this.#check = check;
@@ -49,7 +49,7 @@ export class NamingWarningCache {
   }
 
   #createWarning(topic: string, allTopics: readonly string[]): NamingWarning | undefined {
-    const finding = this.#check(topic, allTopics).find(isDeparture);
+    const finding = this.#check(topic, allTopics).find(isViolation);
     if (finding === undefined) {
       return undefined;
     }

@@ -5,17 +5,17 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import {
+  buildTopicMap,
   type MappedTopic,
-  servicesOf,
-  type TopicPlace,
-  topicMap,
+  serviceNamesIn,
+  type TopicLocation,
   unknownTopics,
 } from '../naming/topicMap.ts';
 import { commaList, joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 
 /** An occurrence of a topic name in a workspace file. */
-export interface TopicReference extends TopicPlace {
+export interface TopicReference extends TopicLocation {
   readonly uri: { toString(): string };
   readonly service: string;
   /** The path relative to the service's folder. */
@@ -35,7 +35,7 @@ export function workspaceTopicsTree(
 ): readonly TreeNode[] {
   const unknown = unknownTopics(references);
   return [
-    ...topicMap(references).map((topic) => topicNode(topic, isOnCluster(topic.name), l10n)),
+    ...buildTopicMap(references).map((topic) => topicNode(topic, isOnCluster(topic.name), l10n)),
     ...(unknown === undefined ? [] : [unknownTopicsNode(unknown, l10n)]),
   ];
 }
@@ -68,7 +68,7 @@ function unknownTopicsNode(topic: Topic, l10n: FormattingLocalizer): TreeNode {
   const reason = l10n.t('The topic names are set at run time, or Eddy could not determine them.');
   return folderNode('unknown topics', serviceNodes(topic, l10n), {
     label,
-    description: commaList(servicesOf([...topic.writes, ...topic.reads])),
+    description: commaList(serviceNamesIn([...topic.writes, ...topic.reads])),
     tooltip: [reason, ...details].join('\n'),
     icon: 'question',
     collapsible: 'collapsed',
@@ -77,20 +77,20 @@ function unknownTopicsNode(topic: Topic, l10n: FormattingLocalizer): TreeNode {
 }
 
 function flowText({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): string {
-  const arrow = `${commaList(servicesOf(writes))} → ${commaList(servicesOf(reads))}`.trim();
+  const arrow = `${commaList(serviceNamesIn(writes))} → ${commaList(serviceNamesIn(reads))}`.trim();
   return joinLabels([
     writes.length + reads.length === 0 ? undefined : arrow,
-    unknown.length === 0 ? undefined : l10n.t('direction unknown: {0}', commaList(servicesOf(unknown))),
+    unknown.length === 0 ? undefined : l10n.t('direction unknown: {0}', commaList(serviceNamesIn(unknown))),
   ]);
 }
 
 function usageTexts({ writes, reads, unknown }: Topic, l10n: FormattingLocalizer): readonly string[] {
   return [
-    ...(writes.length === 0 ? [] : [l10n.t('Published by {0}', commaList(servicesOf(writes)))]),
-    ...(reads.length === 0 ? [] : [l10n.t('Read by {0}', commaList(servicesOf(reads)))]),
+    ...(writes.length === 0 ? [] : [l10n.t('Published by {0}', commaList(serviceNamesIn(writes)))]),
+    ...(reads.length === 0 ? [] : [l10n.t('Read by {0}', commaList(serviceNamesIn(reads)))]),
     ...(unknown.length === 0
       ? []
-      : [l10n.t('Used by {0}, direction unknown', commaList(servicesOf(unknown)))]),
+      : [l10n.t('Used by {0}, direction unknown', commaList(serviceNamesIn(unknown)))]),
   ];
 }
 
@@ -101,7 +101,7 @@ function serviceNodes(topic: Topic, l10n: FormattingLocalizer): readonly TreeNod
     { act: 'unknown', description: l10n.t('direction unknown'), icon: 'question' },
   ] as const;
   return groups.flatMap(({ act, ...view }) =>
-    servicesOf(topic[act]).map((service) =>
+    serviceNamesIn(topic[act]).map((service) =>
       folderNode(`${topic.name} ${act} ${service}`, serviceReferenceNodes(service, topic[act]), {
         label: service,
         ...view,

@@ -5,7 +5,7 @@
 import { encodings } from '../formats.ts';
 import { findProperty, type Span } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
-import { keywords, pragmas, properties, type Word, wordsAt } from '../vocabulary.ts';
+import { keywords, type LanguageTerm, pragmas, properties, termsAt } from '../vocabulary.ts';
 import { completeFilter, completeJson } from './completeFields.ts';
 import { completeTemplate } from './completeTemplate.ts';
 import { type CursorContext, expandSpan, findTerm, sliceSpan, textBefore } from './cursorContext.ts';
@@ -38,7 +38,7 @@ function suggestionsAt(context: CursorContext, facts: ServiceData): readonly Com
     case 'name':
       return completeLineStart(context);
     case 'pragma':
-      return wordsAt(pragmas, location).map((term) => termSuggestion(term, '', context));
+      return termsAt(pragmas, location).map((term) => termSuggestion(term, '', context));
     case 'label':
       return location === 'consumer' ? toSuggestions(facts.groups, 'name', part) : [];
     case 'setting': {
@@ -61,7 +61,7 @@ function suggestionsAt(context: CursorContext, facts: ServiceData): readonly Com
 
 function completeLineStart(context: CursorContext): readonly CompletionSuggestion[] {
   const { block, part, location, line } = context;
-  const names = wordsAt(properties, location)
+  const names = termsAt(properties, location)
     .filter(
       ({ name }) => name === part.text || block === undefined || findProperty(block, name) === undefined,
     )
@@ -69,15 +69,15 @@ function completeLineStart(context: CursorContext): readonly CompletionSuggestio
   if (line.text !== part.text) return names;
   return [
     ...names,
-    ...wordsAt(keywords, location).map(
-      ({ name, meaning }): CompletionSuggestion => ({
+    ...termsAt(keywords, location).map(
+      ({ name, description }): CompletionSuggestion => ({
         label: name,
         kind: 'keyword',
         span: part,
-        documentation: [meaning],
+        documentation: [description],
       }),
     ),
-    ...wordsAt(pragmas, location).map((term) => termSuggestion(term, '-- @', context)),
+    ...termsAt(pragmas, location).map((term) => termSuggestion(term, '-- @', context)),
   ];
 }
 
@@ -86,7 +86,7 @@ function completeLineStart(context: CursorContext): readonly CompletionSuggestio
  * example.
  */
 function termSuggestion(
-  { name, example, meaning }: Word,
+  { name, example, description }: LanguageTerm,
   prefix: string,
   { part, line }: CursorContext,
 ): CompletionSuggestion {
@@ -104,7 +104,7 @@ function termSuggestion(
     span: part,
     insertText: label + suffix,
     detail,
-    documentation: [meaning],
+    documentation: [description],
     retriggers,
   };
 }
@@ -147,11 +147,11 @@ function completeSetting(context: CursorContext, facts: ServiceData): readonly C
 function completeChoices({ owner, part, location }: CursorContext): readonly CompletionSuggestion[] {
   return (findTerm(owner)?.choices ?? [])
     .filter(({ only = location }) => only === location)
-    .map(({ text, meaning }) => ({
+    .map(({ text, description }) => ({
       label: text,
       kind: 'value',
       span: part,
-      meaning: meaning ? [meaning] : undefined,
+      meaning: description ? [description] : undefined,
     }));
 }
 

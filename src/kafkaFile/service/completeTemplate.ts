@@ -6,8 +6,8 @@ import { findProperty, type ProducerBlock, truncateText } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
 import { definitionsAt } from '../variables/definitions.ts';
 import { isVariableName, resultParts } from '../variables/reference.ts';
-import { hiddenSecret } from '../variables/scope.ts';
-import { clocks } from '../vocabulary.ts';
+import { secretMask } from '../variables/scope.ts';
+import { clockVariables } from '../vocabulary.ts';
 import { type CursorContext, sliceSpan, textBefore } from './cursorContext.ts';
 import { getFunctionExamples, renderExample, sampleArguments } from './examples.ts';
 import { tokenizeJson } from './looseJson.ts';
@@ -47,7 +47,7 @@ function completeVariables(
   const defined = definitionsAt(file, file.blocks[index])
     .filter(({ name }) => name.start < line.start || name.start > line.end)
     .map(({ name, value }) => [name.text, value.text] as const);
-  return [...defined.reverse(), ...(environment ?? [])].map(([label, value = hiddenSecret]) => ({
+  return [...defined.reverse(), ...(environment ?? [])].map(([label, value = secretMask]) => ({
     label,
     kind: 'variable',
     detail: truncateText(value),
@@ -93,7 +93,7 @@ function completeCalls(facts: ServiceData, hasArguments: boolean): readonly Temp
     detail: example && truncateText(example),
   });
   return [
-    ...clocks.map(
+    ...clockVariables.map(
       ({ text, meaning }): TemplateSuggestion => ({
         ...entry(text, renderExample(`{{${text}}}`, facts)),
         documentation: [meaning],

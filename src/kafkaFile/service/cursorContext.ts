@@ -4,14 +4,14 @@
  */
 import { readPragma } from '../parse.ts';
 import type { KafkaFile, KafkaFileBlock, PositionedBlock, TextSpan } from '../syntax.ts';
-import { type Place, pragmas, properties, type Word } from '../vocabulary.ts';
+import { type LanguageTerm, pragmas, properties, type SyntaxLocation } from '../vocabulary.ts';
 
 /** The element at the cursor and its surroundings. Offsets are relative to the file. */
 export interface CursorContext extends CursorTarget {
   readonly file: KafkaFile;
   readonly offset: number;
   readonly line: TextSpan;
-  readonly location: Place;
+  readonly location: SyntaxLocation;
   readonly block: KafkaFileBlock | undefined;
   /** The index of the block. Outside of blocks, it is the index of the next one. */
   readonly index: number;
@@ -49,7 +49,7 @@ export function contextAt(file: KafkaFile, offset: number): CursorContext {
 }
 
 /** Returns the vocabulary entry for a name such as `topic` or `@expect`. */
-export function findTerm(owner = ''): Word | undefined {
+export function findTerm(owner = ''): LanguageTerm | undefined {
   return properties.find(({ name }) => name === owner) ?? pragmas.find(({ name }) => `@${name}` === owner);
 }
 

@@ -2,8 +2,8 @@
 import { type Span, shiftSpan } from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
 import { definitionsAt } from '../variables/definitions.ts';
-import type { Reference } from '../variables/reference.ts';
-import { clocks, keywords, type Word } from '../vocabulary.ts';
+import type { VariableReference } from '../variables/reference.ts';
+import { clockVariables, keywords, type LanguageTerm } from '../vocabulary.ts';
 import { type CursorContext, findTerm, sliceSpan } from './cursorContext.ts';
 import { renderExample } from './examples.ts';
 import type { HoveredTopic, LocalizableText, ServiceData, TopicLayout } from './serviceData.ts';
@@ -17,12 +17,14 @@ export interface HoverInfo {
 
 export function getHover(context: CursorContext, facts: ServiceData): HoverInfo | undefined {
   const { kind, part: span, owner, location, line } = context;
-  const explain = (term: Word | undefined): HoverInfo | undefined =>
-    term?.places.includes(location) ? { span, sentences: [[term.meaning]], code: term.example } : undefined;
+  const explain = (term: LanguageTerm | undefined): HoverInfo | undefined =>
+    term?.locations.includes(location)
+      ? { span, sentences: [[term.description]], code: term.example }
+      : undefined;
   switch (kind) {
     case 'keyword': {
       const term = keywords.find(({ name }) => name === span.text);
-      return term && { span, sentences: [[term.meaning]] };
+      return term && { span, sentences: [[term.description]] };
     }
     case 'name':
       return line.text.includes(':') ? explain(findTerm(span.text)) : undefined;
@@ -35,7 +37,7 @@ export function getHover(context: CursorContext, facts: ServiceData): HoverInfo 
       const firstWord = (text: string) => text.split(/[\s(]/)[0];
       const meaning = findTerm(owner)?.choices?.find(
         ({ text }) => firstWord(text) === firstWord(span.text),
-      )?.meaning;
+      )?.description;
       return meaning === undefined ? undefined : { span, sentences: [[meaning]] };
     }
     default:
@@ -68,7 +70,7 @@ function templateHover(context: CursorContext, facts: ServiceData): HoverInfo | 
     return info && { span, ...info };
   }
   const code = renderExample(text.slice(0, call.end), facts)?.slice(0, maxExampleLength);
-  const clock = clocks.find((candidate) => candidate.text === context.part.text);
+  const clock = clockVariables.find((candidate) => candidate.text === context.part.text);
   const sentence: LocalizableText = clock
     ? [clock.meaning]
     : ['{0} generates random data, for example:', context.part.text];
@@ -76,7 +78,7 @@ function templateHover(context: CursorContext, facts: ServiceData): HoverInfo | 
 }
 
 function referenceHover(
-  { name, path }: Reference,
+  { name, path }: VariableReference,
   { file, index }: CursorContext,
   { environment }: ServiceData,
 ): Omit<HoverInfo, 'span'> | undefined {

@@ -10,14 +10,18 @@ import {
   unknownCallProblems,
 } from '../template.ts';
 import type { VariableDefinition } from './definitions.ts';
-import { mayBeText, type Reference } from './reference.ts';
-import { type BlockResult, escaped, type Scope, withoutSecrets } from './scope.ts';
+import { mayBeText, type VariableReference } from './reference.ts';
+import { type BlockResult, escapeString, maskSecrets, type VariableScope } from './scope.ts';
 
 /** In `json` and `expression`, a value that stands inside a quoted string is escaped. */
 export type Quoting = 'none' | 'json' | 'expression';
 
 /** For topics, groups and expectations. The problem's offsets count within the text. */
-export function fillText(text: string, scope: Scope, quoting: Quoting = 'none'): ValueOrProblem<string> {
+export function substituteText(
+  text: string,
+  scope: VariableScope,
+  quoting: Quoting = 'none',
+): ValueOrProblem<string> {
   if (!text.includes('{{')) return { value: text };
   const bound = bindText(text, scope, quoting);
   const { functions, now, seed } = scope.variables;
@@ -26,38 +30,38 @@ export function fillText(text: string, scope: Scope, quoting: Quoting = 'none'):
 }
 
 /** `json` for a template that begins as an object, an array or a string does. */
-export function quotingOf({ text, calls }: Template): Quoting {
+export function detectQuoting({ text, calls }: Template): Quoting {
   return calls[0]?.start !== 0 && /^(?:\{\s*"|\[\s*[[{"\d-]|")/.test(text) ? 'json' : 'none';
 }
 
 /** The template with a literal in place of each reference; its functions are still to be called. */
-export function bind(
+export function bindVariables(
   template: Template,
-  scope: Scope,
-  quoting = quotingOf(template),
+  scope: VariableScope,
+  quoting = detectQuoting(template),
 ): ValueOrProblem<Template> {
   if (!template.calls.some(({ kind }) => kind === 'reference')) return { value: template };
   const calls: TemplateCall[] = [];
   let quote = '';
   for (const call of template.calls) {
-    quote = openQuote(template.text.slice(calls.at(-1)?.end ?? 0, call.start), quote, quoting);
+    quote = trackOpenQuote(template.text.slice(calls.at(-1)?.end ?? 0, call.start), quote, quoting);
     if (call.kind !== 'reference') {
       calls.push(call);
       continue;
     }
     const { start, end } = call;
-    const found = lookUp(call, scope);
-    if (found === undefined) {
+    const resolved = resolveReference(call, scope);
+    if (resolved === undefined) {
       // An expectation about a misspelt name must not be judged as text.
-      if (!mayBeText(call) || quoting === 'expression') return { problem: unknownName(call) };
+      if (!mayBeText(call) || quoting === 'expression') return { problem: unknownReferenceProblem(call) };
       calls.push(call);
-    } else if ('problem' in found) {
-      const { code, severity, template, values } = found.problem;
+    } else if ('problem' in resolved) {
+      const { code, severity, template, values } = resolved.problem;
       return { problem: { code, severity, template, values, start, end } };
     } else if (
       quote === '' &&
-      mustBeJson(found.value, template, call, quoting) &&
-      parseJson(found.value).problem
+      mustBeJson(resolved.value, template, call, quoting) &&
+      parseJson(resolved.value).problem
     ) {
       const text =
         '"{0}" is "{1}", which is not valid JSON. Correct the value, or put the template in quotes.';
@@ -67,8 +71,8 @@ export function bind(
           'error',
           call,
           text,
-          call.written,
-          truncateText(withoutSecrets(found.value, scope.variables)),
+          call.source,
+          truncateText(maskSecrets(resolved.value, scope.variables)),
         ),
       };
     } else {
@@ -76,7 +80,7 @@ export function bind(
         kind: 'literal',
         start,
         end,
-        text: quote === '' ? found.value : escaped(found.value, quote),
+        text: quote === '' ? resolved.value : escapeString(resolved.value, quote),
       });
     }
   }
@@ -84,34 +88,43 @@ export function bind(
 }
 
 /** What is said of a reference that names nothing. */
-export function unknownName(reference: Reference): KafkaFileProblem {
+export function unknownReferenceProblem(reference: VariableReference): KafkaFileProblem {
   const { name, path } = reference;
-  const say = (template: string): KafkaFileProblem =>
+  const error = (template: string): KafkaFileProblem =>
     createProblem('variable', 'error', reference, template, name);
   if (name === 'row')
-    return say(
+    return error(
       '"{0}" is not available here. Use it in the key and headers of a block with "-- @messages:", or in the value if that names a file.',
     );
-  if (name === 'env') return say('Write one name after "{0}", such as env.HOME.');
+  if (name === 'env') return error('Write one name after "{0}", such as env.HOME.');
   return path.length === 0
-    ? say('Variable "{0}" is not defined. Add "-- @var {0} = …" above, or set it in .eddy/environments.json.')
-    : say('This file has no block "PRODUCER {0}". Check the name.');
+    ? error(
+        'Variable "{0}" is not defined. Add "-- @var {0} = …" above, or set it in .eddy/environments.json.',
+      )
+    : error('This file has no block "PRODUCER {0}". Check the name.');
 }
 
-function bindText(text: string, scope: Scope, quoting: Quoting): ValueOrProblem<Template> {
+function bindText(text: string, scope: VariableScope, quoting: Quoting): ValueOrProblem<Template> {
   const template = parseTemplate(text, true);
   const unknown = unknownCallProblems(template, scope.variables.functions ?? { modules: new Map() });
   const error = [...template.problems, ...unknown].find(
     ({ severity }) => severity === 'error' || quoting === 'expression',
   );
-  return error === undefined ? bind(template, scope, quoting) : { problem: { ...error, severity: 'error' } };
+  return error === undefined
+    ? bindVariables(template, scope, quoting)
+    : { problem: { ...error, severity: 'error' } };
 }
 
 /**
  * In `"total": {{row.total}},` an empty cell would break the JSON. In an expression, `2026-11-02` would be a
  * subtraction.
  */
-function mustBeJson(value: string, { text }: Template, { start, end }: Reference, quoting: Quoting): boolean {
+function mustBeJson(
+  value: string,
+  { text }: Template,
+  { start, end }: VariableReference,
+  quoting: Quoting,
+): boolean {
   if (quoting === 'expression') return /^\d/.test(value);
   return (
     quoting === 'json' && text.slice(0, start).trimEnd().endsWith(':') && /^\s*[,}]/.test(text.slice(end))
@@ -121,7 +134,7 @@ function mustBeJson(value: string, { text }: Template, { start, end }: Reference
 const quotes: Readonly<Record<Quoting, string>> = { none: '', json: '"', expression: `"'` };
 
 /** The quote that is open after a text; '' for none. */
-function openQuote(text: string, before: string, quoting: Quoting): string {
+function trackOpenQuote(text: string, before: string, quoting: Quoting): string {
   let open = before;
   for (const [mark] of text.matchAll(/\\.|["']/g)) {
     if (mark === open) open = '';
@@ -131,21 +144,27 @@ function openQuote(text: string, before: string, quoting: Quoting): string {
 }
 
 /** undefined when nothing has the name. */
-function lookUp(reference: Reference, scope: Scope): ValueOrProblem<string> | undefined {
+function resolveReference(
+  reference: VariableReference,
+  scope: VariableScope,
+): ValueOrProblem<string> | undefined {
   const { name, path } = reference;
-  if (name === 'row') return scope.row && partOf(scope.row, path, reference);
-  if (name === 'env') return path.length === 1 ? ofProcess(path.join(), scope) : undefined;
-  if (path.length === 0) return ofVariable(name, scope);
+  if (name === 'row') return scope.row && selectPath(scope.row, path, reference);
+  if (name === 'env') return path.length === 1 ? resolveEnvironmentVariable(path.join(), scope) : undefined;
+  if (path.length === 0) return resolveVariable(name, scope);
   if (!scope.producers.has(name)) return undefined;
   const result = scope.variables.results.get(name);
   return result === undefined
-    ? refusal('"PRODUCER {0}" has not published a message yet. Run that block first.', name)
-    : ofResult(result, reference);
+    ? variableError('"PRODUCER {0}" has not published a message yet. Run that block first.', name)
+    : resolveBlockResult(result, reference);
 }
 
-function ofProcess(name: string, { variables: { processEnvironment } }: Scope): ValueOrProblem<string> {
+function resolveEnvironmentVariable(
+  name: string,
+  { variables: { processEnvironment } }: VariableScope,
+): ValueOrProblem<string> {
   if (processEnvironment === undefined) {
-    return refusal(
+    return variableError(
       'Environment variable {0} is not read in Restricted Mode. Trust the workspace first.',
       name,
     );
@@ -153,16 +172,16 @@ function ofProcess(name: string, { variables: { processEnvironment } }: Scope): 
   const value = processEnvironment[name];
   return typeof value === 'string'
     ? { value }
-    : refusal('Environment variable {0} is not set. Set it before you start Eddy.', name);
+    : variableError('Environment variable {0} is not set. Set it before you start Eddy.', name);
 }
 
-function ofVariable(name: string, scope: Scope): ValueOrProblem<string> | undefined {
+function resolveVariable(name: string, scope: VariableScope): ValueOrProblem<string> | undefined {
   const { overrides, environment, secrets } = scope.variables;
-  const index = scope.definitions.findLastIndex((one) => one.name.text === name);
+  const index = scope.definitions.findLastIndex((candidate) => candidate.name.text === name);
   const definition = scope.definitions[index];
   if (definition !== undefined && !overrides.has(name)) {
     // It sees only what stands above it, so there are no cycles.
-    return ofDefinition(definition, {
+    return evaluateDefinition(definition, {
       ...scope,
       definitions: scope.definitions.slice(0, index),
       row: undefined,
@@ -171,53 +190,70 @@ function ofVariable(name: string, scope: Scope): ValueOrProblem<string> | undefi
   const value = overrides.get(name) ?? secrets.get(name) ?? environment.get(name);
   if (value !== undefined) return { value };
   if (!secrets.has(name)) return undefined;
-  return refusal('Secret "{0}" has no value. Pass --var {0}=…, or set the environment variable {0}.', name);
+  return variableError(
+    'Secret "{0}" has no value. Pass --var {0}=…, or set the environment variable {0}.',
+    name,
+  );
 }
 
 /** Variables that repeat each other double with every line. */
-const longestVariable = 10_000_000;
+const maxVariableLength = 10_000_000;
 
-function ofDefinition({ name, value }: VariableDefinition, scope: Scope): ValueOrProblem<string> {
+function evaluateDefinition(
+  { name, value }: VariableDefinition,
+  scope: VariableScope,
+): ValueOrProblem<string> {
   const { generated, seed } = scope.variables;
-  const known = generated.get(value.start);
-  if (known !== undefined) return { value: known };
+  const cached = generated.get(value.start);
+  if (cached !== undefined) return { value: cached };
   const variables = { ...scope.variables, seed: seed + value.start };
-  const read = fillText(value.text, { ...scope, variables }, quotingOf(parseTemplate(value.text, true)));
-  if ('problem' in read) return read;
-  if (read.value.length > longestVariable)
-    return refusal('Variable "{0}" is longer than 10 MB. Shorten it.', name.text);
-  generated.set(value.start, read.value);
-  return read;
+  const result = substituteText(
+    value.text,
+    { ...scope, variables },
+    detectQuoting(parseTemplate(value.text, true)),
+  );
+  if ('problem' in result) return result;
+  if (result.value.length > maxVariableLength)
+    return variableError('Variable "{0}" is longer than 10 MB. Shorten it.', name.text);
+  generated.set(value.start, result.value);
+  return result;
 }
 
-function ofResult(result: BlockResult, reference: Reference): ValueOrProblem<string> {
+function resolveBlockResult(result: BlockResult, reference: VariableReference): ValueOrProblem<string> {
   const [part, ...rest] = reference.path;
   if (part === 'offset' && result.offset < 0) {
-    return refusal('The offset of "{0}" is unknown because it was published with acks=0.', reference.name);
+    return variableError(
+      'The offset of "{0}" is unknown because it was published with acks=0.',
+      reference.name,
+    );
   }
   const text = part === 'key' || part === 'value' ? result[part] : null;
   if (text !== null && rest.length > 0)
-    return partOf(parseJson(text).node ?? stringNode(text), rest, reference);
+    return selectPath(parseJson(text).node ?? stringNode(text), rest, reference);
   const headers = Object.fromEntries(result.headers.map(({ key, value }) => [key, value]));
-  return partOf(nodeOf({ ...result, headers }), reference.path, reference);
+  return selectPath(nodeOf({ ...result, headers }), reference.path, reference);
 }
 
-const mostFieldsNamed = 12;
+const maxListedFields = 12;
 
 /** A string without its quotes, anything else as JSON with all its digits. */
-function partOf(whole: JsonNode, path: readonly string[], { written }: Reference): ValueOrProblem<string> {
-  let node = whole;
-  for (const step of path) {
-    const next = node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
+function selectPath(
+  root: JsonNode,
+  path: readonly string[],
+  { source }: VariableReference,
+): ValueOrProblem<string> {
+  let node = root;
+  for (const segment of path) {
+    const next = node.type === 'array' ? node.items[Number(segment)] : memberOf(node, segment);
     if (next === undefined) {
       const names =
-        node.type === 'object' ? node.members.slice(0, mostFieldsNamed).map(({ name }) => name.value) : [];
+        node.type === 'object' ? node.members.slice(0, maxListedFields).map(({ name }) => name.value) : [];
       return names.length === 0
-        ? refusal('Cannot fill in "{0}": there is no field "{1}".', written, step)
-        : refusal(
+        ? variableError('Cannot fill in "{0}": there is no field "{1}".', source, segment)
+        : variableError(
             'Cannot fill in "{0}": there is no field "{1}". Fields: {2}.',
-            written,
-            step,
+            source,
+            segment,
             names.join(', '),
           );
     }
@@ -226,7 +262,7 @@ function partOf(whole: JsonNode, path: readonly string[], { written }: Reference
   return { value: node.type === 'string' ? node.value : printJson(node) };
 }
 
-/** `bind` gives it its place. */
-function refusal(template: string, ...values: readonly string[]): ValueOrProblem<never> {
+/** `bindVariables` gives it its place. */
+function variableError(template: string, ...values: readonly string[]): ValueOrProblem<never> {
   return { problem: createProblem('variable', 'error', { start: 0, end: 0 }, template, ...values) };
 }

@@ -4,38 +4,38 @@ import type { FileRecord, ProducerPlan } from '../plan.ts';
 import { encodeRecord, renderText } from '../render.ts';
 import type { ValueOrProblem } from '../syntax.ts';
 import { renderTemplate, type Template, tryRendering } from '../template.ts';
-import { bind } from './fill.ts';
-import type { MessageText, Scope } from './scope.ts';
+import { bindVariables } from './fill.ts';
+import type { MessageText, VariableScope } from './scope.ts';
 
 /** A row of a file, which is data; or a line or an item of the block's value, which is a template. */
-export type Row = { readonly line: number; readonly data: JsonNode } | { readonly template: Template };
+export type MessageRow = { readonly line: number; readonly data: JsonNode } | { readonly template: Template };
 
-export interface MadeMessage {
+export interface RenderedMessage {
   readonly record: FileRecord;
   readonly text: MessageText;
 }
 
-export function makeMessage(
+export function renderMessage(
   plan: ProducerPlan,
-  scope: Scope,
-  row: Row | undefined,
+  scope: VariableScope,
+  row: MessageRow | undefined,
   seed: number,
   now: number,
-): ValueOrProblem<MadeMessage> {
+): ValueOrProblem<RenderedMessage> {
   const { functions } = scope.variables;
   const fill = (template: Template, data?: JsonNode): ValueOrProblem<string> => {
-    const bound = bind(template, { ...scope, row: data });
+    const bound = bindVariables(template, { ...scope, row: data });
     if ('problem' in bound) return bound;
     if (template.calls.some(({ kind }) => kind === 'function')) functions?.seed(seed);
     return tryRendering(() => renderTemplate(bound.value, now, functions));
   };
-  const written = row !== undefined && 'template' in row ? fill(row.template) : undefined;
-  if (written !== undefined && 'problem' in written) return written;
+  const rowText = row !== undefined && 'template' in row ? fill(row.template) : undefined;
+  if (rowText !== undefined && 'problem' in rowText) return rowText;
   const data =
     row !== undefined && 'data' in row
       ? row.data
-      : written && (parseJson(written.value).node ?? stringNode(written.value));
-  const text = renderText(plan, (template) => (template === plan.value && written) || fill(template, data));
+      : rowText && (parseJson(rowText.value).node ?? stringNode(rowText.value));
+  const text = renderText(plan, (template) => (template === plan.value && rowText) || fill(template, data));
   if ('problem' in text) return text;
   const record = encodeRecord(plan, text.value);
   return 'problem' in record ? record : { value: { record: record.value, text: text.value } };

@@ -18,14 +18,14 @@ import {
 import { parseTemplate, type TemplateFunctions, unknownCallProblems } from '../template.ts';
 import { findSimilarName } from '../typos.ts';
 import { definitionsAt, pragmasAt, producerOffsetsByName, readDefinition } from './definitions.ts';
-import { unknownName } from './fill.ts';
-import { mayBeText, mayHaveVariables, type Reference } from './reference.ts';
-import { rowFileOf } from './rows.ts';
+import { unknownReferenceProblem } from './fill.ts';
+import { mayBeText, mayHaveVariables, type VariableReference } from './reference.ts';
+import { findRowFile } from './rows.ts';
 
-interface Use extends Reference {
+interface VariableUse extends VariableReference {
   /** undefined at the top of the file. */
   readonly at: PositionedBlock | undefined;
-  readonly place: 'definition' | 'withRow' | 'other';
+  readonly usage: 'definition' | 'withRow' | 'other';
 }
 
 /** What is wrong on every cluster. */
@@ -34,50 +34,56 @@ export function variableProblems(
   functions?: TemplateFunctions,
 ): readonly KafkaFileProblem[] {
   if (!mayHaveVariables(file.text)) return [];
-  const ofDefinitions = partsOf(file)
+  const definitionProblems = sectionsWithVariables(file)
     .flatMap((at) => ownDefinitions(file, at))
-    .flatMap((read) => {
-      if ('problem' in read) return [read.problem];
-      const { text, start } = read.value.value;
+    .flatMap((result) => {
+      if ('problem' in result) return [result.problem];
+      const { text, start } = result.value.value;
       const template = parseTemplate(text, true);
       return [...template.problems, ...(functions ? unknownCallProblems(template, functions) : [])].map(
-        (one) => shiftProblem(one, start),
+        (item) => shiftProblem(item, start),
       );
     });
-  const ofUses = usesIn(file).flatMap((use) => {
-    const { name, path, place } = use;
-    if (name === 'row') return place === 'withRow' ? [] : [unknownName(use)];
-    if (name === 'env') return path.length === 1 ? [] : [unknownName(use)];
+  const useProblems = usesIn(file).flatMap((use) => {
+    const { name, path, usage } = use;
+    if (name === 'row') return usage === 'withRow' ? [] : [unknownReferenceProblem(use)];
+    if (name === 'env') return path.length === 1 ? [] : [unknownReferenceProblem(use)];
     if (path.length === 0 || producerOffsetsByName(file).has(name)) return [];
-    const found = withFix(unknownName(use), use, name, [...producerOffsetsByName(file).keys()]);
-    return [mayBeText(use) ? { ...found, severity: 'warning' as const } : found];
+    const error = withFix(unknownReferenceProblem(use), use, name, [...producerOffsetsByName(file).keys()]);
+    return [mayBeText(use) ? { ...error, severity: 'warning' as const } : error];
   });
-  return [...ofDefinitions, ...ofUses];
+  return [...definitionProblems, ...useProblems];
 }
 
 /**
  * Warnings, since another cluster or `--var` may define them.
- * @param given the names that come from outside the file
+ * @param externalNames the names that come from outside the file
  */
-export function undefinedVariables(file: KafkaFile, given: readonly string[]): readonly KafkaFileProblem[] {
+export function undefinedVariableProblems(
+  file: KafkaFile,
+  externalNames: readonly string[],
+): readonly KafkaFileProblem[] {
   return usesIn(file).flatMap((use) => {
-    const { name, path, at, place, start } = use;
+    const { name, path, at, usage, start } = use;
     if (path.length > 0 || name === 'row' || name === 'env') return [];
     const visible = definitionsAt(file, at).filter(
-      ({ value }) => place !== 'definition' || value.end <= start,
+      ({ value }) => usage !== 'definition' || value.end <= start,
     );
-    const names = [...given, ...visible.map((one) => one.name.text)];
+    const names = [...externalNames, ...visible.map((item) => item.name.text)];
     if (names.includes(name)) return [];
     const template = '"{0}" is not a defined variable, so it is published as plain text.';
-    const found = mayBeText(use)
+    const error = mayBeText(use)
       ? createProblem('variable', 'warning', use, template, name)
-      : unknownName(use);
-    return [withFix({ ...found, severity: 'warning' }, use, name, names)];
+      : unknownReferenceProblem(use);
+    return [withFix({ ...error, severity: 'warning' }, use, name, names)];
   });
 }
 
 /** `{{row.x}}` in a block whose file has no such column. */
-export function unknownColumns(at: PositionedBlock, columns: readonly string[]): readonly KafkaFileProblem[] {
+export function unknownColumnProblems(
+  at: PositionedBlock,
+  columns: readonly string[],
+): readonly KafkaFileProblem[] {
   return usesInBlock(at).flatMap((use) => {
     const [column] = use.path;
     if (use.name !== 'row' || column === undefined || columns.length === 0 || columns.includes(column))
@@ -95,19 +101,19 @@ export function unknownColumns(at: PositionedBlock, columns: readonly string[]):
 }
 
 function withFix(
-  found: KafkaFileProblem,
-  { start, end, written }: Reference,
+  error: KafkaFileProblem,
+  { start, end, source }: VariableReference,
   typed: string,
   names: readonly string[],
 ): KafkaFileProblem {
-  const meant = findSimilarName(typed, names)?.name;
-  if (meant === undefined || /\s/.test(meant) || end - start !== `{{${written}}}`.length) return found;
-  const newText = `{{${written.replace(typed, () => meant)}}}`;
-  return { ...found, fix: replacementFix({ start, end }, newText) };
+  const intended = findSimilarName(typed, names)?.name;
+  if (intended === undefined || /\s/.test(intended) || end - start !== `{{${source}}}`.length) return error;
+  const newText = `{{${source.replace(typed, () => intended)}}}`;
+  return { ...error, fix: replacementFix({ start, end }, newText) };
 }
 
 /** The top of the file, and the blocks that are worth reading. */
-function partsOf({ text, blocks }: KafkaFile): readonly (PositionedBlock | undefined)[] {
+function sectionsWithVariables({ text, blocks }: KafkaFile): readonly (PositionedBlock | undefined)[] {
   return [
     undefined,
     ...blocks.filter(({ end }, index) => mayHaveVariables(text.slice(blocks[index - 1]?.end, end))),
@@ -119,19 +125,19 @@ function ownDefinitions(file: KafkaFile, at: PositionedBlock | undefined) {
   return pragmasAt(file, at, 'var').slice(inherited).map(readDefinition);
 }
 
-function usesIn(file: KafkaFile): readonly Use[] {
+function usesIn(file: KafkaFile): readonly VariableUse[] {
   if (!mayHaveVariables(file.text)) return [];
-  return partsOf(file).flatMap((at) => [
-    ...ownDefinitions(file, at).flatMap((read) =>
-      'value' in read ? usesInText(read.value.value, at, 'definition') : [],
+  return sectionsWithVariables(file).flatMap((at) => [
+    ...ownDefinitions(file, at).flatMap((result) =>
+      'value' in result ? usesInText(result.value.value, at, 'definition') : [],
     ),
     ...(at === undefined ? [] : usesInBlock(at)),
   ]);
 }
 
-function usesInBlock(at: PositionedBlock): readonly Use[] {
+function usesInBlock(at: PositionedBlock): readonly VariableUse[] {
   const { block, start } = at;
-  const uses = (place: Use['place'], texts: readonly (TextSpan | undefined)[]) =>
+  const uses = (place: VariableUse['usage'], texts: readonly (TextSpan | undefined)[]) =>
     texts.flatMap((text) => (text === undefined ? [] : usesInText(shiftSpan(text, start), at, place)));
   if (block.kind === 'consumer') {
     const lines = [
@@ -147,11 +153,15 @@ function usesInBlock(at: PositionedBlock): readonly Use[] {
       key,
       ...headers.map((header) => header.value),
     ]),
-    ...uses(rowFileOf(block) ? 'withRow' : 'other', [value]),
+    ...uses(findRowFile(block) ? 'withRow' : 'other', [value]),
   ];
 }
 
-function usesInText(text: TextSpan, at: PositionedBlock | undefined, place: Use['place']): readonly Use[] {
+function usesInText(
+  text: TextSpan,
+  at: PositionedBlock | undefined,
+  place: VariableUse['usage'],
+): readonly VariableUse[] {
   return parseTemplate(text.text, true).calls.flatMap((call) => {
     if (call.kind !== 'reference') return [];
     const { start, end } = isVerbatim(text) ? shiftSpan(call, text.start) : text;

@@ -27,23 +27,25 @@ export function readRowSource(text: string): ValueOrProblem<RowSource> {
 }
 
 /** The path that a block names, at the place of its pragma's value. */
-export function rowFileOf(block: KafkaFileBlock): TextSpan | undefined {
-  const written = findPragma(block, 'messages')?.value;
-  if (written === undefined || block.kind !== 'producer') return undefined;
-  const read = readRowSource(written.text);
-  return 'value' in read && read.value.kind === 'file' ? { ...written, text: read.value.path } : undefined;
+export function findRowFile(block: KafkaFileBlock): TextSpan | undefined {
+  const pragmaValue = findPragma(block, 'messages')?.value;
+  if (pragmaValue === undefined || block.kind !== 'producer') return undefined;
+  const result = readRowSource(pragmaValue.text);
+  return 'value' in result && result.value.kind === 'file'
+    ? { ...pragmaValue, text: result.value.path }
+    : undefined;
 }
 
 /**
  * The lines or items of a block's value, at their places in the block; undefined when the value is one
  * message.
  */
-export function writtenRows(block: KafkaFileBlock): readonly TextSpan[] | undefined {
+export function inlineRows(block: KafkaFileBlock): readonly TextSpan[] | undefined {
   const kind = findPragma(block, 'messages')?.value.text;
   const value = block.kind === 'producer' ? block.value : undefined;
   if (value === undefined || (kind !== 'lines' && kind !== 'array')) return undefined;
-  const read = splitValue(value.text, kind);
-  return 'value' in read ? read.value.map((text) => shiftSpan(text, value.start)) : [];
+  const result = splitValue(value.text, kind);
+  return 'value' in result ? result.value.map((text) => shiftSpan(text, value.start)) : [];
 }
 
 /** The template of each message, with its place in the value. */
@@ -57,13 +59,13 @@ export function splitValue(value: string, kind: 'lines' | 'array'): ValueOrProbl
       })).filter(({ text }) => !text.startsWith('--')),
     };
   }
-  const { node, problem: fault } = parseJson(withDigitsForCalls(value));
+  const { node, problem: jsonError } = parseJson(maskCallsWithDigits(value));
   if (node?.type === 'array' && node.items.length > 0) {
     return { value: node.items.map(({ start, end }) => ({ text: value.slice(start, end), start, end })) };
   }
   return {
     problem:
-      fault === undefined
+      jsonError === undefined
         ? createProblem(
             'messages',
             'error',
@@ -71,12 +73,18 @@ export function splitValue(value: string, kind: 'lines' | 'array'): ValueOrProbl
             'With "-- @messages: {0}", the value must be a JSON array with at least one item.',
             kind,
           )
-        : createProblem('messages', 'error', fault, 'The value is not a JSON array: {0}', fault.message),
+        : createProblem(
+            'messages',
+            'error',
+            jsonError,
+            'The value is not a JSON array: {0}',
+            jsonError.message,
+          ),
   };
 }
 
 /** Digits are JSON both inside a string and in place of a value. No offset changes. */
-function withDigitsForCalls(text: string): string {
+function maskCallsWithDigits(text: string): string {
   let json = '';
   for (const { start, end } of parseTemplate(text, true).calls) {
     json += text.slice(json.length, start) + '1'.repeat(end - start);

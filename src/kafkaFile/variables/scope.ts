@@ -11,7 +11,7 @@ import type { TemplateFunctions } from '../template.ts';
 import { clusterAt, definitionsAt, producerOffsetsByName, type VariableDefinition } from './definitions.ts';
 
 /** What the blocks of one run share. */
-export interface Variables {
+export interface RunVariables {
   /** `--var`. */
   readonly overrides: ReadonlyMap<string, string>;
   readonly environment: ReadonlyMap<string, string>;
@@ -44,44 +44,44 @@ export interface BlockResult extends MessageText {
   readonly offset: number;
 }
 
-export interface Scope {
-  readonly variables: Variables;
+export interface VariableScope {
+  readonly variables: RunVariables;
   /** Those of the file, then those of the block; the last one of a name counts. */
   readonly definitions: readonly VariableDefinition[];
   readonly producers: ReadonlyMap<string, unknown>;
   /** `-- @cluster:` of the block, else of the file. */
   readonly cluster: string | undefined;
   /** Such a line is misspelt, so the block must not run. */
-  readonly brokenGuard?: KafkaFileProblem | undefined;
+  readonly malformedGuard?: KafkaFileProblem | undefined;
   readonly row?: JsonNode | undefined;
 }
 
-export function scopeAt(file: KafkaFile, block: PositionedBlock, variables: Variables): Scope {
+export function scopeAt(file: KafkaFile, block: PositionedBlock, variables: RunVariables): VariableScope {
   return {
     variables,
     definitions: definitionsAt(file, block),
     producers: producerOffsetsByName(file),
     cluster: clusterAt(file, block),
-    brokenGuard: findMalformedGuard(file, block),
+    malformedGuard: findMalformedGuard(file, block),
   };
 }
 
-export const hiddenSecret = '••••';
+export const secretMask = '••••';
 
 /** For everything that is shown or reported. */
-export function withoutSecrets(text: string, { secrets }: Pick<Variables, 'secrets'>): string {
+export function maskSecrets(text: string, { secrets }: Pick<RunVariables, 'secrets'>): string {
   return [...secrets.values()]
-    .flatMap((secret) => (secret ? [secret, escaped(secret, '"'), escaped(secret, "'")] : []))
-    .sort((one, other) => other.length - one.length)
+    .flatMap((secret) => (secret ? [secret, escapeString(secret, '"'), escapeString(secret, "'")] : []))
+    .sort((a, b) => b.length - a.length)
     .reduce(
-      (shown, secret) =>
-        withoutBeginning(withoutEscaped(shown.replaceAll(secret, hiddenSecret), secret), secret),
+      (masked, secret) =>
+        maskTruncatedSecret(maskEscapedSecret(masked.replaceAll(secret, secretMask), secret), secret),
       text,
     );
 }
 
 /** Writers of JSON differ in what they escape: `=` may come back as `\u003d`, and `/` as `\/`. */
-function withoutEscaped(text: string, secret: string): string {
+function maskEscapedSecret(text: string, secret: string): string {
   if (!text.includes('\\')) return text;
   const parts = unescapeString(text.replace(/\\+/g, '\\')).split(secret);
   if (parts.length === 1) return text;
@@ -93,24 +93,24 @@ function withoutEscaped(text: string, secret: string): string {
       next += length + secret.length;
       return characters.slice(start, start + length).join('');
     })
-    .join(hiddenSecret);
+    .join(secretMask);
 }
 
 /** Fewer characters tell nothing, and would match by chance. */
-const shortestBeginning = 4;
+const minPrefixLength = 4;
 
 /** An excerpt may end in the middle of a secret. */
-function withoutBeginning(text: string, secret: string): string {
+function maskTruncatedSecret(text: string, secret: string): string {
   if (!text.includes('…')) return text;
-  let shown = text;
-  for (let length = secret.length - 1; length >= shortestBeginning; length -= 1) {
-    shown = shown.replaceAll(`${secret.slice(0, length)}…`, `${hiddenSecret}…`);
+  let masked = text;
+  for (let length = secret.length - 1; length >= minPrefixLength; length -= 1) {
+    masked = masked.replaceAll(`${secret.slice(0, length)}…`, `${secretMask}…`);
   }
-  return shown;
+  return masked;
 }
 
 /** A text as it stands between these quotes. */
-export function escaped(text: string, quote: string): string {
+export function escapeString(text: string, quote: string): string {
   const inside = JSON.stringify(text).slice(1, -1);
   return quote === "'" ? inside.replaceAll("'", "\\'") : inside;
 }

@@ -1,6 +1,6 @@
 /** Formats the report as one JSON object, for scripts. */
-import type { Verdict } from '../../naming/check.ts';
-import { topicMap, unknownTopics } from '../../naming/topicMap.ts';
+import type { NameVerdict } from '../../naming/check.ts';
+import { buildTopicMap, unknownTopics } from '../../naming/topicMap.ts';
 import { type CheckedName, isViolation, type LintReport, type ReportedUse } from './lintReport.ts';
 
 interface JsonName {
@@ -9,7 +9,7 @@ interface JsonName {
   readonly line: number;
   readonly column: number;
   readonly name: string;
-  readonly verdict: Verdict;
+  readonly verdict: NameVerdict;
   readonly segment?: string;
   readonly suggestion?: string;
   readonly through?: CheckedName['through'];
@@ -28,7 +28,7 @@ interface JsonLocation {
  */
 export function formatJsonReport({ names, topics, skipped }: LintReport, all: boolean): string {
   const includedNames = all ? names : names.filter(isViolation);
-  const topicEntries = topicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
+  const topicEntries = buildTopicMap(topics).map(({ name, writes, reads, named, unknown }) => ({
     name,
     writes: writes.map(toJsonLocation),
     reads: reads.map(toJsonLocation),

@@ -1,10 +1,10 @@
 /** The data that all report formats share: each topic name with its location and findings. */
-import type { Judgement } from '../../naming/judge.ts';
-import type { TopicPlace } from '../../naming/topicMap.ts';
+import type { NameEvaluation } from '../../naming/judge.ts';
+import type { TopicLocation } from '../../naming/topicMap.ts';
 import type { LocatedName } from '../locatedName.ts';
 import type { SkippedFile } from '../walk.ts';
 
-export interface CheckedName extends Judgement {
+export interface CheckedName extends NameEvaluation {
   /** The path in the form that the user typed, with forward slashes. */
   readonly file: string;
   readonly location: LocatedName;
@@ -15,7 +15,7 @@ export interface CheckedName extends Judgement {
 }
 
 /** A use of a topic, with its file and service. */
-export interface ReportedUse extends TopicPlace {
+export interface ReportedUse extends TopicLocation {
   readonly file: string;
   readonly service: string;
 }

@@ -4,8 +4,8 @@
  */
 import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { isComplete } from '../../naming/check.ts';
-import type { Finding, FindingCode, Severity } from '../../naming/convention.ts';
+import { isCompleteSuggestion } from '../../naming/check.ts';
+import type { FindingCode, FindingSeverity, NamingFinding } from '../../naming/convention.ts';
 import type { CheckedName, LintReport } from './lintReport.ts';
 import { incompleteWarning } from './textReport.ts';
 
@@ -91,7 +91,7 @@ const rules: Readonly<Record<FindingCode, SarifRule>> = {
   },
 };
 const codes = Object.keys(rules) as FindingCode[];
-const levels: Readonly<Record<Severity, 'error' | 'warning' | 'note'>> = {
+const levels: Readonly<Record<FindingSeverity, 'error' | 'warning' | 'note'>> = {
   error: 'error',
   warning: 'warning',
   information: 'note',
@@ -163,7 +163,7 @@ export function getSarifTruncationWarning(report: LintReport): string | undefine
 
 interface SarifFinding {
   readonly checked: CheckedName;
-  readonly finding: Finding;
+  readonly finding: NamingFinding;
 }
 
 function sortBySeverity({ names }: LintReport): readonly SarifFinding[] {
@@ -199,7 +199,7 @@ function toArtifactUri(file: string, root: string): string {
 
 function toSarifResult(
   { location, findings }: CheckedName,
-  finding: Finding,
+  finding: NamingFinding,
   artifactLocation: { readonly uri: string },
 ): object {
   const { code, severity, message, suggestion } = finding;
@@ -210,7 +210,10 @@ function toSarifResult(
     endColumn: location.end + 1,
   };
   const isReplaceable =
-    suggestion !== undefined && isComplete(suggestion) && location.isVerbatim && finding === findings[0];
+    suggestion !== undefined &&
+    isCompleteSuggestion(suggestion) &&
+    location.isVerbatim &&
+    finding === findings[0];
   const fix = isReplaceable
     ? [
         {

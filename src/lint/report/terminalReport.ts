@@ -6,13 +6,13 @@ import { styleText } from 'node:util';
 import { escapeUnprintable } from '../../base/textWidth.ts';
 import {
   defaultConvention,
-  type Finding,
   type FindingCode,
-  type Level,
-  type Severity,
+  type FindingLevel,
+  type FindingSeverity,
+  type NamingFinding,
 } from '../../naming/convention.ts';
-import { english } from '../../naming/sentence.ts';
-import { shortPaths } from '../../naming/services.ts';
+import { toEnglish } from '../../naming/sentence.ts';
+import { uniquePathSuffixes } from '../../naming/services.ts';
 import { teamConfigPath } from '../../naming/teamConfig.ts';
 import { type CheckedName, isViolation, type LintReport } from './lintReport.ts';
 import { formatNameLines, type ListedName, type TextStyle } from './nameLines.ts';
@@ -33,7 +33,7 @@ export interface TerminalReportOptions {
   readonly elapsedSeconds: number;
 }
 
-type ReportSection = Severity | 'conforming' | 'ignored' | 'off';
+type ReportSection = FindingSeverity | 'conforming' | 'ignored' | 'off';
 
 /** The sections, in the order in which they are printed. */
 const groups: Readonly<Record<ReportSection, { readonly title: string; readonly style: TextStyle }>> = {
@@ -46,13 +46,13 @@ const groups: Readonly<Record<ReportSection, { readonly title: string; readonly 
   ignored: { title: 'Not checked', style: undefined },
 };
 const order = Object.keys(groups) as ReportSection[];
-const levels: readonly (Level | undefined)[] = ['illegal', 'collision', 'convention'];
+const levels: readonly (FindingLevel | undefined)[] = ['illegal', 'collision', 'convention'];
 
 /** A name with its findings, and the occurrences that they apply to. */
 interface NameEntry {
   readonly name: string;
   readonly group: ReportSection;
-  readonly findings: readonly Finding[];
+  readonly findings: readonly NamingFinding[];
   readonly occurrences: readonly CheckedName[];
 }
 
@@ -125,7 +125,9 @@ function withoutConventionFindings(checked: CheckedName): CheckedName {
 /** Returns a function that shortens each path of the report to its shortest unique suffix. */
 function createPathShortener({ names, topics }: LintReport): (file: string) => string {
   const files = [...names, ...topics].map(({ file }) => file);
-  const paths = shortPaths([...new Set([...files, ...names.flatMap(({ through }) => through?.file ?? [])])]);
+  const paths = uniquePathSuffixes([
+    ...new Set([...files, ...names.flatMap(({ through }) => through?.file ?? [])]),
+  ]);
   return (file) => paths.get(file) ?? file;
 }
 
@@ -192,11 +194,11 @@ const shortMessages: Partial<Record<FindingCode, (values: readonly string[]) => 
   'several-versions': ([other]) => `also in use: ${other}`,
 };
 
-function formatShortMessage({ code, message, sentence: { template, values } }: Finding): string {
+function formatShortMessage({ code, message, sentence: { template, values } }: NamingFinding): string {
   // This finding has no suggestion, so the full message is needed.
   if (code === 'derived-name') return message;
   const first = template.replace(/\.(?:\s.*)?$/, '').replace(/^[A-Z]/, (letter) => letter.toLowerCase());
-  return shortMessages[code]?.(values) ?? english({ template: first, values });
+  return shortMessages[code]?.(values) ?? toEnglish({ template: first, values });
 }
 
 function formatSummary(

@@ -1,5 +1,5 @@
 /** Formats the report as plain text: one line per finding in the style of a compiler, and then a summary. */
-import type { Severity } from '../../naming/convention.ts';
+import type { FindingSeverity } from '../../naming/convention.ts';
 import type { SkippedFile, SkipReason } from '../walk.ts';
 import type { CheckedName, LintReport } from './lintReport.ts';
 
@@ -12,7 +12,7 @@ const skipReasonLabels: Readonly<Record<Exclude<SkipReason, 'incomplete'>, strin
   vendored: 'third-party code',
 };
 export const incompleteWarning = 'topic names may be missing, because the analysis reached a limit';
-const plurals: Readonly<Record<Severity, readonly [one: string, many: string]>> = {
+const plurals: Readonly<Record<FindingSeverity, readonly [one: string, many: string]>> = {
   error: ['error', 'errors'],
   warning: ['warning', 'warnings'],
   information: ['info', 'infos'],

@@ -10,8 +10,8 @@ import {
   type KafkaFile,
   type ValueOrProblem,
 } from '../../kafkaFile/syntax.ts';
-import { fillText } from '../../kafkaFile/variables/fill.ts';
-import { type Scope, scopeAt } from '../../kafkaFile/variables/scope.ts';
+import { substituteText } from '../../kafkaFile/variables/fill.ts';
+import { scopeAt, type VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { type Outcome, RunError, recordLines } from '../outcome.ts';
 import type { RunContext } from '../runContext.ts';
 import { decodingFor } from './decoding.ts';
@@ -30,7 +30,7 @@ export async function beginningOf(file: KafkaFile, context: RunContext): Promise
   const names = file.blocks
     .filter(({ block }) => hasExpectation(block))
     .map((placed) =>
-      fillText(
+      substituteText(
         findProperty(placed.block, 'topic')?.value.text ?? '',
         scopeAt(file, placed, context.variables),
       ),
@@ -45,7 +45,7 @@ export async function beginningOf(file: KafkaFile, context: RunContext): Promise
 /** @throws {RunError} when it cannot be told whether they are met */
 export async function checkBlock(
   block: ConsumerBlock,
-  scope: Scope,
+  scope: VariableScope,
   beginning: Offsets,
   context: RunContext,
 ): Promise<Outcome> {
@@ -63,7 +63,7 @@ export async function checkBlock(
   if (partitions?.length === 0)
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = readExpectation(block);
-  const group = expectation.group && sure(fillText(expectation.group.text, scope));
+  const group = expectation.group && sure(substituteText(expectation.group.text, scope));
   const tally = new Tally(
     expectation.expressions.flatMap((expression) => sure(readConditions(expression, scope))),
     expectation,

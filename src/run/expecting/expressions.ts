@@ -7,8 +7,8 @@ import {
   type TextSpan,
   type ValueOrProblem,
 } from '../../kafkaFile/syntax.ts';
-import { fillText } from '../../kafkaFile/variables/fill.ts';
-import type { Scope } from '../../kafkaFile/variables/scope.ts';
+import { substituteText } from '../../kafkaFile/variables/fill.ts';
+import type { VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { type Condition, compileConditions } from '../../messages/conditions.ts';
 import { compileExpression } from '../../messages/expression.ts';
 import type { FilterError } from '../../messages/filter.ts';
@@ -25,8 +25,11 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
   );
 }
 
-export function readConditions(expression: TextSpan, scope: Scope): ValueOrProblem<readonly Condition[]> {
-  const filled = fillText(expression.text, scope, 'expression');
+export function readConditions(
+  expression: TextSpan,
+  scope: VariableScope,
+): ValueOrProblem<readonly Condition[]> {
+  const filled = substituteText(expression.text, scope, 'expression');
   if ('problem' in filled) return filled;
   const compiled = compileConditions(filled.value);
   if ('conditions' in compiled) return { value: compiled.conditions };

@@ -3,7 +3,7 @@
  * of one package. Languages differ in how they write a module, hardly in what it tells: the path of a file or
  * the name of a package, and at the end of it perhaps names within.
  */
-import { nearestTo } from '../../naming/services.ts';
+import { nearestFiles } from '../../naming/services.ts';
 import type { Family, Outline } from './outline.ts';
 import type { Import } from './program.ts';
 
@@ -50,7 +50,7 @@ export function meantBy(
   const all = meant.length > 0 ? meant : besides(name, from, outlines);
   const seen = new Set<string>([from.path]);
   // Several services of a repository may have a module or a package of the same name.
-  return nearestTo(
+  return nearestFiles(
     from.path,
     all.filter(({ path }) => !seen.has(path) && seen.add(path)),
   );

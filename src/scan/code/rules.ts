@@ -5,7 +5,7 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
-import { illegality } from '../../naming/legality.ts';
+import { validateTopicName } from '../../naming/legality.ts';
 import type { Found, Occurrence, Role, Tentative } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
 import {
@@ -204,7 +204,7 @@ function groupByName(calls: readonly Call[], types: Types): ReadonlyMap<string, 
 
 /** `topic == "."` checks a name, and names no topic. */
 function isRefused(value: Expression): boolean {
-  return value.kind === 'text' && illegality(value.value) !== undefined;
+  return value.kind === 'text' && validateTopicName(value.value) !== undefined;
 }
 
 class Matcher {

@@ -1,7 +1,7 @@
 /** Finds topic names that nothing uses yet: the other constants in a class, enum or object of topic names. */
 
 import { addTo } from '../../base/multimap.ts';
-import { illegality } from '../../naming/legality.ts';
+import { validateTopicName } from '../../naming/legality.ts';
 import type { Declaration, Expression, Program, Text } from './program.ts';
 
 /** Constants that stand among topic names and are something else. */
@@ -37,7 +37,7 @@ export function siblingConstants(
     return constants
       .filter((constant) => isNamedTopic(constant) && !otherPurpose.test(constant.name))
       .map(({ text }) => text)
-      .filter(({ value }) => illegality(value) === undefined && /^[a-z].*[a-z\d]$/i.test(value))
+      .filter(({ value }) => validateTopicName(value) === undefined && /^[a-z].*[a-z\d]$/i.test(value))
       .filter(({ value }) => !needsSeparator || /[._-]/.test(value));
   });
 }

@@ -6,8 +6,8 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { asyncApiDocument } from '../../naming/asyncApiDocument.ts';
-import { mermaidDiagram } from '../../naming/mermaidDiagram.ts';
+import { formatAsyncApi } from '../../naming/asyncApiDocument.ts';
+import { formatMermaidDiagram } from '../../naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';
 import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -32,12 +32,12 @@ export class WorkspaceTopics implements vscode.Disposable {
   readonly commands = {
     'eddy.workspaceTopics.open': openLocation,
     'eddy.workspaceTopics.exportAsyncApi': () =>
-      this.#export('yaml', (topics) => asyncApiDocument(vscode.workspace.name ?? '', topics)),
+      this.#export('yaml', (topics) => formatAsyncApi(vscode.workspace.name ?? '', topics)),
     // Markdown, so that the preview renders the diagram. The first line becomes the title of the tab.
     'eddy.workspaceTopics.exportMermaid': () =>
       this.#export(
         'markdown',
-        (topics) => `# ${vscode.l10n.t('Topics')}\n\n\`\`\`mermaid\n${mermaidDiagram(topics)}\`\`\`\n`,
+        (topics) => `# ${vscode.l10n.t('Topics')}\n\n\`\`\`mermaid\n${formatMermaidDiagram(topics)}\`\`\`\n`,
       ),
   } satisfies Handlers;
 

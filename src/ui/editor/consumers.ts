@@ -13,7 +13,7 @@ import type { Activities } from '../../clusters/live/activities.ts';
 import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
-import type { Scope, Variables } from '../../kafkaFile/variables/scope.ts';
+import type { RunVariables, VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { consumerChoices } from '../../run/consumerChoices.ts';
 import { missingPartitions } from '../../run/preconditions.ts';
 import { choosesPlace, readingHeader, readingOptions } from '../../run/reading.ts';
@@ -119,7 +119,10 @@ export class Consumers implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  async #createPlan(located: OpenBlock<ConsumerBlock>, scope?: Scope): Promise<ConsumerPlan | undefined> {
+  async #createPlan(
+    located: OpenBlock<ConsumerBlock>,
+    scope?: VariableScope,
+  ): Promise<ConsumerPlan | undefined> {
     const planned = planConsumer(located.block, scope);
     if ('plan' in planned) return planned.plan;
     await this.#failures.showProblem(planned.error, located);
@@ -131,7 +134,7 @@ export class Consumers implements vscode.Disposable {
     plan: ConsumerPlan,
     connection: ClusterConnection,
     topicExists: boolean,
-    variables: Variables | undefined,
+    variables: RunVariables | undefined,
   ): Promise<void> {
     const { service } = connection;
     const topic = plan.topic.text;

@@ -10,8 +10,13 @@ import { callsFunctions } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock, PositionedBlock } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
-import { type BlockResult, type Scope, scopeAt, type Variables } from '../../kafkaFile/variables/scope.ts';
-import { secretsNamed } from '../../kafkaFile/variables/secrets.ts';
+import {
+  type BlockResult,
+  type RunVariables,
+  scopeAt,
+  type VariableScope,
+} from '../../kafkaFile/variables/scope.ts';
+import { referencedSecrets } from '../../kafkaFile/variables/secrets.ts';
 import {
   type Environment,
   type Environments,
@@ -79,7 +84,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     document: vscode.TextDocument,
     profile: ClusterProfile,
     block?: PositionedBlock,
-  ): Promise<Variables | undefined> {
+  ): Promise<RunVariables | undefined> {
     const file = parseDocument(document);
     const environment = await this.of(document.uri, profile);
     if (environment.problems.length > 0 && mayHaveVariables(file.text)) {
@@ -88,7 +93,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     }
     const declared = newVariables({ environment });
     const needed = (block === undefined ? file.blocks : [block]).flatMap((one) =>
-      secretsNamed(file.text.slice(one.start, one.end), scopeAt(file, one, declared)),
+      referencedSecrets(file.text.slice(one.start, one.end), scopeAt(file, one, declared)),
     );
     const storedSecrets = new Map<string, string>();
     for (const name of environment.secrets) {
@@ -108,7 +113,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   }
 
   /** For a block that is run by itself. undefined when it cannot run on this cluster; why has been shown. */
-  async scope(found: OpenBlock<KafkaFileBlock>, profile: ClusterProfile): Promise<Scope | undefined> {
+  async scope(found: OpenBlock<KafkaFileBlock>, profile: ClusterProfile): Promise<VariableScope | undefined> {
     const refusal = insistsOnAnother(clusterAt(found.file, found), profile, vscode.l10n);
     if (refusal !== undefined) {
       void vscode.window.showErrorMessage(refusal);

@@ -6,7 +6,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import { type KafkaFile, type Span, truncateText } from '../../kafkaFile/syntax.ts';
 import { definitionsAt } from '../../kafkaFile/variables/definitions.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
-import { hiddenSecret } from '../../kafkaFile/variables/scope.ts';
+import { secretMask } from '../../kafkaFile/variables/scope.ts';
 import { type Environment, environmentsPath } from '../../run/environments.ts';
 import type { ClusterEnvironment } from './environments.ts';
 import type { Lens } from './lenses.ts';
@@ -24,7 +24,7 @@ const mostInLens = 3;
 export function fileVariables(file: KafkaFile, { values, secrets }: Environment): readonly ShownVariable[] {
   const all: readonly ShownVariable[] = [
     ...[...values].map(([name, value]) => ({ name, value, origin: 'environment' as const })),
-    ...secrets.map((name) => ({ name, value: hiddenSecret, origin: 'secret' as const })),
+    ...secrets.map((name) => ({ name, value: secretMask, origin: 'secret' as const })),
     ...definitionsAt(file).map(({ name, value }) => ({ name: name.text, value: value.text, origin: value })),
   ];
   return [...new Map(all.map((one) => [one.name, one])).values()];

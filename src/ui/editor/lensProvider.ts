@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { type KafkaFile, shiftSpan } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
-import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
+import { findRowFile } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../common/blocks.ts';
@@ -83,7 +83,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   async #ofBlock(document: vscode.TextDocument, file: KafkaFile, at: KeyedBlock): Promise<vscode.CodeLens[]> {
     const { key, start, block } = at;
     const range = spanToRange(document, shiftSpan(block.keyword, start));
-    const path = rowFileOf(block);
+    const path = findRowFile(block);
     const rows = path && (await this.#files.rowFiles.summary(document.uri, path.text));
     const reference = { uri: document.uri.toString(), key };
     const profile = this.#clusters.current?.service.profile;

@@ -10,7 +10,7 @@ import { findAccidentalContent } from '../../kafkaFile/diagnose.ts';
 import type { KafkaFileBlock } from '../../kafkaFile/syntax.ts';
 import { findPragma, findProperty } from '../../kafkaFile/syntax.ts';
 import { readInterval } from '../../kafkaFile/values.ts';
-import { writtenRows } from '../../kafkaFile/variables/rows.ts';
+import { inlineRows } from '../../kafkaFile/variables/rows.ts';
 import type { BlockReference } from '../common/blocks.ts';
 
 export type ConsumerState = 'stopped' | 'starting' | 'running' | 'stopping';
@@ -85,7 +85,7 @@ function producerLenses(
     ...mistakeLens(block, reference, l10n),
     ...(findPragma(block, 'messages') === undefined
       ? copies
-      : [produce('run-all', rowsTitle(rowsInFile ?? writtenRows(block)?.length, l10n), 1)]),
+      : [produce('run-all', rowsTitle(rowsInFile ?? inlineRows(block)?.length, l10n), 1)]),
     ...scheduleLens(block, reference, producer, l10n),
     ...resultLens(producer, l10n),
   ];

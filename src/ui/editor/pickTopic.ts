@@ -3,7 +3,7 @@
  * conventional name one press away. It creates nothing.
  */
 import * as vscode from 'vscode';
-import { gapIn } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/legality.ts';
 import { completeName } from '../naming/completeName.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -26,7 +26,7 @@ export async function pickTopic(
   title: string,
 ): Promise<PickedTopic | undefined> {
   const picked = await pickOrType(topics, conventions, title);
-  if (picked === undefined || gapIn(picked.topic) === undefined) return picked;
+  if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
   const answer = await completeName(picked.topic, { title, step: 1, total: 1 }, (name) =>
     conventions.refusalOf(name, topics.current),
   );

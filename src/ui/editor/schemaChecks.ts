@@ -14,7 +14,7 @@ import { findSchemaUses, type SchemaUse, tryEncoding, usesSchemas } from '../../
 import { isVerbatim, type PositionedBlock, type Span, shiftSpan } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
-import { writtenRows } from '../../kafkaFile/variables/rows.ts';
+import { inlineRows } from '../../kafkaFile/variables/rows.ts';
 import { insistsOnAnother } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -225,7 +225,7 @@ function diagnosticsOf(
   const ofSchema = failure ? [said(use.span, failure.message, 'schema', failure.cause !== 'registry')] : [];
   const { text } = use;
   if (text === undefined || encoder === undefined) return ofSchema;
-  const texts = (use.side === 'value' ? writtenRows(at.block) : undefined) ?? [text];
+  const texts = (use.side === 'value' ? inlineRows(at.block) : undefined) ?? [text];
   const ofTexts = texts.flatMap((each) =>
     (tryEncoding(each.text, encoder, Date.now(), functions)?.problems ?? []).map((one) =>
       said(isVerbatim(each) ? shiftSpan(one, each.start) : each, one.message, 'schema-value'),

@@ -4,9 +4,9 @@
  */
 import * as vscode from 'vscode';
 import { createProblem, type KafkaFile, type KafkaFileProblem, shiftSpan } from '../../kafkaFile/syntax.ts';
-import { undefinedVariables, unknownColumns } from '../../kafkaFile/variables/problems.ts';
+import { undefinedVariableProblems, unknownColumnProblems } from '../../kafkaFile/variables/problems.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
-import { rowFileOf } from '../../kafkaFile/variables/rows.ts';
+import { findRowFile } from '../../kafkaFile/variables/rows.ts';
 import { problemText } from '../../run/recordText.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
@@ -86,16 +86,16 @@ async function problemsWithOtherFiles(
   const found: (readonly KafkaFileProblem[])[] = [];
   if (mayHaveVariables(file.text)) {
     const { values, secrets } = await environments.of(uri);
-    found.push(undefinedVariables(file, [...values.keys(), ...secrets]));
+    found.push(undefinedVariableProblems(file, [...values.keys(), ...secrets]));
   }
   for (const at of file.text.includes('@messages') ? file.blocks : []) {
-    const path = rowFileOf(at.block);
+    const path = findRowFile(at.block);
     if (path === undefined) continue;
     const rows = await rowFiles.summary(uri, path.text);
     found.push(
       'failure' in rows
         ? [createProblem('messages', 'error', shiftSpan(path, at.start), '{0}', rows.failure)]
-        : unknownColumns(at, rows.columns),
+        : unknownColumnProblems(at, rows.columns),
     );
   }
   return found.flat().slice(0, mostShown);

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { formatConfigs, parseConfigs } from '../../client/admin/configText.ts';
 import type { NewTopic } from '../../client/model.ts';
-import { gapIn } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/legality.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import {
   configureInput,
@@ -111,8 +111,10 @@ async function askName(
   place: StepPosition,
 ): Promise<StepResult<string>> {
   const chosen: StepResult<string> =
-    gapIn(start) === undefined ? await pickName(start, options, place) : { kind: 'next', value: start };
-  if (chosen.kind !== 'next' || gapIn(chosen.value) === undefined) return chosen;
+    findPlaceholder(start) === undefined
+      ? await pickName(start, options, place)
+      : { kind: 'next', value: start };
+  if (chosen.kind !== 'next' || findPlaceholder(chosen.value) === undefined) return chosen;
   return await completeName(chosen.value, place, (name) => {
     const choice = nameChoices(name, options.rules, options.l10n).find((one) => one.name === name);
     return choice?.action === 'refuse' ? (choice.detail ?? choice.description) : undefined;

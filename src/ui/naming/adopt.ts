@@ -4,11 +4,11 @@
  */
 import * as vscode from 'vscode';
 import {
-  adopted,
-  newTeamConfig,
+  addToBaseline,
+  addToIgnoreList,
+  formatTeamConfig,
   readTeamConfig,
   teamConfigPath,
-  withIgnored,
 } from '../../naming/teamConfig.ts';
 import type { NameSources } from './places.ts';
 import { openAsSaved, textOf } from './savedText.ts';
@@ -33,7 +33,7 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
     return;
   }
   const old = [...new Set(departing.map(({ name }) => name))];
-  await write(file, adopted(before ?? newTeamConfig(readConvention(folder.uri)), old));
+  await write(file, addToBaseline(before ?? formatTeamConfig(readConvention(folder.uri)), old));
   await conventions.refresh(file);
   await vscode.window.showTextDocument(file);
   void vscode.window.showInformationMessage(
@@ -61,7 +61,7 @@ export async function ignoreName(
     const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
     const text = await textOf(file);
     if (text === undefined) return;
-    await write(file, withIgnored(text, name));
+    await write(file, addToIgnoreList(text, name));
     await conventions.refresh(file);
     return;
   }

@@ -7,9 +7,9 @@ import { setImmediate as turn } from 'node:timers/promises';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { type Audit, auditing } from '../../naming/audit.ts';
-import { type AuditFormat, type AuditSource, auditText } from '../../naming/auditExport.ts';
-import { auditReport } from '../../naming/auditReport.ts';
+import { auditNames, type NamingAudit } from '../../naming/audit.ts';
+import { type AuditFormat, type AuditSource, exportAudit } from '../../naming/auditExport.ts';
+import { formatAuditReport } from '../../naming/auditReport.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
@@ -21,7 +21,7 @@ const scheme = 'eddy-audit';
 const sliceMs = 8;
 
 interface Report {
-  readonly audit: Audit;
+  readonly audit: NamingAudit;
   readonly source: AuditSource;
 }
 
@@ -63,7 +63,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       time: time.format(new Date(source.at)),
       template: source.convention.template,
     };
-    return auditReport(audit, head, createFormattingLocalizer(vscode.l10n, language));
+    return formatAuditReport(audit, head, createFormattingLocalizer(vscode.l10n, language));
   }
 
   dispose(): void {
@@ -110,7 +110,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       { title: vscode.l10n.t('Save or copy the results for all topic names') },
     );
     if (choice === undefined) return;
-    const text = auditText(report.audit, report.source, choice.format);
+    const text = exportAudit(report.audit, report.source, choice.format);
     if (choice.isSaved) await save(text, choice.format, report.source.cluster);
     else await copy(text, report.audit.names.length);
   }
@@ -121,11 +121,11 @@ function auditWithProgress(
   names: readonly string[],
   rules: NamingPolicy,
   cluster: string,
-): Thenable<Audit | undefined> {
+): Thenable<NamingAudit | undefined> {
   const title = vscode.l10n.t('Checking {0} topic names on {1}', names.length, cluster);
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return vscode.window.withProgress(options, async (progress, token) => {
-    const work = auditing(names, rules);
+    const work = auditNames(names, rules);
     // Every name takes two steps.
     const increment = 100 / (2 * Math.max(1, names.length));
     while (!token.isCancellationRequested) {

@@ -3,7 +3,7 @@
  * the other.
  */
 import * as vscode from 'vscode';
-import { gapIn } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/legality.ts';
 import { promptText, type StepPosition, type StepResult } from '../common/wizard.ts';
 
 /** @param refusal why a complete name cannot be used; undefined when it can */
@@ -13,5 +13,5 @@ export function completeName(
   refusal: (name: string) => string | undefined,
 ): Promise<StepResult<string>> {
   const prompt = vscode.l10n.t('Replace the text in angle brackets.');
-  return promptText({ prompt, value: name, gap: gapIn, problem: refusal }, place);
+  return promptText({ prompt, value: name, gap: findPlaceholder, problem: refusal }, place);
 }

@@ -7,9 +7,9 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { LineIndex } from '../../base/lineIndex.ts';
-import { check } from '../../naming/check.ts';
-import type { Convention, Finding, NameContext, TopicOrigin } from '../../naming/convention.ts';
-import { isDeparture, type NamingPolicy } from '../../naming/policy.ts';
+import { checkTopicName } from '../../naming/check.ts';
+import type { NameContext, NamingConvention, NamingFinding, TopicOrigin } from '../../naming/convention.ts';
+import { isViolation, type NamingPolicy } from '../../naming/policy.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
 import { TopicOrigins } from '../../naming/topicOrigins.ts';
 import { textOf } from './savedText.ts';
@@ -28,7 +28,7 @@ interface FolderConfig {
 export class Conventions implements vscode.Disposable {
   readonly #folders = new Map<string, FolderConfig>();
   /** The settings' convention by folder, read once: there is one object as long as nothing changes. */
-  readonly #settings = new Map<string, Convention>();
+  readonly #settings = new Map<string, NamingConvention>();
   readonly #problems = vscode.languages.createDiagnosticCollection('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
@@ -41,7 +41,7 @@ export class Conventions implements vscode.Disposable {
     | {
         readonly place: string | undefined;
         readonly existing: readonly string[];
-        readonly findings: Map<string, readonly Finding[]>;
+        readonly findings: Map<string, readonly NamingFinding[]>;
       }
     | undefined;
 
@@ -68,14 +68,14 @@ export class Conventions implements vscode.Disposable {
   }
 
   /** The convention for a resource; that of the first folder, or the user's, without one. */
-  of(resource?: vscode.Uri): Convention {
+  of(resource?: vscode.Uri): NamingConvention {
     const known = this.#folderOf(resource);
     if (known?.config === undefined) return this.#ofSettings(known?.folder.uri ?? resource);
     const path = resource === undefined ? '' : resource.path.slice(known.folder.uri.path.length + 1);
     return conventionFor(known.config, path);
   }
 
-  #ofSettings(resource: vscode.Uri | undefined): Convention {
+  #ofSettings(resource: vscode.Uri | undefined): NamingConvention {
     const key = resource?.toString() ?? '';
     const known = this.#settings.get(key) ?? readConvention(resource);
     this.#settings.set(key, known);
@@ -105,7 +105,7 @@ export class Conventions implements vscode.Disposable {
   }
 
   originOf(name: string): TopicOrigin {
-    return this.#origins.of(name);
+    return this.#origins.getOrigin(name);
   }
 
   /** Returns the context for checking a name in a resource. */
@@ -114,7 +114,7 @@ export class Conventions implements vscode.Disposable {
   }
 
   /** What there is to say of a name; nothing of the convention for one that was there before it. */
-  check(name: string, existing: readonly string[], resource?: vscode.Uri): readonly Finding[] {
+  check(name: string, existing: readonly string[], resource?: vscode.Uri): readonly NamingFinding[] {
     const place = resource?.toString();
     if (this.#said?.place !== place || this.#said?.existing !== existing) {
       this.#said = { place, existing, findings: new Map() };
@@ -125,8 +125,12 @@ export class Conventions implements vscode.Disposable {
     return known;
   }
 
-  #check(name: string, existing: readonly string[], resource: vscode.Uri | undefined): readonly Finding[] {
-    const findings = check(name, this.of(resource), this.context(name, existing, resource));
+  #check(
+    name: string,
+    existing: readonly string[],
+    resource: vscode.Uri | undefined,
+  ): readonly NamingFinding[] {
+    const findings = checkTopicName(name, this.of(resource), this.context(name, existing, resource));
     const isOld = this.teamConfig(resource)?.baseline.has(name) === true;
     return isOld ? findings.filter(({ level }) => level !== 'convention') : findings;
   }
@@ -138,7 +142,7 @@ export class Conventions implements vscode.Disposable {
   refusalOf(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
     const enforced = this.isEnforced(resource);
     const reason = this.check(name, existing, resource).find(
-      (finding) => finding.level !== 'convention' || (enforced && isDeparture(finding)),
+      (finding) => finding.level !== 'convention' || (enforced && isViolation(finding)),
     );
     return reason === undefined ? undefined : findingText(reason);
   }

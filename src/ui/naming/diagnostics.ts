@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import type { Finding, Severity } from '../../naming/convention.ts';
+import type { FindingSeverity, NamingFinding } from '../../naming/convention.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { type NamedPlace, type NameSources, placesInKafkaFile, placesInSource } from './places.ts';
@@ -73,12 +73,12 @@ function diagnosticsOf(place: NamedPlace): readonly vscode.Diagnostic[] {
 /**
  * The finding's segment; the whole of a name that is put together from parts, or that has no such segment.
  */
-function partOf({ range, isVerbatim }: NamedPlace, { start, end }: Finding): vscode.Range {
+function partOf({ range, isVerbatim }: NamedPlace, { start, end }: NamingFinding): vscode.Range {
   if (!isVerbatim || start === end) return range;
   return new vscode.Range(range.start.translate(0, start), range.start.translate(0, end));
 }
 
-function severityOf(severity: Severity): vscode.DiagnosticSeverity {
+function severityOf(severity: FindingSeverity): vscode.DiagnosticSeverity {
   switch (severity) {
     case 'error':
       return vscode.DiagnosticSeverity.Error;

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { shiftSpan } from '../../kafkaFile/syntax.ts';
 import type { PlacedName } from '../../lint/control.ts';
-import type { Finding } from '../../naming/convention.ts';
+import type { NamingFinding } from '../../naming/convention.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { Conventions } from './conventions.ts';
@@ -22,7 +22,7 @@ export interface NamedPlace {
   readonly isVerbatim: boolean;
   /** What makes a topic of it in another file. */
   readonly through?: PlacedName['through'];
-  readonly findings: readonly Finding[];
+  readonly findings: readonly NamingFinding[];
 }
 
 export interface NameSources {

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import type { CommandId } from '../../commands/table.ts';
-import { isComplete } from '../../naming/check.ts';
+import { isCompleteSuggestion } from '../../naming/check.ts';
 import { diagnosticSource } from './diagnostics.ts';
 import { type NamedPlace, type NameSources, placesIn } from './places.ts';
 
@@ -65,9 +65,9 @@ function renameHere(
   const title = vscode.l10n.t('Rename to {0}', suggestion);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
   // Auto Fix applies a preferred action without showing it.
-  action.isPreferred = index === 0 && isComplete(suggestion);
+  action.isPreferred = index === 0 && isCompleteSuggestion(suggestion);
   action.edit = new vscode.WorkspaceEdit();
-  if (isComplete(suggestion)) {
+  if (isCompleteSuggestion(suggestion)) {
     action.edit.replace(document.uri, range, suggestion);
   } else {
     action.edit.set(document.uri, [new vscode.SnippetTextEdit(range, snippetOf(suggestion))]);

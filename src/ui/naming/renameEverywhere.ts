@@ -3,7 +3,7 @@
  * made.
  */
 import * as vscode from 'vscode';
-import { gapIn } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/legality.ts';
 import { type NamedPlace, type NameSources, placesInSource } from './places.ts';
 import { openAsSaved } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
@@ -80,7 +80,7 @@ async function askNewName(
   old: string,
   suggestion: string,
 ): Promise<string | undefined> {
-  const { start, end } = gapIn(suggestion) ?? { start: 0, end: suggestion.length };
+  const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
   return vscode.window.showInputBox({
     title: vscode.l10n.t('Rename {0} everywhere', old),
     prompt: vscode.l10n.t(

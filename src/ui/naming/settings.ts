@@ -3,8 +3,8 @@
  * a team's file stands above them is `conventions.ts`'s matter.
  */
 import * as vscode from 'vscode';
-import { type Convention, defaultConvention, type Finding } from '../../naming/convention.ts';
-import { shapeOf } from '../../naming/shape.ts';
+import { defaultConvention, type NamingConvention, type NamingFinding } from '../../naming/convention.ts';
+import { getNameTemplate } from '../../naming/shape.ts';
 
 export const namingSection = 'eddy.naming';
 
@@ -12,9 +12,9 @@ export const namingSection = 'eddy.naming';
  * The convention that holds for a resource; one whose template cannot be read falls back to the default
  * template.
  */
-export function readConvention(resource?: vscode.Uri): Convention {
+export function readConvention(resource?: vscode.Uri): NamingConvention {
   const section = vscode.workspace.getConfiguration(namingSection, resource);
-  const convention: Convention = {
+  const convention: NamingConvention = {
     template: section.get('template', defaultConvention.template),
     types: texts(section.get('types'), defaultConvention.types),
     domains: texts(section.get('domains'), defaultConvention.domains),
@@ -23,7 +23,7 @@ export function readConvention(resource?: vscode.Uri): Convention {
     unusedTopics: section.get('unusedTopics', true),
     differentDefaults: section.get('differentDefaults', true),
   };
-  return shapeOf(convention) === undefined
+  return getNameTemplate(convention) === undefined
     ? { ...convention, template: defaultConvention.template }
     : convention;
 }
@@ -39,7 +39,7 @@ export function readService(resource?: vscode.Uri): string {
 }
 
 /** A finding's sentence in the user's language. */
-export function findingText(finding: Finding): string {
+export function findingText(finding: NamingFinding): string {
   return vscode.l10n.t(finding.sentence.template, ...finding.sentence.values);
 }
 
@@ -47,7 +47,7 @@ function texts(value: unknown, otherwise: readonly string[]): readonly string[] 
   return Array.isArray(value) ? value.filter((each): each is string => typeof each === 'string') : otherwise;
 }
 
-function severityOf(value: unknown): Convention['severity'] {
+function severityOf(value: unknown): NamingConvention['severity'] {
   switch (value) {
     case 'error':
     case 'warning':

@@ -6,9 +6,9 @@ import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { TopicNameProblem } from '../../dashboard/dashboardProtocol.ts';
 import type { TopicNameRules as PanelNameRules } from '../../dashboard/publish/inspectDraft.ts';
-import { ruler } from '../../naming/check.ts';
-import { gapIn } from '../../naming/legality.ts';
-import { isDeparture } from '../../naming/policy.ts';
+import { getRulerSegments } from '../../naming/check.ts';
+import { findPlaceholder } from '../../naming/legality.ts';
+import { isViolation } from '../../naming/policy.ts';
 import type { NameRules } from '../../sidebar/nameChoices.ts';
 import { NamingWarningCache } from '../../sidebar/namingWarningCache.ts';
 import type { NamingWarning } from '../../sidebar/topicItems.ts';
@@ -49,9 +49,9 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
 
   /** The linter's word on a name for the panel's form; null = nothing to say. */
   check(name: string, existing: readonly string[]): TopicNameProblem | null {
-    const findings = this.#conventions.check(name, existing).filter(isDeparture);
+    const findings = this.#conventions.check(name, existing).filter(isViolation);
     // A name that is still being completed is not judged.
-    if (name === '' || findings.length === 0 || gapIn(name) !== undefined) {
+    if (name === '' || findings.length === 0 || findPlaceholder(name) !== undefined) {
       return null;
     }
     const suggestion = findings.find((finding) => finding.suggestion !== undefined)?.suggestion;
@@ -59,8 +59,8 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
       blocking: findings.some((finding) => finding.level !== 'convention'),
       messages: findings.map((finding) => findingText(finding)),
       suggestion: suggestion ?? null,
-      placeholder: gapIn(suggestion ?? '') ?? null,
-      segments: ruler(name, this.#conventions.of(), this.#conventions.context(name, existing)),
+      placeholder: findPlaceholder(suggestion ?? '') ?? null,
+      segments: getRulerSegments(name, this.#conventions.of(), this.#conventions.context(name, existing)),
     };
   }
 

@@ -9,11 +9,11 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
 import type { LintThread } from '../../host/lintThread.ts';
 import type { FileNames, FolderNames, PlacedName, PlacedUse, TextNames } from '../../lint/control.ts';
-import { Judge, type Judgement } from '../../naming/judge.ts';
-import { Services } from '../../naming/services.ts';
-import { type TopicPlace, topicPlaces } from '../../naming/topicMap.ts';
+import { type NameEvaluation, NameLinter } from '../../naming/judge.ts';
+import { ServiceResolver } from '../../naming/services.ts';
+import { type TopicLocation, topicLocations } from '../../naming/topicMap.ts';
 import { type ScannedFolder, TopicOrigins } from '../../naming/topicOrigins.ts';
-import { unresolvedPlaces } from '../../naming/unresolvedPlaces.ts';
+import { unresolvedLocations } from '../../naming/unresolvedPlaces.ts';
 import { oneSidedTopics } from '../../naming/usage.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import type { Conventions } from './conventions.ts';
@@ -37,7 +37,7 @@ export interface NamedFile extends Omit<FileNames, 'path'> {
 }
 
 /** What a file of the workspace has to do with a topic, and for which service. */
-export interface PlaceInWorkspace extends TopicPlace {
+export interface PlaceInWorkspace extends TopicLocation {
   readonly uri: vscode.Uri;
   readonly service: string;
   /** Relative to the service's folder. */
@@ -61,7 +61,7 @@ interface KnownFolder {
    * Knows the names of the last scan; one that is being typed is judged beside them, and not remembered
    * half-typed.
    */
-  judge: Judge | undefined;
+  judge: NameLinter | undefined;
   /** It has been looked through. */
   isScanned: boolean;
   scanning: Promise<void> | undefined;
@@ -117,12 +117,12 @@ export class WorkspaceNames implements vscode.Disposable {
     return this.#folderOf(uri)?.unchecked.get(uri.toString());
   }
 
-  judge(uri: vscode.Uri, { name, mention, configured }: PlacedName): Judgement {
+  judge(uri: vscode.Uri, { name, mention, configured }: PlacedName): NameEvaluation {
     const known = this.#folderOf(uri);
     if (known === undefined) return { verdict: 'ignored', findings: [] };
     known.judge ??= this.#newJudge(known.folder);
     const oneSided = this.#oneSided.get(name);
-    return known.judge.judge({ name, mention, configured, oneSided, path: pathIn(known.folder, uri) });
+    return known.judge.evaluate({ name, mention, configured, oneSided, path: pathIn(known.folder, uri) });
   }
 
   /** Every file of the folder that holds names. */
@@ -144,7 +144,7 @@ export class WorkspaceNames implements vscode.Disposable {
   /** Who writes to the topics of the workspace, who reads them, and what else names them. */
   get topicPlaces(): readonly PlaceInWorkspace[] {
     const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#knownOf(folder));
-    const services = new Services(
+    const services = new ServiceResolver(
       folders.flatMap(({ folder, projects }) =>
         ['.', ...projects].map((path) => vscode.Uri.joinPath(folder.uri, path).path),
       ),
@@ -154,10 +154,10 @@ export class WorkspaceNames implements vscode.Disposable {
         const path = pathIn(folder, uri);
         return found.map(({ name, line, mention }) => ({ name, line, mention, path }));
       });
-      return [...topicPlaces(names, uses), ...unresolvedPlaces(uses)].map((place) => {
+      return [...topicLocations(names, uses), ...unresolvedLocations(uses)].map((place) => {
         const uri = vscode.Uri.joinPath(folder.uri, place.path);
         const pathInService = services.pathWithin(uri.path);
-        return { ...place, uri, service: services.of(uri.path), pathInService };
+        return { ...place, uri, service: services.serviceForFile(uri.path), pathInService };
       });
     });
   }
@@ -340,20 +340,20 @@ export class WorkspaceNames implements vscode.Disposable {
     const judge = this.#newJudge(folder);
     known.judge = judge;
     const isWanted = () => known.judge === judge;
-    await forEachInSlices(used, (one) => judge.learn(one), isWanted);
+    await forEachInSlices(used, (one) => judge.add(one), isWanted);
     // The judge remembers what it has said: whoever hears of the change below is answered at once.
-    await forEachInSlices(used, (one) => judge.judge(one), isWanted);
+    await forEachInSlices(used, (one) => judge.evaluate(one), isWanted);
     if (isWanted()) this.#changed.fire(files.map(({ uri }) => uri));
   }
 
-  #newJudge(folder: vscode.WorkspaceFolder): Judge {
+  #newJudge(folder: vscode.WorkspaceFolder): NameLinter {
     const config = this.#conventions.teamConfig(folder.uri);
-    return new Judge({
+    return new NameLinter({
       conventionFor: (path) => this.#conventions.of(vscode.Uri.joinPath(folder.uri, path)),
       baseline: config?.baseline ?? new Set(),
       service: this.#conventions.service(folder.uri),
       originOf: (name) => this.#conventions.originOf(name),
-      isAgreed: config !== undefined,
+      hasTeamConfig: config !== undefined,
     });
   }
 

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import { topicOfSubject } from '../../client/schemas/schemaNames.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
-import { isDeparture } from '../../naming/policy.ts';
+import { isViolation } from '../../naming/policy.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
@@ -96,6 +96,6 @@ function followChanges(
 function topicRemark(subject: string, { topics, conventions }: SchemaFileSources): string | undefined {
   const topic = topicOfSubject(subject);
   if (topic === undefined) return undefined;
-  const finding = conventions.check(topic, topics.current).find(isDeparture);
+  const finding = conventions.check(topic, topics.current).find(isViolation);
   return finding && vscode.l10n.t('Topic name: {0}', findingText(finding));
 }

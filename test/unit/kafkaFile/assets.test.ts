@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { clocks, keywords, pragmas, properties } from '../../../src/kafkaFile/vocabulary.ts';
+import { clockVariables, keywords, pragmas, properties } from '../../../src/kafkaFile/vocabulary.ts';
 import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 
 interface Snippet {
@@ -59,7 +59,8 @@ describe('the table of words', () => {
   it('is in the manual, row by row', () => {
     const manual = readFileSync(join(media, '..', 'docs', 'kafka-files.md'), 'utf8');
     const rows = words.map(
-      ({ example, places, meaning }) => `| \`${example}\` | ${places.join(', ')} | ${meaning} |`,
+      ({ example, locations, description }) =>
+        `| \`${example}\` | ${locations.join(', ')} | ${description} |`,
     );
     assert.deepEqual(
       rows.filter((row) => !manual.includes(row)),
@@ -69,17 +70,17 @@ describe('the table of words', () => {
 
   it('is in Korean', () => {
     const korean = Object(read('../l10n/bundle.l10n.ko.json'));
-    const all = [...keywords, ...clocks, ...words, ...words.flatMap(({ choices = [] }) => choices)];
+    const all = [...keywords, ...clockVariables, ...words, ...words.flatMap(({ choices = [] }) => choices)];
     assert.deepEqual(
-      all.filter(({ meaning }) => meaning !== undefined && !(meaning in korean)),
+      all.filter(({ description }) => description !== undefined && !(description in korean)),
       [],
     );
   });
 
   it('has a colour for each property', () => {
     const { repository } = Object(read('kafka.tmLanguage.json'));
-    for (const { example, places } of properties) {
-      for (const place of places) {
+    for (const { example, locations } of properties) {
+      for (const place of locations) {
         const patterns: readonly { readonly begin: string }[] = repository[`${place}-property`].patterns;
         assert.ok(
           patterns.some(({ begin }) => new RegExp(begin).test(example)),

@@ -5,7 +5,7 @@ import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { callsFunctions, diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
-import { check } from '../../../src/naming/check.ts';
+import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { countingFunctions } from './functions.ts';
 
@@ -179,7 +179,7 @@ describe('topic names in .kafka files', () => {
       assert.ok(topic);
       assert.equal(text.slice(topic.start, topic.end), name);
       assert.deepEqual(
-        check(topic.text, defaultConvention).map(({ severity }) => severity),
+        checkTopicName(topic.text, defaultConvention).map(({ severity }) => severity),
         ['error'],
         name,
       );

@@ -1,6 +1,6 @@
 /** A secret is hidden also where a service has written it back with other escapes. */
 import assert from 'node:assert/strict';
-import { withoutSecrets } from '../../../src/kafkaFile/variables/scope.ts';
+import { maskSecrets } from '../../../src/kafkaFile/variables/scope.ts';
 
 describe('a secret is hidden', () => {
   for (const [how, secret, written] of [
@@ -13,7 +13,7 @@ describe('a secret is hidden', () => {
   ] as const) {
     it(how, () => {
       const secrets = new Map([['token', secret]]);
-      assert.equal(withoutSecrets(`"\\u00e9 ${written} \\n"`, { secrets }), '"\\u00e9 •••• \\n"');
+      assert.equal(maskSecrets(`"\\u00e9 ${written} \\n"`, { secrets }), '"\\u00e9 •••• \\n"');
     });
   }
 });

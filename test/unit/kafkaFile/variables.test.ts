@@ -4,8 +4,11 @@ import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { planConsumer } from '../../../src/kafkaFile/plan.ts';
-import { fillText } from '../../../src/kafkaFile/variables/fill.ts';
-import { undefinedVariables, unknownColumns } from '../../../src/kafkaFile/variables/problems.ts';
+import { substituteText } from '../../../src/kafkaFile/variables/fill.ts';
+import {
+  undefinedVariableProblems,
+  unknownColumnProblems,
+} from '../../../src/kafkaFile/variables/problems.ts';
 import { referenceAt } from '../../../src/kafkaFile/variables/reference.ts';
 import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
 import { templateFunctions } from '../../../src/run/templateFunctions.ts';
@@ -18,8 +21,8 @@ function problems(text: string): string {
   const file = parseKafkaFile(text);
   return [
     ...diagnose(file, countingFunctions()),
-    ...undefinedVariables(file, ['region']),
-    ...file.blocks.flatMap((at) => unknownColumns(at, ['name'])),
+    ...undefinedVariableProblems(file, ['region']),
+    ...file.blocks.flatMap((at) => unknownColumnProblems(at, ['name'])),
   ]
     .map(
       ({ severity, start, end, fix }) =>
@@ -64,14 +67,14 @@ describe('variables', () => {
   });
 
   it('stay inside the strings of an expression', () => {
-    assert.deepEqual(fillText(`"{{q}}" + '{{q}}' + {{n}}`, scope, 'expression'), {
+    assert.deepEqual(substituteText(`"{{q}}" + '{{q}}' + {{n}}`, scope, 'expression'), {
       value: String.raw`"it's \"x\"" + 'it\'s \"x\"' + 2`,
     });
   });
 
   it('are never left in an expression as text', () => {
     for (const text of ['"{{Nope}}"', '"{{ n }}"', '"{{n}"'])
-      assert.ok('problem' in fillText(text, scope, 'expression'), text);
+      assert.ok('problem' in substituteText(text, scope, 'expression'), text);
   });
 
   it('hide no template function', () => {

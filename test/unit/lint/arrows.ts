@@ -1,6 +1,6 @@
 /** The arrows of the topic map, for tests. */
 import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { topicPlaces } from '../../../src/naming/topicMap.ts';
+import { topicLocations } from '../../../src/naming/topicMap.ts';
 import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
@@ -11,7 +11,7 @@ export async function arrowsOf(files: Readonly<Record<string, string>>): Promise
   try {
     folder.write(files);
     const { uses } = await new FolderScan(folder.root, installedGrammars).scan();
-    const arrows = topicPlaces([], uses).filter(({ act }) => act !== 'named');
+    const arrows = topicLocations([], uses).filter(({ act }) => act !== 'named');
     return [...new Set(arrows.map(({ act, name }) => `${act} ${name}`))].sort();
   } finally {
     folder.remove();

@@ -1,7 +1,7 @@
 /** Arrows on the topic map whose topic reaches the Kafka call through objects, settings or other files. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { unresolvedPlaces } from '../../../src/naming/unresolvedPlaces.ts';
+import { unresolvedLocations } from '../../../src/naming/unresolvedPlaces.ts';
 import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 
@@ -309,7 +309,7 @@ describe('publishers and consumers on the topic map', () => {
   it('creating a topic is not a use of unknown direction', async () => {
     const code =
       'import org.apache.kafka.clients.admin.NewTopic;\nclass A { Object a = new NewTopic("paid", 1, 1);\nObject b = new TopicPartition("lost", 0); }';
-    const places = unresolvedPlaces(await usesIn({ 'A.java': code }));
+    const places = unresolvedLocations(await usesIn({ 'A.java': code }));
     assert.deepEqual(
       places.map(({ name, act }) => `${act} ${name}`),
       ['unknown lost'],

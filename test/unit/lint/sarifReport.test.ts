@@ -9,7 +9,7 @@ import { Ajv } from 'ajv';
 import type { LocatedName } from '../../../src/lint/locatedName.ts';
 import type { CheckedName, LintReport } from '../../../src/lint/report/lintReport.ts';
 import { formatSarifReport, maxSarifResults } from '../../../src/lint/report/sarifReport.ts';
-import { check } from '../../../src/naming/check.ts';
+import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention, type FindingCode, type NameContext } from '../../../src/naming/convention.ts';
 import { sarifSchema } from './sarifSchema.ts';
 
@@ -62,7 +62,7 @@ function judged(
     location: { name, line: 4, start: 10, end: 10 + name.length, isVerbatim: true, mention: false, ...place },
     hasTeamConfig: true,
     verdict: 'convention',
-    findings: check(name, defaultConvention, { service: 'shop', ...context }),
+    findings: checkTopicName(name, defaultConvention, { service: 'shop', ...context }),
   };
 }
 

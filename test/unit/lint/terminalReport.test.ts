@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { CheckedName } from '../../../src/lint/report/lintReport.ts';
 import { formatTerminalReport, type TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { Judge } from '../../../src/naming/judge.ts';
+import { NameLinter } from '../../../src/naming/judge.ts';
 import { readTeamConfig } from '../../../src/naming/teamConfig.ts';
 
 interface Use {
@@ -14,21 +14,21 @@ interface Use {
   readonly through?: CheckedName['through'];
 }
 
-function judged(uses: readonly Use[], isAgreed: boolean): readonly CheckedName[] {
-  const judge = new Judge({
+function judged(uses: readonly Use[], hasTeamConfig: boolean): readonly CheckedName[] {
+  const judge = new NameLinter({
     conventionFor: () => defaultConvention,
     baseline: new Set(),
     service: 'shop',
-    isAgreed,
+    hasTeamConfig,
   });
   const all = uses.map(({ name, file = 'a.ts', mention = false, through }) => {
     return { name, path: file, mention, through };
   });
-  for (const one of all) judge.learn(one);
+  for (const one of all) judge.add(one);
   return all.map((one, line) => ({
     file: one.path,
     through: one.through,
-    isAgreed,
+    isAgreed: hasTeamConfig,
     place: {
       name: one.name,
       line,
@@ -37,7 +37,7 @@ function judged(uses: readonly Use[], isAgreed: boolean): readonly CheckedName[]
       isVerbatim: true,
       mention: one.mention,
     },
-    ...judge.judge(one),
+    ...judge.evaluate(one),
   }));
 }
 

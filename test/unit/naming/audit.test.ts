@@ -1,18 +1,18 @@
 /**
- * A whole cluster's names at once: the verdicts are those of `check` with all names beside each, and
+ * A whole cluster's names at once: the verdicts are those of `checkTopicName` with all names beside each, and
  * companions are found.
  */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { type Audit, auditing } from '../../../src/naming/audit.ts';
-import { check, verdictOf } from '../../../src/naming/check.ts';
+import { auditNames, type NamingAudit } from '../../../src/naming/audit.ts';
+import { checkTopicName, getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import type { NamingPolicy } from '../../../src/naming/policy.ts';
 
 const rules: NamingPolicy = { convention: defaultConvention, service: 'shop' };
 
-function audited(names: readonly string[], given: NamingPolicy = rules): Audit {
-  const work = auditing(names, given);
+function audited(names: readonly string[], given: NamingPolicy = rules): NamingAudit {
+  const work = auditNames(names, given);
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;
@@ -79,8 +79,8 @@ describe('an audit', () => {
       fastCheck.property(fastCheck.uniqueArray(name, { maxLength: 25 }), (all) => {
         const context = { service: 'shop', existing: all.toSorted() };
         for (const { name: one, verdict, findings } of audited(all).names) {
-          assert.deepEqual(findings, check(one, defaultConvention, context));
-          assert.equal(verdict, verdictOf(one, defaultConvention, context));
+          assert.deepEqual(findings, checkTopicName(one, defaultConvention, context));
+          assert.equal(verdict, getVerdict(one, defaultConvention, context));
         }
       }),
       { numRuns: 60 },
@@ -88,7 +88,7 @@ describe('an audit', () => {
   });
 
   it('can be left after any step, and takes two for each name', () => {
-    const work = auditing(['a', 'b', 'c'], rules);
+    const work = auditNames(['a', 'b', 'c'], rules);
     let steps = 0;
     while (work.next().done !== true) steps += 1;
     assert.equal(steps, 6);

@@ -3,23 +3,24 @@
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer as l10n } from '../../../src/base/localizer.ts';
-import { type Audit, auditing } from '../../../src/naming/audit.ts';
-import { auditText } from '../../../src/naming/auditExport.ts';
-import { auditReport } from '../../../src/naming/auditReport.ts';
+import { auditNames, type NamingAudit } from '../../../src/naming/audit.ts';
+import { exportAudit } from '../../../src/naming/auditExport.ts';
+import { formatAuditReport } from '../../../src/naming/auditReport.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 
 const head = { cluster: 'staging', time: 'November 27, 2026', template: defaultConvention.template };
 const source = { cluster: 'staging', at: '2026-11-27T02:00:00.000Z', convention: defaultConvention };
 
-function audited(...names: readonly string[]): Audit {
-  const work = auditing(names, { convention: defaultConvention, service: 'shop' });
+function audited(...names: readonly string[]): NamingAudit {
+  const work = auditNames(names, { convention: defaultConvention, service: 'shop' });
   for (;;) {
     const step = work.next();
     if (step.done === true) return step.value;
   }
 }
 
-const reported = (audit: Audit) => auditReport(audit, head, createFormattingLocalizer(l10n, 'en'));
+const reported = (audit: NamingAudit) =>
+  formatAuditReport(audit, head, createFormattingLocalizer(l10n, 'en'));
 
 describe('the report of an audit', () => {
   it('reads from the sum to the single name', () => {
@@ -103,7 +104,7 @@ Kafka or a framework created these names, or your team excluded them from the na
 
 describe('an audit for programs', () => {
   it('is a CSV of a line a finding, which no spreadsheet takes for formulas', () => {
-    const [header, first, ...others] = auditText(audited('-orders', '__offsets'), source, 'csv').split(
+    const [header, first, ...others] = exportAudit(audited('-orders', '__offsets'), source, 'csv').split(
       '\r\n',
     );
     assert.equal(header, 'name,verdict,code,severity,segment,message,suggestion');
@@ -116,7 +117,7 @@ describe('an audit for programs', () => {
 
   it('is one JSON object, complete', () => {
     const audit = audited('orders', 'a.b', 'a_b');
-    const read = JSON.parse(auditText(audit, source, 'json'));
+    const read = JSON.parse(exportAudit(audit, source, 'json'));
     assert.deepEqual(Object.keys(read).slice(0, 3), ['cluster', 'at', 'convention']);
     assert.deepEqual(read.counts, audit.counts);
     assert.deepEqual(read.collisions, [['a.b', 'a_b']]);

@@ -1,24 +1,33 @@
 /** The judgement of one topic name: the three levels, what they point at and what they suggest. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { check, isComplete, ruler, verdictOf } from '../../../src/naming/check.ts';
-import { type Convention, defaultConvention, type Finding } from '../../../src/naming/convention.ts';
+import {
+  checkTopicName,
+  getRulerSegments,
+  getVerdict,
+  isCompleteSuggestion,
+} from '../../../src/naming/check.ts';
+import {
+  defaultConvention,
+  type NamingConvention,
+  type NamingFinding,
+} from '../../../src/naming/convention.ts';
 
 const context = { service: 'ecommerce' };
 
-function findings(name: string, convention: Convention = defaultConvention): readonly Finding[] {
-  return check(name, convention, context);
+function findings(name: string, convention: NamingConvention = defaultConvention): readonly NamingFinding[] {
+  return checkTopicName(name, convention, context);
 }
 
 /** `code segment "text"` of each finding: what a reader of the editor would see underlined. */
-function summary(name: string, convention: Convention = defaultConvention): readonly string[] {
+function summary(name: string, convention: NamingConvention = defaultConvention): readonly string[] {
   return findings(name, convention).map((finding) =>
     [finding.code, finding.segment ?? '-', name.slice(finding.start, finding.end)].join(' '),
   );
 }
 
 function suggestion(name: string, service?: string): string | undefined {
-  return check(name, defaultConvention, { service })[0]?.suggestion;
+  return checkTopicName(name, defaultConvention, { service })[0]?.suggestion;
 }
 
 describe('illegal names: exactly what Kafka refuses', () => {
@@ -57,19 +66,19 @@ describe('illegal names: exactly what Kafka refuses', () => {
 
 describe('collisions', () => {
   it('warns of a name that is equal after "." became "_", and names the other', () => {
-    const [finding] = check('a_b', defaultConvention, { existing: ['a_b', 'c', 'a.b'] });
+    const [finding] = checkTopicName('a_b', defaultConvention, { existing: ['a_b', 'c', 'a.b'] });
     assert.equal(finding?.level, 'collision');
     assert.equal(finding?.severity, 'warning');
     assert.match(finding?.message ?? '', /a_b" collides with "a\.b":/);
   });
 
   it('does not collide with itself, nor with a name that differs otherwise', () => {
-    const found = check('a.b', defaultConvention, { existing: ['a.b', 'a-b', 'ab'] });
+    const found = checkTopicName('a.b', defaultConvention, { existing: ['a.b', 'a-b', 'ab'] });
     assert.ok(!found.some((finding) => finding.level === 'collision'));
   });
 
   it('holds for names the convention ignores', () => {
-    const [finding] = check('__a.b', defaultConvention, { existing: ['__a_b'] });
+    const [finding] = checkTopicName('__a.b', defaultConvention, { existing: ['__a_b'] });
     assert.equal(finding?.level, 'collision');
   });
 });
@@ -125,7 +134,7 @@ describe('the convention', () => {
     assert.deepEqual(summary('ecommerce.order.event.created.v1-dlq'), []);
     assert.deepEqual(summary('ecommerce.order.event.created_dlq.v1'), []);
     const kebab = { ...defaultConvention, template: '{domain}-{entity}-{event}' };
-    assert.deepEqual(check('sales-order-dlq', kebab), []);
+    assert.deepEqual(checkTopicName('sales-order-dlq', kebab), []);
   });
 
   it('says "lowercase" only of upper-case letters', () => {
@@ -174,16 +183,16 @@ describe('the convention', () => {
 
   it('follows another template', () => {
     const kebab = { ...defaultConvention, template: '{domain}-{entity}-{event}-v1' };
-    assert.deepEqual(check('shop-order-created-v1', kebab), []);
-    assert.equal(check('shop-orderCreated-v1', kebab)[0]?.suggestion, 'shop-order-created-v1');
+    assert.deepEqual(checkTopicName('shop-order-created-v1', kebab), []);
+    assert.equal(checkTopicName('shop-orderCreated-v1', kebab)[0]?.suggestion, 'shop-order-created-v1');
     const data = { ...defaultConvention, template: '{type}.{dataset}.{name}', types: ['fct', 'cdc'] };
-    assert.deepEqual(check('fct.sales.orders', data), []);
-    assert.equal(check('cdc.Sales.orders', data)[0]?.segment, 'dataset');
+    assert.deepEqual(checkTopicName('fct.sales.orders', data), []);
+    assert.equal(checkTopicName('cdc.Sales.orders', data)[0]?.segment, 'dataset');
   });
 
   it('has nothing to say when its template cannot be read', () => {
     for (const template of ['', 'a.b', '{a}{b}', '{a}.{a}', '{a}.{b', '{a b}']) {
-      assert.deepEqual(check('orderCreated', { ...defaultConvention, template }), [], template);
+      assert.deepEqual(checkTopicName('orderCreated', { ...defaultConvention, template }), [], template);
     }
   });
 });
@@ -309,9 +318,9 @@ describe('suggestions', () => {
   it('conform themselves, when complete, whatever the name was', () => {
     fastCheck.assert(
       fastCheck.property(anyName, fastCheck.constantFrom(undefined, 'ecommerce'), (name, service) => {
-        for (const finding of check(name, defaultConvention, { service })) {
-          if (finding.suggestion !== undefined && isComplete(finding.suggestion)) {
-            const again = check(finding.suggestion, defaultConvention, { service });
+        for (const finding of checkTopicName(name, defaultConvention, { service })) {
+          if (finding.suggestion !== undefined && isCompleteSuggestion(finding.suggestion)) {
+            const again = checkTopicName(finding.suggestion, defaultConvention, { service });
             assert.deepEqual(
               again.filter((each) => each.severity !== 'hint'),
               [],
@@ -327,11 +336,13 @@ describe('suggestions', () => {
   it('are what the ruler spells, and every finding points into the name', () => {
     fastCheck.assert(
       fastCheck.property(anyName, (name) => {
-        const cells = ruler(name, defaultConvention);
+        const cells = getRulerSegments(name, defaultConvention);
         for (const finding of findings(name)) {
           assert.ok(finding.start >= 0 && finding.start < finding.end && finding.end <= name.length);
         }
-        const [first] = check(name, defaultConvention).filter((finding) => finding.severity === 'warning');
+        const [first] = checkTopicName(name, defaultConvention).filter(
+          (finding) => finding.severity === 'warning',
+        );
         if (first !== undefined) {
           assert.equal(cells.map((cell) => cell.text).join('.'), first.suggestion);
         }
@@ -363,7 +374,7 @@ describe('suggestions', () => {
       fastCheck.property(fastCheck.array(segment, { minLength: 5, maxLength: 5 }), (segments) => {
         const name = segments.join('.');
         const expected = pattern.test(name) && !oneDigit(name) && !environment(name);
-        assert.equal(verdictOf(name, defaultConvention) === 'conforming', expected, name);
+        assert.equal(getVerdict(name, defaultConvention) === 'conforming', expected, name);
       }),
       { numRuns: 3000 },
     );
@@ -372,7 +383,7 @@ describe('suggestions', () => {
 
 describe('the ruler', () => {
   it('marks what is kept and what is added', () => {
-    assert.deepEqual(ruler('orderCreated', defaultConvention, context), [
+    assert.deepEqual(getRulerSegments('orderCreated', defaultConvention, context), [
       { segment: 'service', text: 'ecommerce', state: 'added' },
       { segment: 'domain', text: 'order', state: 'kept' },
       { segment: 'type', text: 'event', state: 'added' },
@@ -382,23 +393,23 @@ describe('the ruler', () => {
   });
 
   it('marks what is wrong, and keeps a conforming name whole', () => {
-    const states = (name: string) => ruler(name, defaultConvention).map((cell) => cell.state);
+    const states = (name: string) => getRulerSegments(name, defaultConvention).map((cell) => cell.state);
     assert.deepEqual(states('Shop.order.evt.created.v1'), ['wrong', 'kept', 'wrong', 'kept', 'kept']);
     assert.deepEqual(states('shop.order.event.created.v1'), ['kept', 'kept', 'kept', 'kept', 'kept']);
   });
 
   it('is empty for illegal and ignored names', () => {
-    assert.deepEqual(ruler('a b', defaultConvention), []);
-    assert.deepEqual(ruler('__consumer_offsets', defaultConvention), []);
+    assert.deepEqual(getRulerSegments('a b', defaultConvention), []);
+    assert.deepEqual(getRulerSegments('__consumer_offsets', defaultConvention), []);
   });
 });
 
 describe('neighbours', () => {
   const codes = (name: string, existing: readonly string[]) =>
-    check(name, defaultConvention, { existing }).map((finding) => finding.code);
+    checkTopicName(name, defaultConvention, { existing }).map((finding) => finding.code);
 
   it('notices a name one letter away', () => {
-    const found = check('shop.order.event.creatd.v1', defaultConvention, {
+    const found = checkTopicName('shop.order.event.creatd.v1', defaultConvention, {
       existing: ['shop.order.event.created.v1'],
     });
     assert.deepEqual(

@@ -1,6 +1,6 @@
 /** Names the convention must never flag, and names that merely look like them. */
 import assert from 'node:assert/strict';
-import { check, verdictOf } from '../../../src/naming/check.ts';
+import { checkTopicName, getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 
 describe('names that are never flagged', () => {
@@ -41,31 +41,31 @@ describe('names that are never flagged', () => {
   ];
   for (const name of ignored) {
     it(name, () => {
-      assert.deepEqual(check(name, defaultConvention), []);
-      assert.equal(verdictOf(name, defaultConvention), 'ignored');
+      assert.deepEqual(checkTopicName(name, defaultConvention), []);
+      assert.equal(getVerdict(name, defaultConvention), 'ignored');
     });
   }
 
   it('regular expressions, where a subscription may hold one', () => {
     for (const name of ['^orders.*', 'orders-.*', 'a|b']) {
-      assert.deepEqual(check(name, defaultConvention, { pattern: true }), []);
-      assert.equal(verdictOf(name, defaultConvention, { pattern: true }), 'ignored');
-      assert.equal(verdictOf(name, defaultConvention), 'illegal');
+      assert.deepEqual(checkTopicName(name, defaultConvention, { pattern: true }), []);
+      assert.equal(getVerdict(name, defaultConvention, { pattern: true }), 'ignored');
+      assert.equal(getVerdict(name, defaultConvention), 'illegal');
     }
   });
 
   it('but the team’s own names, which may speak of the same things', () => {
-    assert.equal(verdictOf('shop.device.event.connect_status.v1', defaultConvention), 'conforming');
-    assert.equal(verdictOf('shop.database.event.schema_changes.v1', defaultConvention), 'conforming');
+    assert.equal(getVerdict('shop.device.event.connect_status.v1', defaultConvention), 'conforming');
+    assert.equal(getVerdict('shop.database.event.schema_changes.v1', defaultConvention), 'conforming');
   });
 
   it('what the globs of the team excuse', () => {
     const convention = { ...defaultConvention, ignore: ['legacy-*', 'a.?.created', 'exact'] };
     for (const name of ['legacy-orders', 'a.b.created', 'exact']) {
-      assert.equal(verdictOf(name, convention), 'ignored');
+      assert.equal(getVerdict(name, convention), 'ignored');
     }
     for (const name of ['my-legacy-orders', 'a.bb.created', 'exactly', 'aXbXcreated']) {
-      assert.equal(verdictOf(name, convention), 'convention', name);
+      assert.equal(getVerdict(name, convention), 'convention', name);
     }
   });
 });
@@ -73,7 +73,7 @@ describe('names that are never flagged', () => {
 describe('names that only look like a framework’s', () => {
   const flagged = ['retry', 'dlt', 'connect', 'changelog', '_orders', 'orders-retries', 'strimzi'];
   for (const name of flagged) {
-    it(name, () => assert.equal(verdictOf(name, defaultConvention), 'convention'));
+    it(name, () => assert.equal(getVerdict(name, defaultConvention), 'convention'));
   }
 
   it('three parts without a sign of a database are not Debezium’s', () => {
@@ -88,14 +88,14 @@ describe('names that only look like a framework’s', () => {
       'prod.order.lines',
       'a.b.Lines',
     ]) {
-      assert.equal(verdictOf(name, defaultConvention), 'convention', name);
+      assert.equal(getVerdict(name, defaultConvention), 'convention', name);
     }
   });
 
   it('three parts of which the team uses one are not Debezium’s', () => {
     const name = 'shop.public.lines';
-    assert.equal(verdictOf(name, defaultConvention), 'ignored');
-    assert.equal(verdictOf(name, defaultConvention, { service: 'shop' }), 'convention');
-    assert.equal(verdictOf(name, { ...defaultConvention, domains: ['public'] }), 'convention');
+    assert.equal(getVerdict(name, defaultConvention), 'ignored');
+    assert.equal(getVerdict(name, defaultConvention, { service: 'shop' }), 'convention');
+    assert.equal(getVerdict(name, { ...defaultConvention, domains: ['public'] }), 'convention');
   });
 });

@@ -1,9 +1,14 @@
 /** How loudly names are judged where they stand, and that many names are judged as a few would be. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { check } from '../../../src/naming/check.ts';
-import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
-import { type Agreement, Judge, type Judgement, type UsedName } from '../../../src/naming/judge.ts';
+import { checkTopicName } from '../../../src/naming/check.ts';
+import { defaultConvention, type NamingConvention } from '../../../src/naming/convention.ts';
+import {
+  type LintConfig,
+  type NameEvaluation,
+  NameLinter,
+  type UsedName,
+} from '../../../src/naming/judge.ts';
 import { NameIndex } from '../../../src/naming/nameIndex.ts';
 
 const conforming = 'ecommerce.order.event.created.v1';
@@ -13,19 +18,22 @@ function used(name: string, path = 'src/Orders.java', mention = false): UsedName
 }
 
 /** The judgement of the first of some names. */
-function judged(names: readonly [UsedName, ...UsedName[]], agreement: Partial<Agreement> = {}): Judgement {
-  const judge = new Judge({
+function judged(
+  names: readonly [UsedName, ...UsedName[]],
+  agreement: Partial<LintConfig> = {},
+): NameEvaluation {
+  const judge = new NameLinter({
     conventionFor: () => defaultConvention,
     baseline: new Set(),
     service: undefined,
-    isAgreed: false,
+    hasTeamConfig: false,
     ...agreement,
   });
-  for (const name of names) judge.learn(name);
-  return judge.judge(names[0]);
+  for (const name of names) judge.add(name);
+  return judge.evaluate(names[0]);
 }
 
-function said({ verdict, findings }: Judgement): readonly string[] {
+function said({ verdict, findings }: NameEvaluation): readonly string[] {
   return [verdict, ...findings.map(({ code, severity }) => `${severity} ${code}`)];
 }
 
@@ -49,17 +57,17 @@ describe('the judgement of a name where it stands', () => {
   });
 
   it('warns once it is agreed on, as loudly as was agreed', () => {
-    assert.deepEqual(said(judged([used('orders')], { isAgreed: true })), [
+    assert.deepEqual(said(judged([used('orders')], { hasTeamConfig: true })), [
       'convention',
       'warning missing-segment',
     ]);
-    const convention: Convention = { ...defaultConvention, severity: 'error' };
+    const convention: NamingConvention = { ...defaultConvention, severity: 'error' };
     const agreement = { isAgreed: true, conventionFor: () => convention };
     assert.deepEqual(said(judged([used('orders')], agreement)), ['convention', 'error missing-segment']);
   });
 
   it('only hints in documentation, whatever is agreed', () => {
-    const agreed = judged([used('orders', 'README.md', true)], { isAgreed: true });
+    const agreed = judged([used('orders', 'README.md', true)], { hasTeamConfig: true });
     assert.deepEqual(said(agreed), ['convention', 'hint missing-segment']);
   });
 
@@ -81,7 +89,7 @@ describe('the judgement of a name where it stands', () => {
   });
 
   it('asks for the convention of each file', () => {
-    const off: Convention = { ...defaultConvention, severity: 'off' };
+    const off: NamingConvention = { ...defaultConvention, severity: 'off' };
     const conventionFor = (path: string) => (path.startsWith('legacy/') ? off : defaultConvention);
     const agreement = { isAgreed: true, conventionFor };
     assert.deepEqual(judged([used('orders', 'legacy/a.java'), used('orders')], agreement).findings, []);
@@ -89,7 +97,7 @@ describe('the judgement of a name where it stands', () => {
   });
 
   it('does not take one file’s following of a convention for that of another name', () => {
-    const other: Convention = { ...defaultConvention, template: '{domain}-{event}' };
+    const other: NamingConvention = { ...defaultConvention, template: '{domain}-{event}' };
     const conventionFor = (path: string) => (path.startsWith('other/') ? other : defaultConvention);
     const names: readonly [UsedName, UsedName] = [
       used('order-created'),
@@ -122,8 +130,8 @@ describe('the index of names', () => {
         for (const one of names) index.add(one);
         const existing = names.toSorted();
         for (const one of names) {
-          const near = check(one, defaultConvention, { existing: index.near(one) });
-          assert.deepEqual(near, check(one, defaultConvention, { existing }), one);
+          const near = checkTopicName(one, defaultConvention, { existing: index.findRelated(one) });
+          assert.deepEqual(near, checkTopicName(one, defaultConvention, { existing }), one);
         }
       }),
     );
@@ -150,8 +158,8 @@ describe('the index of names', () => {
         for (const one of all) index.add(one);
         const existing = all.toSorted();
         for (const one of all) {
-          const near = check(one, defaultConvention, { existing: index.near(one) });
-          assert.deepEqual(near, check(one, defaultConvention, { existing }), one);
+          const near = checkTopicName(one, defaultConvention, { existing: index.findRelated(one) });
+          assert.deepEqual(near, checkTopicName(one, defaultConvention, { existing }), one);
         }
       }),
     );
@@ -162,19 +170,19 @@ describe('the index of names', () => {
     for (let number = 0; number < 5_000; number += 1)
       index.add(`area-${number % 70}.thing-${number}.changed`);
     index.add('area-1.thing.changed');
-    assert.ok(index.near('area-12.thing-4212.changed').length < 60);
+    assert.ok(index.findRelated('area-12.thing-4212.changed').length < 60);
   });
 
   it('hands out the first two of thousands of versions', () => {
     const index = new NameIndex();
     for (let version = 0; version < 5_000; version += 1) index.add(`orders.v${version}`);
-    assert.deepEqual(index.near('orders.v1234'), ['orders.v0', 'orders.v1', 'orders.v1234']);
+    assert.deepEqual(index.findRelated('orders.v1234'), ['orders.v0', 'orders.v1', 'orders.v1234']);
   });
 
   it('does not choke on what is far too long for a name', () => {
     const index = new NameIndex();
     const long = 'x'.repeat(100_000);
     index.add(long);
-    assert.deepEqual(index.near(long), [long]);
+    assert.deepEqual(index.findRelated(long), [long]);
   });
 });

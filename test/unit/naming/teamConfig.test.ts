@@ -1,28 +1,28 @@
 /** What `.eddy/naming.json` says, what is wrong with it and where, and how it is added to. */
 import assert from 'node:assert/strict';
-import { verdictOf } from '../../../src/naming/check.ts';
-import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
+import { getVerdict } from '../../../src/naming/check.ts';
+import { defaultConvention, type NamingConvention } from '../../../src/naming/convention.ts';
 import { presets } from '../../../src/naming/presets.ts';
-import { english } from '../../../src/naming/sentence.ts';
-import { shapeOf } from '../../../src/naming/shape.ts';
+import { toEnglish } from '../../../src/naming/sentence.ts';
+import { getNameTemplate } from '../../../src/naming/shape.ts';
 import {
-  adopted,
+  addToBaseline,
+  addToIgnoreList,
   conventionFor,
-  newTeamConfig,
+  formatTeamConfig,
   readTeamConfig,
   type TeamConfig,
-  withIgnored,
 } from '../../../src/naming/teamConfig.ts';
 import { brokenConfigs } from './brokenConfigs.ts';
 
-const settings: Convention = {
+const settings: NamingConvention = {
   ...defaultConvention,
   domains: ['order'],
   ignore: ['legacy-*'],
   severity: 'hint',
 };
 
-function read(text: string, base: Convention = settings): TeamConfig {
+function read(text: string, base: NamingConvention = settings): TeamConfig {
   const reading = readTeamConfig(text, base);
   assert.ok('config' in reading, JSON.stringify(reading));
   return reading.config;
@@ -74,8 +74,8 @@ describe('a team config', () => {
   for (const [preset, [conforming, departing]] of Object.entries(examples)) {
     it(`knows the preset ${preset}`, () => {
       const { convention } = read(JSON.stringify({ preset }), defaultConvention);
-      assert.equal(verdictOf(conforming, convention), 'conforming');
-      assert.equal(verdictOf(departing, convention), 'convention');
+      assert.equal(getVerdict(conforming, convention), 'conforming');
+      assert.equal(getVerdict(departing, convention), 'convention');
     });
   }
 });
@@ -100,15 +100,15 @@ describe('segments of a team config', () => {
     'eu.order.created.v1',
   ];
   for (const name of conforming)
-    it(`allow ${name}`, () => assert.equal(verdictOf(name, convention), 'conforming'));
+    it(`allow ${name}`, () => assert.equal(getVerdict(name, convention), 'conforming'));
   for (const name of departing)
-    it(`do not allow ${name}`, () => assert.equal(verdictOf(name, convention), 'convention'));
+    it(`do not allow ${name}`, () => assert.equal(getVerdict(name, convention), 'convention'));
 
   it('count in an override, too, where its template has them', () => {
     const config = read(`{ "overrides": [
       { "files": ["a/**"], "template": "{area}.{version}", "segments": { "area": { "values": ["x"] } } }
     ] }`);
-    assert.equal(shapeOf(conventionFor(config, 'a/b'))?.segments[0]?.values[0], 'x');
+    assert.equal(getNameTemplate(conventionFor(config, 'a/b'))?.segments[0]?.values[0], 'x');
   });
 });
 
@@ -121,7 +121,7 @@ describe('a team config that cannot be used', () => {
       assert.ok(problem !== undefined && others.length === 0, `${reading.problems.length} problems`);
       assert.equal(problem.path, path);
       if (at !== undefined) assert.equal(text.slice(problem.start, problem.end), at);
-      assert.match(english(problem.sentence), says);
+      assert.match(toEnglish(problem.sentence), says);
       assert.ok(problem.end > problem.start, 'there is something to underline');
     });
   }
@@ -138,13 +138,13 @@ describe('a team config that cannot be used', () => {
 
 describe('adopting a convention', () => {
   it('writes what the settings say and no more, and names in order, once', () => {
-    const text = adopted(newTeamConfig({ ...defaultConvention, domains: ['pay'] }), ['b', 'a', 'b']);
+    const text = addToBaseline(formatTeamConfig({ ...defaultConvention, domains: ['pay'] }), ['b', 'a', 'b']);
     assert.deepEqual(JSON.parse(text), { preset: 'eddy', domains: ['pay'], baseline: ['a', 'b'] });
     assert.deepEqual([...read(text, defaultConvention).baseline], ['a', 'b']);
   });
 
   it('keeps a template of the settings', () => {
-    const text = newTeamConfig({ ...defaultConvention, template: '{domain}-{event}', severity: 'error' });
+    const text = formatTeamConfig({ ...defaultConvention, template: '{domain}-{event}', severity: 'error' });
     assert.deepEqual(JSON.parse(text), { template: '{domain}-{event}', severity: 'error' });
   });
 
@@ -164,7 +164,7 @@ describe('adopting a convention', () => {
 
   it('adds to a list without moving what is said beside its elements', () => {
     assert.equal(
-      adopted(before.join('\n'), ['e', 'a', 'c', 'b', 'f']),
+      addToBaseline(before.join('\n'), ['e', 'a', 'c', 'b', 'f']),
       [
         ...before.slice(0, 5),
         '    "a",',
@@ -180,30 +180,30 @@ describe('adopting a convention', () => {
 
   it('keeps the ends of lines and a comma at the end', () => {
     const text = '{\r\n  "baseline": [\r\n    "a", // last\r\n  ]\r\n}\r\n';
-    const after = adopted(text, ['b']);
+    const after = addToBaseline(text, ['b']);
     assert.equal(after, '{\r\n  "baseline": [\r\n    "a", // last\r\n    "b"\r\n  ]\r\n}\r\n');
     assert.deepEqual([...read(after).baseline], ['a', 'b']);
   });
 
   it('keeps a list of one line in one line, and fills an empty one', () => {
-    assert.equal(adopted('{"baseline": ["a", "c"]}', ['b', 'd']), '{"baseline": ["a", "b", "c", "d"]}');
-    assert.deepEqual([...read(adopted('{"baseline": []}', ['b'])).baseline], ['b']);
+    assert.equal(addToBaseline('{"baseline": ["a", "c"]}', ['b', 'd']), '{"baseline": ["a", "b", "c", "d"]}');
+    assert.deepEqual([...read(addToBaseline('{"baseline": []}', ['b'])).baseline], ['b']);
   });
 
   it('has nothing to change for names that are there', () => {
-    assert.equal(adopted(before.join('\n'), ['d', 'b']), before.join('\n'));
-    assert.equal(withIgnored('{"ignore": ["x-*"]}', 'x-*'), '{"ignore": ["x-*"]}');
+    assert.equal(addToBaseline(before.join('\n'), ['d', 'b']), before.join('\n'));
+    assert.equal(addToIgnoreList('{"ignore": ["x-*"]}', 'x-*'), '{"ignore": ["x-*"]}');
   });
 
   it('excuses one name more', () => {
-    assert.deepEqual(read(withIgnored('{"preset": "eddy"}', 'old')).convention.ignore, ['old']);
-    assert.deepEqual(read(withIgnored('{"ignore": ["m"]}', 'old')).convention.ignore, ['m', 'old']);
+    assert.deepEqual(read(addToIgnoreList('{"preset": "eddy"}', 'old')).convention.ignore, ['old']);
+    assert.deepEqual(read(addToIgnoreList('{"ignore": ["m"]}', 'old')).convention.ignore, ['m', 'old']);
   });
 
   it('does not slow down with thousands of names', () => {
     const old = Array.from({ length: 2_000 }, (_, index) => `shop.order-${index}`);
-    const text = adopted(
-      adopted('{}', old),
+    const text = addToBaseline(
+      addToBaseline('{}', old),
       old.map((name) => `${name}.new`),
     );
     assert.equal(read(text).baseline.size, 4_000);

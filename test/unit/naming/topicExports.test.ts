@@ -1,8 +1,8 @@
 /** The map of topics as other programs read it: AsyncAPI and Mermaid. */
 import assert from 'node:assert/strict';
 import { parse } from 'yaml';
-import { asyncApiDocument } from '../../../src/naming/asyncApiDocument.ts';
-import { mermaidDiagram } from '../../../src/naming/mermaidDiagram.ts';
+import { formatAsyncApi } from '../../../src/naming/asyncApiDocument.ts';
+import { formatMermaidDiagram } from '../../../src/naming/mermaidDiagram.ts';
 import { type ServiceTopic, serviceTopics } from '../../../src/naming/topicMap.ts';
 
 const topics: readonly ServiceTopic[] = [
@@ -12,7 +12,7 @@ const topics: readonly ServiceTopic[] = [
 
 describe('topics as AsyncAPI', () => {
   it('have a channel each, and an operation for each service', () => {
-    const document = parse(asyncApiDocument('Shop', topics));
+    const document = parse(formatAsyncApi('Shop', topics));
     assert.deepEqual(
       [document.asyncapi, document.info.title, document.info.version],
       ['3.0.0', 'Shop', '1.0.0'],
@@ -43,7 +43,7 @@ describe('topics as AsyncAPI', () => {
   it('are texts whatever their names look like', () => {
     const names = ['1.0', 'true', 'No', '1e3', '2026-01-01', '-', '_x', '0x1f'];
     const document = parse(
-      asyncApiDocument(
+      formatAsyncApi(
         'a: b #c',
         names.map((name) => ({ name, writers: ['a/b "c"'], readers: [], unknownDirection: [] })),
       ),
@@ -62,14 +62,14 @@ describe('topics as AsyncAPI', () => {
   });
 
   it('may be none', () => {
-    assert.deepEqual(parse(asyncApiDocument('Shop', [])).channels, {});
+    assert.deepEqual(parse(formatAsyncApi('Shop', [])).channels, {});
   });
 });
 
 describe('topics as a Mermaid diagram', () => {
   it('stand between the services that write and those that read', () => {
     assert.equal(
-      mermaidDiagram(topics),
+      formatMermaidDiagram(topics),
       `flowchart LR
   service1["billing"]
   service2["shop"]
@@ -82,7 +82,7 @@ describe('topics as a Mermaid diagram', () => {
   });
 
   it('have labels that end where they should', () => {
-    const [, service] = mermaidDiagram([
+    const [, service] = formatMermaidDiagram([
       { name: 'orders', writers: ['a "b" <c>'], readers: [], unknownDirection: [] },
     ]).split('\n');
     assert.equal(service, '  service1["a #34;b#34; #60;c#62;"]');
@@ -107,7 +107,7 @@ describe('unknown directions and topics', () => {
   ];
 
   it('are dotted lines in Mermaid, with no flow between unrelated services', () => {
-    assert.deepEqual(mermaidDiagram(uncertain).split('\n').slice(3, -1), [
+    assert.deepEqual(formatMermaidDiagram(uncertain).split('\n').slice(3, -1), [
       '  topic1(["orders"])',
       '  service1 -.-|direction unknown| topic1',
       '  service2 -.-> service2out(["unknown topic"])',
@@ -116,7 +116,7 @@ describe('unknown directions and topics', () => {
   });
 
   it('are an extension field and a channel without an address in AsyncAPI', () => {
-    const { channels, operations } = parse(asyncApiDocument('Shop', uncertain));
+    const { channels, operations } = parse(formatAsyncApi('Shop', uncertain));
     assert.deepEqual(channels.orders['x-unknown-direction'], ['audit']);
     assert.equal(channels['(unknown)'].address, null);
     assert.deepEqual(Object.keys(operations), ['shop.send.(unknown)', 'audit.receive.(unknown)']);

@@ -1,8 +1,8 @@
 /** Who writes to a topic and who reads it, as far as the files tell, and which service they belong to. */
 import assert from 'node:assert/strict';
-import { isManifest, Services } from '../../../src/naming/services.ts';
-import { isTest, topicMap, topicPlaces } from '../../../src/naming/topicMap.ts';
-import { unresolvedPlaces } from '../../../src/naming/unresolvedPlaces.ts';
+import { isManifest, ServiceResolver } from '../../../src/naming/services.ts';
+import { buildTopicMap, isTestPath, topicLocations } from '../../../src/naming/topicMap.ts';
+import { unresolvedLocations } from '../../../src/naming/unresolvedPlaces.ts';
 
 const written = (path: string, line = 0, mention = false) => ({ name: 'orders', path, line, mention });
 const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({
@@ -12,8 +12,8 @@ const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({
   role,
 });
 
-function placesOf(...given: Parameters<typeof topicPlaces>): readonly string[] {
-  return topicPlaces(...given).map(({ act, path, line }) => `${act} ${path}:${line}`);
+function placesOf(...given: Parameters<typeof topicLocations>): readonly string[] {
+  return topicLocations(...given).map(({ act, path, line }) => `${act} ${path}:${line}`);
 }
 
 describe('the map of topics', () => {
@@ -41,9 +41,9 @@ describe('the map of topics', () => {
   });
 
   it('has the topics in the order of their names', () => {
-    const places = topicPlaces([{ ...written('b.yml'), name: 'parcels' }, written('a.yml')], []);
+    const places = topicLocations([{ ...written('b.yml'), name: 'parcels' }, written('a.yml')], []);
     assert.deepEqual(
-      topicMap(places.map((place) => ({ ...place, service: 'shop' }))).map(({ name, named }) => [
+      buildTopicMap(places.map((place) => ({ ...place, service: 'shop' }))).map(({ name, named }) => [
         name,
         named.length,
       ]),
@@ -64,7 +64,7 @@ describe('the map of topics', () => {
       'k8s/topics.yaml',
       'main.tf',
     ];
-    const places = unresolvedPlaces([...shown, ...hidden].map((path) => use(path, undefined)));
+    const places = unresolvedLocations([...shown, ...hidden].map((path) => use(path, undefined)));
     assert.deepEqual(
       places.map(({ path }) => path),
       shown,
@@ -83,16 +83,16 @@ describe('the map of topics', () => {
       'ATest.kt',
       'src/integration-test/A.java',
     ];
-    assert.deepEqual(tests.filter(isTest), tests);
+    assert.deepEqual(tests.filter(isTestPath), tests);
     const others = ['src/main/Latest.java', 'contest/a.ts', 'testimony.ts', 'attest/A.java', 'ab-test/a.ts'];
-    assert.deepEqual(others.filter(isTest), []);
+    assert.deepEqual(others.filter(isTestPath), []);
   });
 });
 
 describe('services', () => {
   it('are the nearest folders with a build file, else the folder that is looked through', () => {
-    const services = new Services(['/work/shop', '/work/shop/services/orders', '/work/shop/web']);
-    const of = (path: string) => services.of(`/work/shop/${path}`);
+    const services = new ServiceResolver(['/work/shop', '/work/shop/services/orders', '/work/shop/web']);
+    const of = (path: string) => services.serviceForFile(`/work/shop/${path}`);
     assert.deepEqual(
       [of('services/orders/src/A.java'), of('web/a.js'), of('services/a.py'), of('a.py')],
       ['orders', 'web', 'shop', 'shop'],
@@ -100,8 +100,10 @@ describe('services', () => {
   });
 
   it('have names that tell them apart', () => {
-    const services = new Services(['/w', '/w/orders/api', '/w/billing/api', '/w/web']);
-    const names = ['/w/orders/api/a', '/w/billing/api/a', '/w/web/a'].map((file) => services.of(file));
+    const services = new ServiceResolver(['/w', '/w/orders/api', '/w/billing/api', '/w/web']);
+    const names = ['/w/orders/api/a', '/w/billing/api/a', '/w/web/a'].map((file) =>
+      services.serviceForFile(file),
+    );
     assert.deepEqual(names, ['orders/api', 'billing/api', 'web']);
   });
 

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { Judge } from '../../../src/naming/judge.ts';
+import { NameLinter } from '../../../src/naming/judge.ts';
 import type { UsedTopic } from '../../../src/naming/topicMap.ts';
 import { oneSidedTopics } from '../../../src/naming/usage.ts';
 
@@ -64,17 +64,17 @@ describe('the use of a topic', () => {
   const name = 'shop.order.event.created.v1';
   function said(change: Partial<typeof defaultConvention>, place: { path?: string; mention?: boolean } = {}) {
     const convention = { ...defaultConvention, ...change };
-    const judge = new Judge({
+    const judge = new NameLinter({
       conventionFor: () => convention,
       baseline: new Set([name]),
       service: undefined,
-      isAgreed: true,
+      hasTeamConfig: true,
     });
     const configured = { name: 'orders', path: 'src/main/resources/application.yml' };
     const used = { name, path: 'src/A.java', mention: false, ...place };
-    judge.learn(used);
+    judge.add(used);
     return judge
-      .judge({ ...used, oneSided: 'never-read', configured })
+      .evaluate({ ...used, oneSided: 'never-read', configured })
       .findings.map(({ message }) => message);
   }
   const unread = `"${name}" is published to, but never read in this workspace.`;

@@ -1,8 +1,8 @@
 /** Splitting names into words, and telling names one edit apart. */
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
-import { imperativeOf, isImperative, isPast, pastOf } from '../../../src/naming/verbs.ts';
-import { pieceAt, withinOneEdit, wordsOf } from '../../../src/naming/words.ts';
+import { isImperative, isPastTense, toImperative, toPastTense } from '../../../src/naming/verbs.ts';
+import { createNameSpan, splitWords, withinOneEdit } from '../../../src/naming/words.ts';
 
 describe('words', () => {
   const table: readonly (readonly [string, readonly string[]])[] = [
@@ -16,7 +16,7 @@ describe('words', () => {
   ];
   for (const [text, words] of table) {
     it(text, () => {
-      const found = wordsOf(pieceAt(text, 3));
+      const found = splitWords(createNameSpan(text, 3));
       assert.deepEqual(
         found.map((word) => word.text),
         words,
@@ -62,8 +62,9 @@ describe('one edit apart', () => {
 
 describe('verbs', () => {
   it('knows pasts from words that merely end alike', () => {
-    for (const word of ['created', 'paid', 'sent', 'cancelled', 'shipped']) assert.ok(isPast(word), word);
-    for (const word of ['seed', 'feed', 'create', 'red', 'need']) assert.ok(!isPast(word), word);
+    for (const word of ['created', 'paid', 'sent', 'cancelled', 'shipped'])
+      assert.ok(isPastTense(word), word);
+    for (const word of ['seed', 'feed', 'create', 'red', 'need']) assert.ok(!isPastTense(word), word);
   });
 
   it('takes verbs that are nouns as verbs only when asked', () => {
@@ -80,11 +81,11 @@ describe('verbs', () => {
       ['pay', 'paid'],
       ['deploy', undefined],
     ] as const) {
-      assert.equal(pastOf(verb), past);
+      assert.equal(toPastTense(verb), past);
     }
-    assert.equal(imperativeOf('cancelled'), 'cancel');
-    assert.equal(imperativeOf('canceled'), 'cancel');
-    assert.equal(imperativeOf('sent'), 'send');
-    assert.equal(imperativeOf('xyzed'), undefined);
+    assert.equal(toImperative('cancelled'), 'cancel');
+    assert.equal(toImperative('canceled'), 'cancel');
+    assert.equal(toImperative('sent'), 'send');
+    assert.equal(toImperative('xyzed'), undefined);
   });
 });

@@ -6,15 +6,15 @@
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import { check } from '../../../src/naming/check.ts';
-import { type Convention, defaultConvention } from '../../../src/naming/convention.ts';
+import { checkTopicName } from '../../../src/naming/check.ts';
+import { defaultConvention, type NamingConvention } from '../../../src/naming/convention.ts';
 import { NamingGuard } from '../../../src/server/namingGuard.ts';
 import { nameChoices } from '../../../src/sidebar/nameChoices.ts';
 
 const english = createFormattingLocalizer(englishLocalizer, 'en');
 
 function guarded(
-  change: Partial<Convention> = {},
+  change: Partial<NamingConvention> = {},
   service?: string,
 ): { guard: NamingGuard; lines: string[] } {
   const lines: string[] = [];
@@ -29,7 +29,8 @@ describe('the naming guard', () => {
     const rules = {
       existing: [],
       enforce: true,
-      check: (name: string) => check(name, defaultConvention, { existing: ['shop.order.event.placed.v2'] }),
+      check: (name: string) =>
+        checkTopicName(name, defaultConvention, { existing: ['shop.order.event.placed.v2'] }),
     };
     const names = ['orders', 'Shop.Order', 'shop.order.event.created.prod.v1', 'shop.order.event.placed.v1'];
     for (const name of [...names, 'orders-dlt', '__consumer_offsets', 'shop.order.event.create.v1']) {

@@ -7,7 +7,7 @@ import { json } from 'node:stream/consumers';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { findRegistry } from '../../../src/clusters/embedded/probe.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { violation } from '../../../src/naming/policy.ts';
+import { findViolation } from '../../../src/naming/policy.ts';
 import type { Fields } from '../../../src/registry/model.ts';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
@@ -38,7 +38,7 @@ describe('the embedded schema registry', () => {
       { ...usual, ...options },
       {
         disks: place?.disks,
-        createTopicPolicy: (name) => violation(name, { convention: defaultConvention })?.message,
+        createTopicPolicy: (name) => findViolation(name, { convention: defaultConvention })?.message,
         onFailure: (error) => assert.fail(String(error)),
         log: (line) => lines.push(line),
         event: (event) => {

@@ -1,6 +1,6 @@
 /** Create Topic warns, blocks only what Kafka would refuse, and offers the better name. */
 import assert from 'node:assert/strict';
-import { check } from '../../../src/naming/check.ts';
+import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { type NameChoice, nameChoices } from '../../../src/sidebar/nameChoices.ts';
 import { orders, words } from './support.ts';
@@ -10,7 +10,7 @@ function choices(name: string, enforce = false, existing: readonly string[] = []
     existing,
     enforce,
     check: (typed: string, others: readonly string[]) =>
-      check(typed, defaultConvention, { service: 'ecommerce', existing: others }),
+      checkTopicName(typed, defaultConvention, { service: 'ecommerce', existing: others }),
   };
   return nameChoices(name, rules, words);
 }
@@ -33,7 +33,7 @@ describe('name choices', () => {
     assert.equal(found[0]?.icon, 'warning');
     assert.ok((found[0]?.detail ?? '').length > 0);
     assert.equal(found[1]?.icon, 'lightbulb');
-    assert.deepEqual(check(found[1]?.name ?? '', defaultConvention), []);
+    assert.deepEqual(checkTopicName(found[1]?.name ?? '', defaultConvention), []);
   });
 
   it('refuses it when the convention is enforced, with the better one first', () => {

@@ -1,6 +1,6 @@
 /** Marks are kept as long as they hold. */
 import assert from 'node:assert/strict';
-import { check } from '../../../src/naming/check.ts';
+import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingWarningCache } from '../../../src/sidebar/namingWarningCache.ts';
 import { orders, words } from './support.ts';
@@ -8,7 +8,7 @@ import { orders, words } from './support.ts';
 describe('naming marks', () => {
   it('marks a departure with a word, the reason and the better name', () => {
     const marks = new NamingWarningCache(
-      (name, existing) => check(name, defaultConvention, { service: 'ecommerce', existing }),
+      (name, existing) => checkTopicName(name, defaultConvention, { service: 'ecommerce', existing }),
       words,
     );
     const mark = marks.get('order-created', ['order-created']);

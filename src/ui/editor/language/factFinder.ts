@@ -17,8 +17,8 @@ import type { CursorContext } from '../../../kafkaFile/service/cursorContext.ts'
 import type { FullServiceData, ServiceData } from '../../../kafkaFile/service/serviceData.ts';
 import { findProperty } from '../../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../../kafkaFile/variables/definitions.ts';
-import { fillText } from '../../../kafkaFile/variables/fill.ts';
-import { rowFileOf } from '../../../kafkaFile/variables/rows.ts';
+import { substituteText } from '../../../kafkaFile/variables/fill.ts';
+import { findRowFile } from '../../../kafkaFile/variables/rows.ts';
 import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
 import { newVariables } from '../../../run/variables.ts';
@@ -172,7 +172,7 @@ export class FactFinder implements vscode.Disposable {
   }
 
   async #columns({ uri, context: { block } }: Question): Promise<ServiceData['columns']> {
-    const path = block && rowFileOf(block)?.text;
+    const path = block && findRowFile(block)?.text;
     if (path === undefined) return undefined;
     const read = await this.#once(['rows', uri.path, path], () => readRowFile(path, fileAccessOf(uri)));
     return 'columns' in read ? read.columns : undefined;
@@ -184,7 +184,7 @@ export class FactFinder implements vscode.Disposable {
     const written = at && findProperty(at.block, 'topic')?.value.text;
     if (at === undefined || !written) return undefined;
     const variables = newVariables({ environment: await this.#environments.of(uri, cluster) });
-    const filled = fillText(written, scopeAt(file, at, variables));
+    const filled = substituteText(written, scopeAt(file, at, variables));
     return 'value' in filled ? filled.value : undefined;
   }
 
