@@ -1,15 +1,16 @@
 /**
- * The properties and pragmas of the language, with their values. Parser, diagnostics, completion and hover
- * read this table, and tests hold the grammar and the manual to it. Each `description` is translated.
+ * The keywords, properties and pragmas of the language, with their values. The parser, diagnostics,
+ * completion and hover use these tables, and tests check the grammar and the manual against them. Each
+ * `description` is translated.
  */
 
-/** `outside` is above the first block, between blocks, or below the last. */
+/** `outside` means above the first block, between blocks or after the last one. */
 export type SyntaxLocation = 'producer' | 'consumer' | 'outside';
 
 export interface LanguageTerm {
   readonly name: string;
   readonly locations: readonly SyntaxLocation[];
-  /** A whole line. */
+  /** A complete example line. */
   readonly example: string;
   readonly description: string;
   readonly choices?: readonly TermValue[];
@@ -83,7 +84,7 @@ export const keywords: readonly LanguageTerm[] = [
   },
 ];
 
-/** Templates of the current time. */
+/** The built-in templates for the current time. */
 export const clockVariables = [
   { text: '$timestamp', meaning: 'The current time in epoch milliseconds.' },
   { text: '$date.now', meaning: 'The current time in epoch milliseconds.' },

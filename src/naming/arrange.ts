@@ -1,6 +1,7 @@
 /**
- * Lays a name against the template: for each segment what the name has, what it should have, and the name
- * they make together. The ruler and the suggestion are two views of it; it judges no severity.
+ * Matches a topic name against the template. For each segment it finds the actual and the expected text, and
+ * joins them into a suggested name. The ruler and the suggestion both use the result. Severity is decided
+ * elsewhere.
  */
 import type { NameContext, RulerSegment } from './convention.ts';
 import { assignFreeSegments, effectiveService } from './distribute.ts';
@@ -12,27 +13,30 @@ import { joinWords, splitAtSeparator } from './words.ts';
 
 export interface SegmentSlot extends RulerSegment {
   readonly rule: SegmentRule;
-  /** Where the name has this segment; undefined when it lacks it. */
+  /** The part of the name that fills this segment. Undefined if the segment is missing. */
   readonly source: NamePart | undefined;
 }
 
 export interface Arrangement {
   readonly slots: readonly SegmentSlot[];
   readonly environments: readonly NamePart[];
-  /** The slots' texts joined: the name itself when it conforms. */
+  /** The joined texts of the slots. This equals the name if it conforms. */
   readonly suggestion: string;
 }
 
-/** What a name is to another, for whose messages that failed it stands. */
+/** Markers of dead-letter and retry topics, which hold the failed messages of another topic. */
 const deadLetters = 'dl[qt]|dead[._-]?letters?(?:[._-]?(?:queue|topic))?';
 const retries = 'retry(?:[._-]?\\d+[a-z]*)?|retries';
 const failureMarkers = [
   new RegExp(`(?<=[a-z0-9])(?<joiner>[._-])(?<word>${deadLetters}|${retries})(?:$|[._-](?=v\\d+$))`, 'i'),
-  // In front, `retry` is a verb.
+  // As a prefix, `retry` is a verb and not a marker.
   new RegExp(`^(?<word>${deadLetters})(?<joiner>[._-])(?=[a-z0-9])`, 'i'),
 ];
 
-/** A role stays, and stands at the end of a better name. */
+/**
+ * Matches a name against the template. A dead-letter or retry marker is preserved and moves to the end of the
+ * suggestion.
+ */
 export function arrange(name: string, shape: NameTemplate, callerContext: NameContext): Arrangement {
   const context =
     callerContext.origin?.isPrefix === true
@@ -42,7 +46,7 @@ export function arrange(name: string, shape: NameTemplate, callerContext: NameCo
   const marker = failureMarkers.map((pattern) => pattern.exec(name)).find((match) => match !== null);
   if (marker === undefined || whole.suggestion === name) return whole;
   const [{ length }] = marker;
-  // Separators in its place leave the others where they stand.
+  // Replace the marker with separators, so that the other parts keep their offsets.
   const withoutMarker =
     name.slice(0, marker.index) + shape.separator.repeat(length) + name.slice(marker.index + length);
   const { slots, ...rest } = arrangeSegments(withoutMarker, shape, context);
@@ -66,7 +70,8 @@ function arrangeSegments(name: string, shape: NameTemplate, context: NameContext
 }
 
 /**
- * Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion causes no hint.
+ * Changes `fail` to `failed` if the type was guessed to be an event, so that the suggestion does not trigger
+ * a hint.
  */
 function withPastOutcome(slots: readonly SegmentSlot[], sources: SegmentSources): readonly SegmentSlot[] {
   const isEvent = slots.some(
@@ -108,20 +113,27 @@ function matchSegments(all: readonly NamePart[], shape: NameTemplate, context: N
   return { environments, sources: matchByPosition(parts, shape) ?? matchByContent(parts, shape, context) };
 }
 
-/** An environment in a segment that names a service or an area; a description may well be `test`. */
+/**
+ * Returns true if a namespace segment, such as the service or domain, is an environment name. A description
+ * may be `test`.
+ */
 function hidesEnvironment(rule: SegmentRule, text: string, shape: NameTemplate): boolean {
   return isEnvironment(text) && isNamespace(rule, shape) && !rule.values.includes(text);
 }
 
 type SegmentSources = ReadonlyMap<SegmentRule, NamePart>;
 
-/** As many parts as segments, and the recognisable ones in their places: each part is what its place says. */
+/**
+ * Assigns parts to segments by position. This requires one part per segment, with the version, fixed and type
+ * parts in the right positions.
+ */
 function matchByPosition(parts: readonly NamePart[], shape: NameTemplate): SegmentSources | undefined {
   if (parts.length !== shape.segments.length) {
     return undefined;
   }
   const type = shape.segments.findIndex((segment) => segment.kind === 'type');
-  // Another part is the type, or one too many, or what is in the type's place belongs to the description.
+  // The parts are shifted if another part is the type or a noise word, or if the part at the type's position
+  // belongs to the description.
   const shifted = parts.some(({ text }, index) =>
     index === type ? isAction(text.toLowerCase()) : shape.segments[type]?.allows(text) || isNoise(text),
   );
@@ -176,11 +188,11 @@ function createSlot(
     const text = guessSegment(rule, context, sources) ?? `<${segment}>`;
     return { rule, segment, source, text, state: 'added' };
   }
-  // Words that were cut out of the name are joined by "_", but a service has its own joiner.
+  // Words extracted from a longer part are joined with "_", but the service segment has its own joiner.
   const words =
     segment === 'service' && !source.whole ? source.text.replaceAll('_', rule.joiner) : source.text;
   const repaired = rule.repair(words) ?? guessSegment(rule, {}, sources);
-  // `test` names no service and no domain: the name lacks one.
+  // A word such as `test` is not a service or a domain, so treat the segment as missing.
   if (repaired !== undefined && hidesEnvironment(rule, repaired, shape)) {
     return createSlot(rule, undefined, shape, context, sources);
   }
@@ -193,7 +205,7 @@ function createSlot(
   return { rule, segment, source, text: repaired, state: isUnchanged ? 'kept' : 'wrong' };
 }
 
-/** What a segment holds when the name does not say: the first version, the type its verb suggests. */
+/** Guesses a missing segment, such as `v1` for the version or the type that the verb suggests. */
 function guessSegment(rule: SegmentRule, context: NameContext, sources: SegmentSources): string | undefined {
   switch (rule.kind) {
     case 'fixed':

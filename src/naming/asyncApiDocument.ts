@@ -1,7 +1,7 @@
 /**
- * The map of topics as an AsyncAPI 3 document in YAML: a channel for each topic, an operation for each
- * service that sends to it or receives from it. What messages hold, and where the brokers are, code does not
- * tell.
+ * Exports the topic map as an AsyncAPI 3 document in YAML. It has a channel for each topic, and an operation
+ * for each service that sends or receives. Message schemas and servers are omitted because the scan does not
+ * find them.
  */
 import type { ServiceTopic } from './topicMap.ts';
 
@@ -57,7 +57,7 @@ function section(name: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [`${name}: {}`] : [`${name}:`, ...lines];
 }
 
-/** Quoted as JSON, which YAML reads, where YAML might take it for something else than a text. */
+/** Quotes a string as JSON, which is valid YAML, if YAML could parse it as another type. */
 function yamlString(text: string): string {
   const isPlain = /^[a-z][\w.-]*$/i.test(text) && !/^(?:true|false|null|yes|no|on|off|y|n)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);

@@ -1,7 +1,6 @@
 /**
- * All names of a cluster judged at once: each by the same `check` as everywhere, with all the others beside
- * it, and what they are to one another. It works name by name, so that whoever waits for ten thousand can do
- * something else between.
+ * Audits all topic names of a cluster. Each name is checked as usual and compared with the others. The work
+ * is incremental, so a caller with ten thousand names can stay responsive.
  */
 import type { NameVerdict } from './check.ts';
 import { type LintConfig, type NameEvaluation, NameLinter } from './judge.ts';
@@ -14,24 +13,24 @@ export interface AuditedName extends NameEvaluation {
 }
 
 export interface NamingAudit {
-  /** The worst first, then by name. */
+  /** Sorted by verdict with the worst first, and then by name. */
   readonly names: readonly AuditedName[];
   readonly counts: Readonly<Record<NameVerdict, number>>;
-  /** Names that are one in metrics. */
+  /** Groups of names that collide in metrics. */
   readonly collisions: readonly (readonly string[])[];
-  /** Versions of one name. */
+  /** Groups of names that differ only in their version. */
   readonly versions: readonly (readonly string[])[];
-  /** Names one letter apart. */
+  /** Pairs of names that differ by a typo, or only in separators or case. */
   readonly nearDuplicates: readonly (readonly [string, string])[];
 }
 
 const worstFirst: readonly NameVerdict[] = ['illegal', 'collision', 'convention', 'conforming', 'ignored'];
-/** The names of a cluster stand in no file. */
+/** Topic names from a cluster have no file location. */
 const noFile = { path: '', mention: false };
 
 /**
- * Yields after each step of the work. Who asks for an audit wants to hear of departures, also where nobody
- * else does.
+ * Audits the names and yields after each step. An audit reports violations even if the convention's severity
+ * is `off`.
  */
 export function* auditNames(
   names: readonly string[],
@@ -81,7 +80,8 @@ function namesWithFinding(audited: readonly AuditedName[], code: string): readon
 }
 
 /**
- * A name may have no companion left: one that the convention says nothing about is not told of as a version.
+ * Groups names by key and drops groups of one. These occur when the other version of a name is ignored by the
+ * convention.
  */
 function groupNames(
   names: readonly string[],
@@ -97,7 +97,7 @@ function groupNames(
   return [...groups.values()].filter(({ length }) => length > 1);
 }
 
-/** Each pair once, whichever of the two names the other. */
+/** Returns each pair once, regardless of which of the two names has the finding. */
 function nearDuplicatePairs(audited: readonly AuditedName[]): readonly (readonly [string, string])[] {
   const pairsByKey = new Map<string, readonly [string, string]>();
   for (const { name, findings } of audited) {

@@ -1,4 +1,4 @@
-/** An audit for spreadsheets and scripts: every name, in English whatever the editor speaks. Pure. */
+/** Exports an audit as CSV or JSON. The export contains every name and is always in English. */
 import { cell } from '../messages/csvRow.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NamingConvention } from './convention.ts';
@@ -7,7 +7,7 @@ export type AuditFormat = 'csv' | 'json';
 
 export interface AuditSource {
   readonly cluster: string;
-  /** ISO 8601. */
+  /** The time of the audit, in ISO 8601 format. */
   readonly at: string;
   readonly convention: NamingConvention;
 }
@@ -21,7 +21,7 @@ export function exportAudit(audit: NamingAudit, source: AuditSource, format: Aud
   }
 }
 
-/** A line a finding; a name of which there is nothing to say has one, too. */
+/** Writes one row per finding, and one row for each name without findings. */
 function auditCsv({ names }: NamingAudit): string {
   const lines = names.flatMap(({ name, verdict, findings }) => {
     if (findings.length === 0) return [[cell(name), verdict, '', '', '', '', ''].join(',')];

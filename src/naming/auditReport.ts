@@ -1,6 +1,6 @@
 /**
- * An audit of a cluster's names as Markdown: to be read as a text, and in the preview. Pure: the language
- * comes in. CSV and JSON are `auditExport.ts`'s matter.
+ * Formats a naming audit as Markdown that is readable both as source and in the preview. The caller provides
+ * the localizer. See `auditExport.ts` for CSV and JSON.
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
@@ -10,20 +10,20 @@ import type { FindingCode, NamingFinding } from './convention.ts';
 
 export interface AuditReportHeader {
   readonly cluster: string;
-  /** In the reader's words. */
+  /** The time of the audit, formatted for the user's locale. */
   readonly time: string;
   readonly template: string;
 }
 
-/** More rows than anybody reads: the others are in the CSV. */
+/** The row limit of the report. The CSV export has all rows. */
 const maxRows = 1_000;
-/** Names that are only listed. */
+/** The limit for plain lists of names. */
 const maxListedNames = 50;
-/** Columns are as wide as their texts up to here. */
+/** Columns are padded up to this width. */
 const maxColumnWidth = 40;
-/** On names that conform. */
+/** Findings that only occur on conforming names. */
 const hintCodes: ReadonlySet<FindingCode> = new Set(['event-imperative', 'command-past-tense']);
-/** Said in sections of their own. */
+/** Findings that have their own sections. */
 const similarNameCodes: ReadonlySet<FindingCode> = new Set(['near-duplicate', 'several-versions']);
 
 export function formatAuditReport(
@@ -121,8 +121,8 @@ function verdictText({ level, code: findingCode }: NamingFinding, l10n: Formatti
 }
 
 /**
- * The finding's sentence; what stands in quotes in it stands as code here. What most findings are is said
- * shorter: the name stands beside it, the convention above.
+ * Formats the message of a finding, with quoted values as inline code. The most common message is shortened,
+ * because the report already shows the name and the convention.
  */
 function formatReason(
   { code: findingCode, sentence: { template, values } }: NamingFinding,
@@ -152,7 +152,7 @@ function overflowNote(count: number, l10n: FormattingLocalizer): readonly string
   return count > 0 ? [l10n.t('and {0} more', l10n.count(count))] : [];
 }
 
-/** The first row is the header. The last column is as wide as it comes. */
+/** Formats a table. The first row is the header. The last column is not padded to its content. */
 function table(rows: readonly (readonly string[])[]): readonly string[] {
   const cells = rows.map((row) => row.map((text) => text.replaceAll('|', '\\|')));
   const [header = []] = cells;
@@ -168,7 +168,7 @@ function table(rows: readonly (readonly string[])[]): readonly string[] {
   return [first, separatorRow, ...others];
 }
 
-/** In columns of an editor: Hangul and Han take two. */
+/** Returns the width in editor columns. Hangul and Han characters take two. */
 function displayWidth(text: string): number {
   return (
     text.length +

@@ -1,6 +1,6 @@
 /**
- * The topic-name linter's judgement of one name: Kafka's rule, collisions, the convention. The same for
- * `.kafka` files, Create topic, the tree and the command line. It does not look for names in text.
+ * Checks one topic name for validity in Kafka, for collisions and against the convention. `.kafka` files,
+ * Create Topic, the tree view and the command line all use it. It does not search text for names.
  */
 import { type Arrangement, arrange, type SegmentSlot } from './arrange.ts';
 import type {
@@ -29,8 +29,8 @@ import { isExchange, isImperative, isPastTense, isResult, toImperative, toPastTe
 export type NameVerdict = 'conforming' | 'convention' | 'illegal' | 'collision' | 'ignored';
 
 /**
- * Everything there is to say about a topic name, the gravest first; an illegal name gets that one finding.
- * A convention whose template cannot be read has nothing to say.
+ * Returns all findings for a topic name, with the most severe first. An invalid name gets exactly one
+ * finding. A convention with an invalid template produces no findings.
  */
 export function checkTopicName(
   name: string,
@@ -63,7 +63,7 @@ export function checkTopicName(
   ];
 }
 
-/** One word for a name; hints and remarks about its neighbours leave it conforming. */
+/** Classifies a name. Hints and notes about similar names do not make it non-conforming. */
 export function getVerdict(
   name: string,
   convention: NamingConvention,
@@ -78,8 +78,8 @@ export function getVerdict(
 }
 
 /**
- * The findings and the verdict, for who wants both: the name is looked at once where departures are loud
- * anyway.
+ * Returns both the findings and the verdict. The name is checked only once if the convention's severity is
+ * warning or error.
  */
 export function evaluateName(
   name: string,
@@ -94,7 +94,7 @@ export function evaluateName(
   return { findings, verdict };
 }
 
-/** The verdict by what is said where the convention is as loud as a warning. */
+/** Derives the verdict from findings that were computed with a severity of at least warning. */
 function verdictFromFindings(
   findings: readonly NamingFinding[],
   name: string,
@@ -113,8 +113,8 @@ function verdictFromFindings(
 }
 
 /**
- * The suggested name segment by segment, for the ruler under a form; all `kept` when the name conforms.
- * Empty when the name is illegal, ignored or empty, or the template cannot be read.
+ * Returns the segments of the suggested name, for the ruler below a form field. All are `kept` if the name
+ * conforms. The result is empty if the name is invalid, ignored or empty, or if the template is invalid.
  */
 export function getRulerSegments(
   name: string,
@@ -132,7 +132,7 @@ export function getRulerSegments(
   return arrange(name, template, context).slots.map(({ segment, text, state }) => ({ segment, text, state }));
 }
 
-/** False for suggestions with a segment nobody could guess, such as `<service>.order.event.created.v1`. */
+/** Returns false if the suggestion contains a placeholder, as in `<service>.order.event.created.v1`. */
 export function isCompleteSuggestion(suggestion: string): boolean {
   return !suggestion.includes('<');
 }
@@ -180,19 +180,19 @@ function illegalFinding(
   });
 }
 
-/** The conventional name if the words suffice for one, else merely a legal one. */
+/** Suggests a conforming name if the words are sufficient for one, or else a name that is only valid. */
 function legalSuggestion(
   name: string,
   convention: NamingConvention,
   context: NameContext,
 ): string | undefined {
-  // What is left to the person nobody can guess.
+  // A placeholder cannot be filled in automatically.
   const legal = findPlaceholder(name) === undefined ? toValidName(name) : '';
   const template = convention.severity === 'off' ? undefined : getNameTemplate(convention);
   if (legal === '' || template === undefined) {
     return legal === '' ? undefined : legal;
   }
-  // The module's service is not used: a project without a convention needs only a legal name.
+  // The module's service is not used, because a project without a convention only needs a valid name.
   const { suggestion } = arrange(legal, template, { service: context.service });
   return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined ? suggestion : legal;
 }
@@ -267,7 +267,10 @@ function segmentNames(slots: readonly SegmentSlot[]): string {
   return slots.map((slot) => slot.segment).join(', ');
 }
 
-/** An event that reads like a command, or the other way round: only when the name conforms otherwise. */
+/**
+ * Reports an event that reads like a command, or the reverse. This only applies to names that otherwise
+ * conform.
+ */
 function tenseFindings(
   name: string,
   arrangement: Arrangement,
@@ -322,7 +325,7 @@ function similarNameFindings(
   const duplicate = findNearDuplicate(name, others);
   const version = findOtherVersion(name, others);
   return [
-    // That the name is to be the other one is said already where that is the suggestion.
+    // Skip this finding if the similar name is already the suggestion.
     ...(duplicate === undefined || duplicate === suggestion
       ? []
       : [

@@ -1,13 +1,12 @@
 /**
- * Adds texts to a list of `.eddy/naming.json` where they belong by the alphabet. What people have written
- * there stays as it is, comments beside the list's elements too: `modify` of the JSON library would move
- * those to a neighbour.
+ * Inserts strings into a list in `.eddy/naming.json` in alphabetical order. Existing text and comments stay
+ * in place. The JSON library's `modify` would move comments to a neighboring element.
  */
 
 import { applyEdits, type Edit, findNodeAtLocation, modify, type Node, parseTree } from 'jsonc-parser';
 import { addTo } from '../base/multimap.ts';
 
-/** The text of the file once the list under `key` holds these, too. */
+/** Returns the file text with the missing strings added to the list at `key`. */
 export function addToConfigList(text: string, key: string, added: readonly string[]): string {
   const root = parseTree(text, [], { allowTrailingComma: true });
   const list = root === undefined ? undefined : findNodeAtLocation(root, [key]);
@@ -34,7 +33,7 @@ function insertBefore(text: string, list: Node, next: Node, added: readonly stri
   return { offset: next.offset, length: 0, content };
 }
 
-/** Behind what is said of the last element; that may have its comma already. */
+/** Appends after the last element and its comments. The element may already have a trailing comma. */
 function appendEdits(text: string, list: Node, added: readonly string[]): readonly Edit[] {
   const last = list.children?.at(-1);
   if (last === undefined) return [];
@@ -49,7 +48,7 @@ function appendEdits(text: string, list: Node, added: readonly string[]): readon
   ];
 }
 
-/** A new line with the indentation of the first element, or a space in a list of one line. */
+/** Returns a newline with the indentation of the first element, or a space for a single-line list. */
 function elementSeparator(text: string, list: Node): string {
   const first = list.children?.[0];
   const listText = first === undefined ? '' : text.slice(list.offset, list.offset + list.length);

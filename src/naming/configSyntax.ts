@@ -1,6 +1,6 @@
 /**
- * The keys of `.eddy/naming.json`, and what each may hold. `media/naming.schema.json` says the same to the
- * editor.
+ * Validates the keys and values of `.eddy/naming.json`. `media/naming.schema.json` defines the same rules for
+ * the editor.
  */
 
 import { findNodeAtLocation, getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
@@ -12,15 +12,15 @@ import { compileSegmentPattern, getNameTemplate } from './shape.ts';
 import type { NamingConfigKeys } from './teamConfig.ts';
 
 export interface NamingConfigProblem {
-  /** Offsets in the text; `end` is exclusive. */
+  /** Offsets in the text. `end` is exclusive. */
   readonly start: number;
   readonly end: number;
-  /** Where in the file: `overrides[0].types`; '' for the whole of it. */
+  /** The JSON path, such as `overrides[0].types`. Empty for the whole file. */
   readonly path: string;
   readonly sentence: Sentence;
 }
 
-/** Says what is wrong with a value, undefined when nothing is. */
+/** Returns an error message, or undefined if the value is valid. */
 type Validator = (value: unknown) => Sentence | undefined;
 
 export function parseNamingConfig(text: string): {
@@ -45,8 +45,8 @@ export function parseNamingConfig(text: string): {
 }
 
 /**
- * Segments that no template of the file has: most likely a slip of the pen, and without effect. `conventions`
- * are all that the file makes.
+ * Reports configured segments that appear in no template. They have no effect and are probably typos.
+ * `conventions` must include every convention that the file defines.
  */
 export function unknownSegmentProblems(
   text: string,
@@ -97,7 +97,7 @@ const fileKeys: Readonly<Record<string, Validator>> = {
   ...conventionKeys,
   service: text,
   enforce: checkBoolean,
-  // Its objects are looked into by `objectProblems`.
+  // `objectProblems` validates the elements.
   overrides: (value) => (Array.isArray(value) ? undefined : sentence('Expected an array of objects.')),
   baseline: checkStrings,
 };

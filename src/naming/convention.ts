@@ -1,39 +1,41 @@
 /**
- * The naming convention as data: a template of segments, what each segment may hold, and what stays silent.
- * The shape is that of the settings `eddy.naming.*`, so that a settings file and a test state it alike.
+ * The types of the naming convention and its findings. A convention has the same shape as the `eddy.naming.*`
+ * settings, so settings files and tests define it in the same way.
  */
 import type { Sentence } from './sentence.ts';
 
 export type FindingSeverity = 'error' | 'warning' | 'information' | 'hint';
 
 export interface NamingConvention {
-  /** Segments in braces, one separator character between them; text outside braces is a fixed segment. */
+  /**
+   * Segment names in braces, joined by one separator character. Text outside of braces is a fixed segment.
+   */
   readonly template: string;
-  /** What `{type}` may be. */
+  /** The allowed values of `{type}`. */
   readonly types: readonly string[];
-  /** What `{domain}` may be; empty = any. */
+  /** The allowed values of `{domain}`. If empty, any value is allowed. */
   readonly domains: readonly string[];
-  /** What further segments may hold, by their name in the template. */
+  /** Constraints for segments, by their name in the template. */
   readonly segments?: Readonly<Record<string, SegmentConstraint>>;
-  /** Globs (`*` any text, `?` one character) of names the convention says nothing about. */
+  /** Globs for names that are exempt from the convention. `*` matches any text and `?` one character. */
   readonly ignore: readonly string[];
-  /** How loudly a departure from the convention is reported; illegal names and collisions always speak. */
+  /** The severity of convention violations. Invalid names and collisions are always reported. */
   readonly severity: FindingSeverity | 'off';
-  /** False to hear nothing of topics that are only published to, or only read. */
+  /** If false, topics that are only published to or only read are not reported. */
   readonly unusedTopics?: boolean;
-  /** False to hear nothing of defaults in code that differ from the configuration. */
+  /** If false, defaults in code that differ from the configuration are not reported. */
   readonly differentDefaults?: boolean;
 }
 
-/** What a segment may hold; without either, anything that is well written. */
+/** The allowed content of a segment. If neither field is set, any well-formed text is allowed. */
 export interface SegmentConstraint {
-  /** The only texts allowed. */
+  /** The allowed values. */
   readonly values?: readonly string[];
-  /** A regular expression that the whole segment matches. */
+  /** A regular expression that must match the whole segment. */
   readonly pattern?: string;
 }
 
-/** The convention of the product: `ecommerce.order.event.created.v1`. */
+/** Eddy's default convention, as in `ecommerce.order.event.created.v1`. */
 export const defaultConvention: NamingConvention = {
   template: '{service}.{domain}.{type}.{description}.{version}',
   types: ['event', 'cmd', 'log'],
@@ -52,7 +54,7 @@ export interface TopicOrigin {
   readonly derivation?: Sentence | undefined;
 }
 
-/** What is known about the place where a name stands. */
+/** The context in which a name is checked. */
 export interface NameContext {
   /**
    * The configured service. It is suggested for a name that lacks one, and overrides the service of `origin`.
@@ -60,13 +62,18 @@ export interface NameContext {
   readonly service?: string | undefined;
   /** Undefined if no files were scanned. */
   readonly origin?: TopicOrigin | undefined;
-  /** Other names in use on the cluster or in the workspace; the checked name itself may be among them. */
+  /** The other names in the cluster or workspace. The list may include the checked name. */
   readonly existing?: readonly string[] | undefined;
-  /** True where a regular expression may stand (subscriptions): `^…` is then no topic name at all. */
+  /**
+   * True if the text may be a regular expression, as in a subscription. Text such as `^…` is then not
+   * checked.
+   */
   readonly pattern?: boolean | undefined;
 }
 
-/** The three levels of findings: Kafka's own rule, names that clash in metrics, the team's convention. */
+/**
+ * The kind of rule behind a finding: Kafka's validity rule, collisions in metrics, or the team's convention.
+ */
 export type FindingLevel = 'illegal' | 'collision' | 'convention';
 
 export type FindingCode =
@@ -89,23 +96,29 @@ export interface NamingFinding {
   readonly code: FindingCode;
   readonly level: FindingLevel;
   readonly severity: FindingSeverity;
-  /** The segment of the template the finding is about; the first one when several are missing. */
+  /** The affected segment of the template. If several are missing, this is the first one. */
   readonly segment?: string;
-  /** Offsets within the name; `end` is exclusive. */
+  /** Offsets within the name. `end` is exclusive. */
   readonly start: number;
   readonly end: number;
-  /** A finished English sentence; `sentence` is the same, to be translated. */
+  /** The English message. `sentence` is its translatable form. */
   readonly message: string;
   readonly sentence: Sentence;
-  /** A better name. Segments nobody can guess stand in angle brackets: `<service>.order.event.created.v1`. */
+  /**
+   * A suggested name. Segments that cannot be guessed are placeholders, as in
+   * `<service>.order.event.created.v1`.
+   */
   readonly suggestion?: string;
 }
 
-/** One segment of the suggested name: a cell of the ruler under the Publish form's topic. */
+/** One segment of the suggested name, shown in the ruler below the topic field of the Publish form. */
 export interface RulerSegment {
   readonly segment: string;
-  /** What the suggested name holds here, in angle brackets when it cannot be guessed. */
+  /** The suggested text, or a placeholder in angle brackets if it cannot be guessed. */
   readonly text: string;
-  /** `kept` from the name as it is, `added` because the name lacks it, `wrong` = changed. */
+  /**
+   * `kept` means unchanged, `added` means that the name lacked the segment, and `wrong` means that it was
+   * corrected.
+   */
   readonly state: 'kept' | 'added' | 'wrong';
 }

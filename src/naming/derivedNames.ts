@@ -5,7 +5,8 @@
 import { type Sentence, sentence } from './sentence.ts';
 
 /**
- * The names that one setting of a Kafka Connect connector produces. Plain data, because it crosses threads.
+ * The names that one setting of a Kafka Connect connector produces. It is plain data because it is sent
+ * between threads.
  */
 export interface ConnectorRule {
   /** A regular expression for the whole topic name. */

@@ -1,6 +1,7 @@
 /**
- * Gives the left-over parts of a name to the free segments of the template: `orderCreated` → domain
- * `order`, description `created`. Guesses by position and by verbs; only for suggestions.
+ * Assigns the remaining parts of a name to the free segments of the template. For example, `orderCreated`
+ * becomes domain `order` and description `created`. It guesses from positions and verbs, so it is only used
+ * for suggestions.
  */
 import type { NameContext } from './convention.ts';
 import { type ExtractedParts, type NamePart, wordsToPart } from './extract.ts';
@@ -28,7 +29,7 @@ export function assignFreeSegments(
     const assignmentContext = { free, shape, context };
     return new Map([...assign(before, head, assignmentContext), ...assign(after, tail, assignmentContext)]);
   }
-  // `shop.order.event`: the parts stand where they belong, only the description is lacking.
+  // In `shop.order.event`, the parts are already in position and only the description is missing.
   const isCommand = /^(?:cmd|command)/i.test(type.text);
   const inPlace =
     after.length === 0 && before.length === head.length && !endsInAction(before.at(-1), isCommand);
@@ -41,15 +42,15 @@ interface AssignmentContext {
   readonly context: NameContext;
 }
 
-/** `created` and `create` act, `orders` does not. */
+/** Returns true if the part contains an action, such as `created` or `create`, and false for `orders`. */
 function endsInAction(part: NamePart | undefined, isAtEnd = false): boolean {
   const words = part === undefined ? [] : splitWords(part);
   return words.some(({ text }) => isAction(text.toLowerCase(), isAtEnd && words.length === 1));
 }
 
 /**
- * A description begins with what is done, and what is done to stands before it: `city.create.reply` → `city`,
- * `create_reply`; `get.city` → `city`, `get`.
+ * Reorders the parts so that the description starts with the action and follows its object.
+ * `city.create.reply` becomes `city`, `create_reply`, and `get.city` becomes `city`, `get`.
  */
 function moveDescriptionLast(
   parts: readonly NamePart[],
@@ -134,7 +135,8 @@ function zip(parts: readonly NamePart[], slots: readonly SegmentRule[]): Segment
 }
 
 /**
- * Too many parts: the description takes the last ones together, else `com.acme` in front makes one service.
+ * Merges surplus parts. The last parts become the description if there is one. Otherwise the first parts,
+ * such as `com.acme`, become the service.
  */
 function mergeSurplusParts(
   parts: readonly NamePart[],
@@ -148,7 +150,7 @@ function mergeSurplusParts(
   return [...parts.slice(0, from), ...merged, ...parts.slice(from + surplus)];
 }
 
-/** Neighbours as one part; none of none. */
+/** Merges adjacent parts into one. Returns an empty list for empty input. */
 function mergeParts(parts: readonly NamePart[], joiner: string): readonly NamePart[] {
   const first = parts[0];
   const last = parts.at(-1);
@@ -157,7 +159,9 @@ function mergeParts(parts: readonly NamePart[], joiner: string): readonly NamePa
   return [{ text, start: first.start, end: last.end, whole: true }];
 }
 
-/** One part more by splitting the last one into its words; undefined when it should stay in one piece. */
+/**
+ * Splits the last part at a word boundary to get one more part. Returns undefined if it should not be split.
+ */
 function splitLast(
   parts: readonly NamePart[],
   slots: readonly SegmentRule[],
@@ -191,7 +195,7 @@ function splitLast(
   return [...head, ...splitWordsAt(words, domain > 0 ? domain : 1)];
 }
 
-/** Snake case is how descriptions are written, so it only splits when the name has nothing else. */
+/** Descriptions use snake case, so a snake-case part is only split if it is the whole name. */
 function maySplit(parts: readonly NamePart[], last: NamePart, context: NameContext): boolean {
   if (splitWords(last).length < 2) {
     return false;

@@ -1,6 +1,4 @@
-/**
- * Words for environments: which cluster a topic is on is not the business of its name.
- */
+/** Recognizes environment names. A topic should have the same name in every environment. */
 
 const environments = new Set(
   (
@@ -9,17 +7,15 @@ const environments = new Set(
   ).split(' '),
 );
 
-/**
- * Those that stand for an environment even as a word inside a segment: `prod-orders`, but not `test-orders`.
- */
+/** Words that mean an environment even inside a segment: `prod-orders`, but not `test-orders`. */
 const unambiguousWords = new Set('dev preprod prd prod production qa stage staging stg uat'.split(' '));
 
-/** True for a whole segment such as `dev` or `PROD`. */
+/** Returns true if a whole segment is an environment name, such as `dev` or `PROD`. */
 export function isEnvironment(text: string): boolean {
   return environments.has(text.toLowerCase());
 }
 
-/** True for a word of a segment that can hardly mean anything else. */
+/** Returns true if a word inside a segment almost certainly means an environment. */
 export function isEnvironmentWord(text: string): boolean {
   return unambiguousWords.has(text.toLowerCase());
 }

@@ -1,13 +1,15 @@
 /**
- * Takes the parts of a name that can be recognised wherever they stand: environment, version, type, and
- * noise such as "topic". What is left are the words of the free segments. Guesses, so only for suggestions.
+ * Extracts the parts of a name that are recognizable in any position: environment, version, type, and noise
+ * words such as "topic". The rest belongs to the free segments. This is a heuristic, so it is only used for
+ * suggestions.
  */
 import { isEnvironment, isEnvironmentWord } from './environments.ts';
 import type { NameTemplate, SegmentRule } from './shape.ts';
 import { type NameSpan, splitWords } from './words.ts';
 
 /**
- * A piece of the name; `whole` when it stood between separators, not when it was cut out of a longer word.
+ * A part of a name. `whole` is true if separators delimit it, and false if it was extracted from a longer
+ * part.
  */
 export interface NamePart extends NameSpan {
   readonly whole: boolean;
@@ -16,12 +18,12 @@ export interface NamePart extends NameSpan {
 export interface ExtractedParts {
   readonly version: NamePart | undefined;
   readonly type: NamePart | undefined;
-  /** Parts of the free segments before and after the type; all are in `before` when no type was found. */
+  /** The remaining parts before and after the type. If no type was found, all are in `before`. */
   readonly before: readonly NamePart[];
   readonly after: readonly NamePart[];
 }
 
-/** The parts of a name without its environment segments. */
+/** Separates the environment segments of a name from its other parts. */
 export function withoutEnvironments(parts: readonly NamePart[]): {
   readonly environments: readonly NamePart[];
   readonly parts: readonly NamePart[];
@@ -36,13 +38,16 @@ export function withoutEnvironments(parts: readonly NamePart[]): {
     : { environments, parts: parts.filter((part) => !environments.includes(part)) };
 }
 
-/** Segments in which an environment would hide: the free ones but the last, which describes. */
+/**
+ * Returns true for all free segments except the last one, which is the description. Only these are checked
+ * for environment names.
+ */
 export function isNamespace(rule: SegmentRule, shape: NameTemplate): boolean {
   const free = shape.segments.filter((segment) => segment.kind === 'free');
   return rule.kind === 'free' && rule !== free.at(-1);
 }
 
-/** Version, type and the rest of the parts of a name. */
+/** Splits the parts of a name into version, type and the rest. */
 export function extractKnownParts(allParts: readonly NamePart[], shape: NameTemplate): ExtractedParts {
   const { version, rest: unversioned } = takeVersion(withoutNoise(allParts), findRule(shape, 'version'));
   const rule = findRule(shape, 'type');
@@ -64,7 +69,7 @@ export function extractKnownParts(allParts: readonly NamePart[], shape: NameTemp
   return { version, ...takeTypeWord(parts, rule) };
 }
 
-/** A part made of neighbouring words: their text with "_" between, and the stretch they cover. */
+/** Joins adjacent words with "_" into one part that covers their span. */
 export function wordsToPart(words: readonly NameSpan[]): NamePart | undefined {
   const first = words[0];
   const last = words.at(-1);
@@ -100,7 +105,7 @@ function withoutEnvironmentWord(part: NamePart): {
 
 const noise = new Set(['topic', 'topics', 'kafka', 'queue']);
 
-/** Words that say of a topic that it is one. */
+/** Returns true for words such as "topic", which add no information to a topic name. */
 export function isNoise(text: string): boolean {
   return noise.has(text.toLowerCase());
 }
@@ -143,7 +148,8 @@ function takeVersion(
 }
 
 /**
- * A whole part that is the type: where the template has it even misspelt, elsewhere only when it is exact.
+ * Returns the index of the part that is the type. A misspelled type is only accepted at its position in the
+ * template.
  */
 function typeIndex(parts: readonly NamePart[], rule: SegmentRule, shape: NameTemplate): number {
   const expected = shape.segments.indexOf(rule);
@@ -166,7 +172,9 @@ function isTypeWord(text: string, rule: SegmentRule): boolean {
   );
 }
 
-/** The type as a word inside a part: `OrderCreatedEvent`, `order-events`, `order-event-created`. */
+/**
+ * Extracts the type from inside a part, as in `OrderCreatedEvent`, `order-events` and `order-event-created`.
+ */
 function takeTypeWord(
   parts: readonly NamePart[],
   rule: SegmentRule,

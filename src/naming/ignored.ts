@@ -1,6 +1,6 @@
 /**
- * Names the convention says nothing about: those that frameworks make by themselves, and those the team
- * has excused. Kafka's own rule and collisions hold for them all the same.
+ * Recognizes the names that are exempt from the convention: those that frameworks create and those that the
+ * team ignores. They are still checked for validity and collisions.
  */
 import type { NameContext, NamingConvention } from './convention.ts';
 
@@ -12,12 +12,12 @@ const frameworkNames: readonly RegExp[] = [
   // Kafka Streams' internal topics.
   /.-changelog$/,
   /.-repartition$/,
-  // What Kafka Connect stores, with any prefix: `my_connect_offsets`, `connect-cluster-status`.
+  // Kafka Connect's storage topics, with any prefix: `my_connect_offsets`, `connect-cluster-status`.
   /(?:^|[._-])connect(?:[._-].+)?[._-](?:configs?|offsets?|status(?:es)?)$/i,
   // MirrorMaker.
   /^mm2-.+\.internal$/,
   /\.checkpoints\.internal$/,
-  // The history of a database's schema that Debezium keeps.
+  // Debezium's schema history topics.
   /^(?:schema-?changes|schema-?history|db-?history)(?:[._-]|$)/i,
   /.[._-](?:schema[._-]?(?:changes|history)|db[._-]?history)$/i,
   // The schema registry, Confluent, Kafka itself, Strimzi.
@@ -28,8 +28,8 @@ const frameworkNames: readonly RegExp[] = [
 ];
 
 /**
- * `<prefix>.<schema>.<table>` with a schema that databases have from the start, Oracle's capitals, or a
- * database's prefix.
+ * Debezium's `<prefix>.<schema>.<table>` names, recognized by a default database schema, Oracle's uppercase
+ * names or a database-like prefix.
  */
 const debeziumNames: readonly RegExp[] = [
   /^[\w-]+(?:\.[\w-]+)?\.(?:public|dbo)\.[\w$]+$/,
@@ -37,7 +37,7 @@ const debeziumNames: readonly RegExp[] = [
   /^(?:[\w-]*[_-])?(?:db|database|dbserver|server|cdc|dbz|debezium|mysql|mariadb|postgres|postgresql|pg|oracle|sqlserver|mssql|mongo|mongodb)\d*\.[\w-]+\.[\w$]+$/i,
 ];
 
-/** True when no convention finding is due: a framework's name, or one the team's globs excuse. */
+/** Returns true if the name belongs to a framework or matches one of the team's ignore globs. */
 export function isIgnored(name: string, convention: NamingConvention, context: NameContext): boolean {
   return (
     frameworkNames.some((pattern) => pattern.test(name)) ||
@@ -47,8 +47,8 @@ export function isIgnored(name: string, convention: NamingConvention, context: N
 }
 
 /**
- * Teams, too, have names of three parts: without a sign of a database, or with a part that the team uses,
- * they are its own.
+ * Teams also use three-part names. A name only counts as Debezium's if it suggests a database and does not
+ * start with the team's service, types or domains.
  */
 function looksLikeDebezium(
   name: string,

@@ -1,6 +1,6 @@
 /**
- * The judgement of names where they stand: `check`'s findings, as loud as the place deserves. The same for a
- * folder on the command line and for files in the editor. It finds no names and reads no files.
+ * Evaluates topic names in the context of their files, and limits the severity of findings by location. The
+ * command line and the editor both use it. It does not read files or search them for names.
  */
 import { evaluateName, type NameVerdict } from './check.ts';
 import type {
@@ -15,43 +15,46 @@ import { NameIndex } from './nameIndex.ts';
 import { isTestPath } from './topicMap.ts';
 import { type TopicUsage, usageFindings } from './usage.ts';
 
-/** A name in use, and where. */
+/** An occurrence of a topic name. */
 export interface UsedName extends TopicUsage {
   readonly name: string;
-  /** The file, relative to the folder, with `/`. */
+  /** The file path relative to the folder, with `/` as separator. */
   readonly path: string;
-  /** It stands in documentation. */
+  /** True if the name appears in documentation. */
   readonly mention: boolean;
 }
 
-/** What holds in a folder. */
+/** The naming rules of a folder. */
 export interface LintConfig {
-  /** The convention for a file of the folder; the same object for files of the same convention. */
+  /** Returns the convention for a file. Files with the same convention must get the same object. */
   readonly conventionFor: (path: string) => NamingConvention;
   readonly baseline: ReadonlySet<string>;
   readonly service: string | undefined;
   readonly originOf?: ((name: string) => TopicOrigin) | undefined;
-  /** A team config says what holds, so departures from it are warnings. */
+  /** True if a team config exists. Violations are then reported with their full severity. */
   readonly hasTeamConfig: boolean;
 }
 
 export interface NameEvaluation {
   readonly verdict: NameVerdict;
-  /** The gravest first; empty for a name of which there is nothing to say. */
+  /** The findings, with the most severe first. */
   readonly findings: readonly NamingFinding[];
 }
 
-/** How loud a finding is; an index says how grave. */
+/** The severities in ascending order. */
 const severities: readonly FindingSeverity[] = ['hint', 'information', 'warning', 'error'];
 
 export class NameLinter {
   readonly #config: LintConfig;
   readonly #index = new NameIndex();
-  /** The convention is in use: agreed on, or followed by some name. */
+  /** True if the convention is in use, because a team config exists or at least one name conforms. */
   #isAdopted: boolean;
-  /** What names are by themselves, by convention: of those that were met before one conformed. */
+  /**
+   * Results that ignore other names, by convention. They are collected until the first conforming name is
+   * added.
+   */
   readonly #standaloneResults = new Map<NamingConvention, Map<string, NameEvaluation>>();
-  /** What has been said before, by convention. */
+  /** Cached results by convention. */
   readonly #cache = new Map<NamingConvention, Map<string, NameEvaluation>>();
 
   constructor(config: LintConfig) {
@@ -59,10 +62,10 @@ export class NameLinter {
     this.#isAdopted = config.hasTeamConfig;
   }
 
-  /** Takes note of a name that is in use. All names are to be known before one of them is judged. */
+  /** Registers a name. Add all names before evaluating any of them. */
   add({ name, path, mention }: UsedName): void {
     this.#index.add(name);
-    // A document that explains the convention does not adopt it.
+    // A conforming name in documentation does not mean that the project has adopted the convention.
     if (this.#isAdopted || mention) return;
     const convention = this.#config.conventionFor(path);
     const standalone = this.#standaloneResults.get(convention) ?? new Map<string, NameEvaluation>();
@@ -86,7 +89,7 @@ export class NameLinter {
       : { ...evaluation, findings: [...evaluation.findings, ...usageNotes] };
   }
 
-  /** Of its use. Names that were there before the convention are used as any others. */
+  /** Returns the findings about how a topic is used. They also apply to baseline names. */
   #usageFindings(
     used: UsedName,
     convention: NamingConvention,
@@ -116,7 +119,8 @@ export class NameLinter {
   }
 
   /**
-   * How loud a departure from the convention may be: in documentation, and before anybody follows it, hardly.
+   * Returns the maximum severity of a violation. It is low in documentation, and until the convention is
+   * adopted.
    */
   #maxSeverity({ path, mention }: UsedName): FindingSeverity {
     if (mention) return 'hint';

@@ -1,6 +1,6 @@
 /**
- * Kafka's own rule for topic names (`org.apache.kafka.common.internals.Topic`) and the rule by which two
- * names collide in metrics. Nothing of the convention belongs here.
+ * Implements Kafka's rules for topic names (`org.apache.kafka.common.internals.Topic`): validity, and
+ * collisions in metrics. The naming convention is checked elsewhere.
  */
 import { type Sentence, sentence } from './sentence.ts';
 
@@ -9,12 +9,12 @@ const illegalCharacter = /[^a-zA-Z0-9._-]/u;
 
 export interface TopicNameError {
   readonly reason: Sentence;
-  /** The offending part of the name, as offsets. */
+  /** The offsets of the invalid part of the name. */
   readonly start: number;
   readonly end: number;
 }
 
-/** Why Kafka refuses the name, undefined when it does not. */
+/** Returns the reason why Kafka rejects the name, or undefined if it is valid. */
 export function validateTopicName(name: string): TopicNameError | undefined {
   if (name === '') {
     return { reason: sentence('The topic name cannot be empty.'), start: 0, end: 0 };
@@ -45,17 +45,15 @@ export function validateTopicName(name: string): TopicNameError | undefined {
   return undefined;
 }
 
-/**
- * The first part that a suggestion leaves to the person, such as `<service>`: to be selected, and typed over.
- */
+/** Returns the span of the first placeholder, such as `<service>`, so that the editor can select it. */
 export function findPlaceholder(name: string): Pick<TopicNameError, 'start' | 'end'> | undefined {
   const match = /<[^<>]+>/.exec(name);
   return match === null ? undefined : { start: match.index, end: match.index + match[0].length };
 }
 
 /**
- * The first of the other names that Kafka takes for the same as this one: `a.b` and `a_b` share their
- * metrics.
+ * Returns the first other name that collides with this one. For example, `a.b` and `a_b` have the same metric
+ * names.
  */
 export function findCollidingName(name: string, others: readonly string[]): string | undefined {
   if (others.length === 0) return undefined;
@@ -63,7 +61,10 @@ export function findCollidingName(name: string, others: readonly string[]): stri
   return others.find((other) => other !== name && toMetricName(other) === key);
 }
 
-/** A legal name made from any text, '' when nothing of it can stay: runs of other characters become "-". */
+/**
+ * Converts any text to a valid name by replacing each run of invalid characters with "-". Returns '' if
+ * nothing remains.
+ */
 export function toValidName(text: string): string {
   const name = text
     .replace(/[^a-zA-Z0-9._-]+/g, '-')
@@ -72,7 +73,7 @@ export function toValidName(text: string): string {
   return name === '.' || name === '..' ? '' : name;
 }
 
-/** The name as metrics have it: those of two names that come to the same are one. */
+/** Returns the name as it appears in metrics. Two names collide if their results are equal. */
 export function toMetricName(name: string): string {
   return name.replaceAll('.', '_');
 }

@@ -1,6 +1,6 @@
 /**
- * The map of topics as a Mermaid flowchart: from the services that write, over the topics, to the services
- * that read.
+ * Exports the topic map as a Mermaid flowchart that leads from the producing services through the topics to
+ * the consuming services.
  */
 import type { ServiceTopic } from './topicMap.ts';
 
@@ -32,7 +32,7 @@ export function formatMermaidDiagram(topics: readonly ServiceTopic[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** What Mermaid or HTML would read as more than a letter is written by its number. */
+/** Quotes a label, and replaces characters that are special in Mermaid or HTML with numeric entities. */
 function label(text: string): string {
   return `"${text.replace(/["#&<>`]/g, (character) => `#${character.charCodeAt(0)};`)}"`;
 }

@@ -1,34 +1,37 @@
 /**
- * Many names, so that those which bear upon one are found without looking at all: its twins in metrics, its
- * other versions, other spellings and typos. What is to be said of them is `check.ts`'s matter.
+ * An index that finds the names related to a topic name without a full scan: collisions, other versions,
+ * other spellings and typos. `check.ts` turns them into findings.
  */
 import { addTo } from '../base/multimap.ts';
 import { versionStem } from './neighbours.ts';
 import { normalizeSpelling } from './typos.ts';
 
-/** Longer texts are no names, and would have many neighbours to look for. */
+/** Longer texts are not valid names, and would have too many variants to index. */
 const maxLength = 250;
-/** Of the polynomial that makes a number of a text. */
+/** The base of the polynomial hash. */
 const hashBase = 1_000_003;
 
-/** Names of the same letters: shards, versions and other spellings, none of them a typo of another. */
+/**
+ * Names with the same letters, such as shards, versions and other spellings. They are not typos of each
+ * other.
+ */
 interface NameGroup {
   readonly names: Set<string>;
-  /** Another group may hold neighbours of its names: only then they are worth an index. */
+  /** True if another group may contain similar names. Only then are this group's names added to `#byEdit`. */
   hasSimilarGroup: boolean;
 }
 
 export class NameIndex {
   readonly #groups = new Map<string, NameGroup>();
-  /** The first group with each of the numbers that `deletionHashes` gives for its letters. */
+  /** The first group for each hash from `deletionHashes`. */
   readonly #firstGroups = new Map<number, NameGroup>();
-  /** Names of groups in company by what one edit may leave of them. */
+  /** Names by their deletion variants, for the groups that have a similar group. */
   readonly #byEdit = new Map<string, string[]>();
-  /** Names that are one in metrics are of one spelling, too. */
+  /** Names by normalized spelling. Colliding names also have the same spelling. */
   readonly #bySpelling = new Map<string, string[]>();
   /**
-   * The first two of a name's versions, in the order of names: one of them is another than any name in
-   * question.
+   * The first two versions of each name, in alphabetical order. Two are enough, because at least one differs
+   * from the queried name.
    */
   readonly #versions = new Map<string, readonly string[]>();
 
@@ -46,7 +49,7 @@ export class NameIndex {
     }
   }
 
-  /** All names that `check` may have a word about beside this one. Order does not change with the name. */
+  /** Returns all names that may cause a finding for this one, in alphabetical order. */
   findRelated(name: string): readonly string[] {
     const related = new Set(this.#bySpelling.get(normalizeSpelling(name)));
     for (const other of this.#versions.get(versionStem(name) ?? '') ?? []) related.add(other);
@@ -67,9 +70,7 @@ export class NameIndex {
     return group;
   }
 
-  /**
-   * Whether there are groups with one of the numbers; from now on their names can be found by their edits.
-   */
+  /** Indexes the names of all groups that have one of the hashes. Returns true if there is such a group. */
   #activateSimilarGroups(hashes: readonly number[]): boolean {
     const groups = hashes.flatMap((hash) => this.#firstGroups.get(hash) ?? []);
     for (const group of groups) {
@@ -84,14 +85,14 @@ export class NameIndex {
   }
 }
 
-/** What shards, versions, dates and spellings of one name have in common. */
+/** Returns only the letters of a name, which its shards, versions, dates and spellings have in common. */
 function letterKey(name: string): string {
   return normalizeSpelling(name).replace(/[\d#]+/g, '');
 }
 
 /**
- * A number for the letters of names, and one for what is left without each letter. Names one edit apart
- * have one in common, since their letters are at most one edit apart, too; others hardly ever have.
+ * Returns the hash of the letters, and the hashes with each single letter removed. Names that are one edit
+ * apart always share a hash. Other names almost never do.
  */
 function deletionHashes(letters: string): readonly number[] {
   if (letters.length > maxLength) return [];
@@ -114,7 +115,10 @@ function deletionHashes(letters: string): readonly number[] {
   return hashes;
 }
 
-/** Two texts are one edit apart only if they become the same by leaving out at most one letter of each. */
+/**
+ * Returns the spelling and its variants with one character removed. Texts that are one edit apart always
+ * share a variant.
+ */
 function deletionVariants(name: string): ReadonlySet<string> {
   const text = normalizeSpelling(name);
   if (text.length > maxLength) return new Set();

@@ -1,6 +1,6 @@
 /**
- * What a name's neighbours on the cluster say about it: one that is most likely meant to be the same, or the
- * same name in another version. Both may be meant, so they are worth a word and no more.
+ * Finds names that resemble a topic name: probable duplicates and other versions. Both can be intentional, so
+ * they are only reported as information.
  */
 import { toMetricName } from './legality.ts';
 import { differByTypo, normalizeSpelling } from './typos.ts';
@@ -8,8 +8,8 @@ import { differByTypo, normalizeSpelling } from './typos.ts';
 const minComparableLength = 5;
 
 /**
- * A name that differs by a typo, or only in separators and case; those that collide in metrics are told of as
- * such.
+ * Finds a name that differs by a typo, or only in separators and case. Collisions are excluded because they
+ * are reported separately.
  */
 export function findNearDuplicate(name: string, others: readonly string[]): string | undefined {
   if (name.length < minComparableLength) return undefined;
@@ -21,7 +21,7 @@ export function findNearDuplicate(name: string, others: readonly string[]): stri
   );
 }
 
-/** The same name in another version: `….created.v2` beside `….created.v1`. */
+/** Finds another version of the name, such as `….created.v2` for `….created.v1`. */
 export function findOtherVersion(name: string, others: readonly string[]): string | undefined {
   const stem = versionStem(name);
   return stem === undefined
@@ -29,7 +29,7 @@ export function findOtherVersion(name: string, others: readonly string[]): strin
     : others.find((other) => other !== name && versionStem(other) === stem);
 }
 
-/** A name without its version; undefined when it has none. */
+/** Returns the name without its version, or undefined if it has none. */
 export function versionStem(name: string): string | undefined {
   return /^(.+[._-])v\d+$/.exec(name)?.[1];
 }

@@ -1,21 +1,22 @@
 /**
- * An enforced convention: which names it forbids, and why. One judgement for Create Topic and for the broker,
- * so that both refuse with the same sentence. Names that Kafka refuses by itself, and collisions, are not its
- * matter.
+ * Decides which names an enforced convention forbids. Create Topic and the broker both use it, so they reject
+ * a name with the same message. Invalid names and collisions are handled elsewhere.
  */
 import { checkTopicName } from './check.ts';
 import type { NamingConvention, NamingFinding } from './convention.ts';
 
-/** Plain data: it crosses from the editor's thread to the cluster's. */
+/**
+ * An enforced convention. It is plain data because it is sent from the editor thread to the cluster thread.
+ */
 export interface NamingPolicy {
   readonly convention: NamingConvention;
   /** The team's service, as in `NameContext`. */
   readonly service?: string | undefined;
-  /** Names that were there when the convention was adopted. */
+  /** The names that already existed when the convention was adopted. */
   readonly baseline?: ReadonlySet<string> | undefined;
 }
 
-/** Why an enforced convention forbids a topic of this name; undefined when it does not. */
+/** Returns the finding that forbids the name, or undefined if the name is allowed. */
 export function findViolation(
   name: string,
   { convention, service, baseline }: NamingPolicy,
@@ -26,7 +27,7 @@ export function findViolation(
   );
 }
 
-/** Remarks and hints do not make a name a wrong one. */
+/** Returns true for errors and warnings. Information and hints are not violations. */
 export function isViolation({ severity }: NamingFinding): boolean {
   return severity === 'error' || severity === 'warning';
 }

@@ -1,10 +1,7 @@
-/**
- * Sentences with numbered placeholders: English here, translatable in the user interface.
- * It must not decide what is said.
- */
+/** Messages with numbered placeholders. They are in English here, and the user interface translates them. */
 import { fillPlaceholders } from '../base/localizer.ts';
 
-/** A sentence with `{0}` placeholders and what fills them. */
+/** A template with `{0}` placeholders, and the values for them. */
 export interface Sentence {
   readonly template: string;
   readonly values: readonly string[];
@@ -14,7 +11,7 @@ export function sentence(template: string, ...values: readonly string[]): Senten
   return { template, values };
 }
 
-/** The English text of a sentence. */
+/** Formats a sentence in English. */
 export function toEnglish({ template, values }: Sentence): string {
   return fillPlaceholders(template, ...values);
 }

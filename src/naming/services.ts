@@ -1,28 +1,28 @@
-/** Which service a file belongs to: the nearest folder above it that a build file makes a project of. */
+/** Maps files to services. A file belongs to the nearest ancestor folder that contains a build manifest. */
 
 const manifest =
   /(?:^|\/)(?:package\.json|project\.json|pom\.xml|build\.gradle(?:\.kts)?|go\.mod|[^/]+\.csproj|pyproject\.toml|build\.sbt|Cargo\.toml|composer\.json|Gemfile)$/;
 
-/** Whether a file makes a project of its folder. */
+/** Returns true if the file is a build manifest, which marks its folder as a project. */
 export function isManifest(path: string): boolean {
   return manifest.test(path);
 }
 
 export class ServiceResolver {
-  /** By their folders. */
+  /** Service names by folder. */
   readonly #names: ReadonlyMap<string, string>;
 
-  /** @param folders whole paths, with `/`: the projects, and what is looked through */
+  /** @param folders The full paths of the projects and of the scanned folders, with `/` as separator. */
   constructor(folders: readonly string[]) {
     this.#names = uniquePathSuffixes([...new Set(folders)]);
   }
 
-  /** The service that a file belongs to, by a name that no other one has. */
+  /** Returns the unique name of the service that a file belongs to. */
   serviceForFile(file: string): string {
     return this.#names.get(this.#findServiceFolder(file) ?? '') ?? '';
   }
 
-  /** The file's path below the folder of its service. */
+  /** Returns the path of a file relative to its service folder. */
   pathWithin(file: string): string {
     const folder = this.#findServiceFolder(file);
     return folder === undefined ? file : file.slice(folder.length + 1);
@@ -38,7 +38,7 @@ export class ServiceResolver {
   }
 }
 
-/** The last part of each path; where others end alike, as many as tell them apart. */
+/** Maps each path to its shortest suffix that is unique among the paths. */
 export function uniquePathSuffixes(paths: readonly string[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   let remaining = paths.map((path) => ({ path, parts: path.split('/').filter((part) => part !== '') }));
@@ -55,7 +55,7 @@ export function uniquePathSuffixes(paths: readonly string[]): ReadonlyMap<string
   return names;
 }
 
-/** The files that share the most folders with `path`. */
+/** Returns the files that share the most leading folders with `path`. */
 export function nearestFiles<File extends { readonly path: string }>(
   path: string,
   files: readonly File[],

@@ -1,25 +1,25 @@
 /**
- * A convention's template, understood: its separator and, for each segment, which texts it may hold and how
- * to say so. It does not know any name to check.
+ * Parses a convention's template into its separator and one rule per segment. A rule validates and repairs
+ * text, and explains violations.
  */
 import type { NamingConvention, SegmentConstraint } from './convention.ts';
 import { type Sentence, sentence } from './sentence.ts';
 import { joinWords, withinOneEdit } from './words.ts';
 
-/** `freeRule` segments hold words of the team's choice, `fixedRule` ones stand literally in the template. */
+/** The team chooses the words of `free` segments. `fixed` segments are literal text in the template. */
 export type SegmentKind = 'free' | 'type' | 'version' | 'fixed';
 
 export interface SegmentRule {
   readonly name: string;
   readonly kind: SegmentKind;
-  /** The only texts allowed; empty = any that is well written. */
+  /** The allowed values. If empty, any well-formed text is allowed. */
   readonly values: readonly string[];
-  /** What stands between words. */
+  /** The character between the words of the segment. */
   readonly joiner: string;
   allows(text: string): boolean;
-  /** The text as this segment would hold it; undefined when nothing can be made of it. */
+  /** Returns the closest allowed form of a text, or undefined if there is none. */
   repair(text: string): string | undefined;
-  /** Why a text is not allowed here. */
+  /** Explains why a text is not allowed. */
   explain(text: string): Sentence;
 }
 
@@ -32,8 +32,8 @@ export interface NameTemplate {
 const templateCache = new WeakMap<NamingConvention, { readonly shape: NameTemplate | undefined }>();
 
 /**
- * The shape of a convention; undefined when its template cannot be read: no segment, segments that touch,
- * two segments of one name, or two kinds of separator.
+ * Returns the parsed template of a convention. Returns undefined if it has no segments, segments without a
+ * separator, duplicate segment names or mixed separators.
  */
 export function getNameTemplate(convention: NamingConvention): NameTemplate | undefined {
   const cached = templateCache.get(convention) ?? { shape: parseNameTemplate(convention) };
@@ -84,7 +84,7 @@ function parseSegment(
   }
 }
 
-/** A segment that the team describes by a regular expression; undefined when that is none. */
+/** Creates the rule for a segment with a regular expression. Returns undefined if the pattern is invalid. */
 function patternRule(
   name: string,
   separator: string,
@@ -107,7 +107,7 @@ function patternRule(
   };
 }
 
-/** The expression that matches whole segments; undefined when the pattern is no regular expression. */
+/** Compiles a pattern so that it must match a whole segment. Returns undefined if it is invalid. */
 export function compileSegmentPattern(pattern: string): RegExp | undefined {
   try {
     return new RegExp(`^(?:${pattern})$`);
@@ -143,7 +143,7 @@ function versionRule(): SegmentRule {
   };
 }
 
-/** Other words for the usual types; they only count when the convention has the type they stand for. */
+/** Synonyms of the common types. A synonym only applies if the convention contains its target type. */
 const typeSynonyms: Readonly<Record<string, string>> = {
   cmd: 'command',
   cmds: 'cmd',
@@ -196,7 +196,7 @@ function freeRule(name: string, separator: string, values: readonly string[]): S
   };
 }
 
-/** Descriptions are snake case; names of services are more often written with hyphens. */
+/** Descriptions use snake case, while service names usually use hyphens. */
 function wordJoiner(name: string, separator: string): string {
   const preferred = name === 'service' ? '-' : '_';
   return preferred !== separator ? preferred : separator === '-' ? '_' : '-';

@@ -1,6 +1,6 @@
 /**
- * What a team agrees on, in `.eddy/naming.json`: JSON with comments. Reads its text into a convention, or
- * into problems that say where and what to do; it reads no file. `configSyntax.ts` knows the keys.
+ * Parses the team config, `.eddy/naming.json` (JSON with comments), into a convention or a list of problems.
+ * It does not read files. `configSyntax.ts` validates the keys.
  */
 import ignore from 'ignore';
 import { addToConfigList } from './configList.ts';
@@ -10,7 +10,7 @@ import { presets } from './presets.ts';
 
 export const teamConfigPath = '.eddy/naming.json';
 
-/** The values of the file's keys that make a convention; each replaces what holds above it. */
+/** The keys that define a convention. Each one overrides the inherited value. */
 export interface ConventionKeys {
   readonly preset?: string;
   readonly template?: string;
@@ -23,7 +23,7 @@ export interface ConventionKeys {
   readonly differentDefaults?: boolean;
 }
 
-/** The file as it is written, checked. */
+/** The validated content of the file. */
 export interface NamingConfigKeys extends ConventionKeys {
   readonly service?: string;
   readonly enforce?: boolean;
@@ -35,25 +35,25 @@ export interface TeamConfig {
   readonly convention: NamingConvention;
   /** The service to suggest for names that lack one. */
   readonly service?: string;
-  /** Whether topics of other names may not be created. */
+  /** If true, topics that violate the convention cannot be created. */
   readonly enforce: boolean;
   readonly overrides: readonly ConventionOverride[];
-  /** Names that were there when the convention was adopted: the convention says nothing about them. */
+  /** The names that already existed when the convention was adopted. They are exempt from it. */
   readonly baseline: ReadonlySet<string>;
 }
 
 export interface ConventionOverride {
-  /** Whether it holds for a path, relative to the folder that `.eddy` lies in. */
+  /** Tests a path that is relative to the folder containing `.eddy`. */
   readonly appliesTo: (path: string) => boolean;
   readonly convention: NamingConvention;
 }
 
 export type TeamConfigResult =
   | { readonly config: TeamConfig }
-  /** Not empty. */
+  /** At least one problem. */
   | { readonly problems: readonly NamingConfigProblem[] };
 
-/** Reads the file's text. What it does not say is as in `base`, the convention of the settings. */
+/** Parses the file's text. Omitted keys fall back to `base`, the convention from the settings. */
 export function readTeamConfig(text: string, base: NamingConvention): TeamConfigResult {
   const { keys, problems } = parseNamingConfig(text);
   if (problems.length > 0) return { problems };
@@ -79,14 +79,14 @@ export function readTeamConfig(text: string, base: NamingConvention): TeamConfig
   };
 }
 
-/** The convention for a file; the last override that holds wins. `path` is relative, with `/`. */
+/** Returns the convention for a file. The last matching override wins. `path` is relative and uses `/`. */
 export function conventionFor(config: TeamConfig, path: string): NamingConvention {
   const inside = path !== '' && !path.startsWith('../') && !path.startsWith('/');
   const override = inside ? config.overrides.findLast(({ appliesTo }) => appliesTo(path)) : undefined;
   return override?.convention ?? config.convention;
 }
 
-/** The text of a new file that says what the settings said. */
+/** Returns the text of a new config file that is equivalent to the convention. */
 export function formatTeamConfig(convention: NamingConvention): string {
   const { template, types, domains, ignore: ignored, severity, unusedTopics, differentDefaults } = convention;
   const isDefault = (key: 'types' | 'domains' | 'ignore', value: readonly string[]) =>
@@ -103,12 +103,12 @@ export function formatTeamConfig(convention: NamingConvention): string {
   return `${JSON.stringify(keys, undefined, 2)}\n`;
 }
 
-/** The text of the file once these names, too, are part of its baseline. */
+/** Returns the file text with the names added to the baseline. */
 export function addToBaseline(text: string, names: readonly string[]): string {
   return addToConfigList(text, 'baseline', names);
 }
 
-/** The text of the file with one more name that the convention is to say nothing about. */
+/** Returns the file text with the name added to the ignore list. */
 export function addToIgnoreList(text: string, name: string): string {
   return addToConfigList(text, 'ignore', [name]);
 }

@@ -1,36 +1,35 @@
 /**
- * The map of a folder's topics: which files write to each, which read it, and which merely name it. It finds
- * no names, and reads no files.
+ * Builds the topic map of a folder: the files that publish to each topic, read it or only name it. It does
+ * not read files or search them for names.
  */
 import { validateTopicName } from './legality.ts';
 
-/** A name where it is written. */
+/** An occurrence of a topic name in a file. */
 export interface NameOccurrence {
   readonly name: string;
-  /** Relative to the folder, with `/`. */
+  /** The path relative to the folder, with `/` as separator. */
   readonly path: string;
-  /** From 0 on. */
+  /** The zero-based line number. */
   readonly line: number;
-  /** It stands in documentation, which is no part of the map. */
+  /** True if the name appears in documentation, which the map excludes. */
   readonly mention: boolean;
 }
 
 /**
- * What a file does with a topic, whose name may be written elsewhere; '' where only the running program knows
- * it.
+ * A use of a topic in a file. The name may be defined elsewhere, and is '' if it is only known at run time.
  */
 export interface UsedTopic extends Omit<NameOccurrence, 'mention'> {
-  /** Undefined where nobody can tell. */
+  /** Undefined if the direction could not be determined. */
   readonly role: 'writes' | 'reads' | undefined;
   /** The use creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
 }
 
-/** What a file has to do with a topic: configuration, scripts and tests only name it. */
+/** A location that refers to a topic. Configuration, scripts and tests only count as naming it. */
 export interface TopicLocation extends Omit<UsedTopic, 'role'> {
   /**
-   * `unknown` is a use whose direction could not be determined. The same file also has a `named` place or a
-   * direction.
+   * `unknown` is a use whose direction could not be determined. The same file also has a `named` location or
+   * a direction.
    */
   readonly act: 'writes' | 'reads' | 'named' | 'unknown';
 }
@@ -50,7 +49,7 @@ export interface MappedTopic<Location extends TopicLocation = TopicLocation> {
 
 /** A topic and the services that use it. */
 export interface ServiceTopic {
-  /** Empty for the entry that stands for all unknown topics. */
+  /** Empty for the entry that represents all unknown topics. */
   readonly name: string;
   readonly writers: readonly string[];
   readonly readers: readonly string[];
@@ -59,8 +58,8 @@ export interface ServiceTopic {
 }
 
 /**
- * The places of a folder's topics; where a file writes to a topic or reads it, that it also names it is no
- * news.
+ * Returns the locations of a folder's topics. A file that publishes to or reads a topic is not also listed as
+ * naming it.
  */
 export function topicLocations(
   names: readonly NameOccurrence[],
@@ -84,7 +83,7 @@ export function topicLocations(
   ];
 }
 
-/** Returns the topics in the order of their names, without the unknown topics. */
+/** Returns the topics sorted by name, without the unknown topics. */
 export function buildTopicMap<Location extends ServiceLocation>(
   locations: readonly Location[],
 ): readonly MappedTopic<Location>[] {
@@ -99,7 +98,7 @@ export function buildTopicMap<Location extends ServiceLocation>(
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Returns the places that publish to or read a topic whose name could not be determined. */
+/** Returns the locations that publish to or read a topic whose name could not be determined. */
 export function unknownTopics<Location extends ServiceLocation>(
   locations: readonly Location[],
 ): MappedTopic<Location> | undefined {
@@ -131,12 +130,12 @@ export function serviceTopics(locations: readonly ServiceLocation[]): readonly S
     }));
 }
 
-/** In the order of their names. */
+/** Returns the distinct service names in alphabetical order. */
 export function serviceNamesIn(locations: readonly { readonly service: string }[]): readonly string[] {
   return [...new Set(locations.map(({ service }) => service))].sort();
 }
 
-/** What tests do with a topic is no part of what the application does. */
+/** Returns true for test files. Their use of a topic is not part of the application's behavior. */
 export function isTestPath(path: string): boolean {
   return (
     /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures|(?:android|integration|functional)-?tests?|[\w.]+\.\w*tests?)\//i.test(

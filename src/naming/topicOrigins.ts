@@ -1,6 +1,6 @@
 /**
- * Decides where each topic name comes from: the service that owns it, or the tool that derives it. The result
- * is the same at every place.
+ * Determines where each topic name comes from: the service that owns it, or the tool that derives it. The
+ * result is the same for every occurrence of the name.
  */
 import type { TopicOrigin } from './convention.ts';
 import { type ConnectorRule, explainDerivedName } from './derivedNames.ts';
@@ -9,10 +9,10 @@ import { serviceSegment } from './serviceNames.ts';
 import { isConfigPath, isTestPath, type UsedTopic } from './topicMap.ts';
 import { joinWords } from './words.ts';
 
-/** The facts about a folder that require reading files. */
+/** The information about a folder that requires reading its files. */
 export interface NameOrigins {
   /**
-   * The names that each module declares, best first, by its folder. Folders are relative with `/`; the
+   * The names that each module declares, best first, by module folder. Folders are relative and use `/`. The
    * scanned folder is `.`.
    */
   readonly serviceNames: Readonly<Record<string, readonly string[]>>;
@@ -33,7 +33,9 @@ interface TopicReference {
   readonly project: string | undefined;
 }
 
-/** A folder without a manifest that is a service: `cmd/orders`, `apps/orders`, `orders-service`. */
+/**
+ * Matches a folder that is a service even without a manifest: `cmd/orders`, `apps/orders`, `orders-service`.
+ */
 const serviceFolder = /(?:^|\/)(?:apps|cmd|(?:micro)?services)\/[^/]+$|[^/][._-](?:service|svc)$/i;
 /** Below these folders, `services` is a layer of one application. */
 const sourceFolder = /(?:^|\/)(?:src|app|lib|internal|pkg)\//;
@@ -42,7 +44,8 @@ export class TopicOrigins {
   readonly #references = new Map<string, TopicReference[]>();
   readonly #rules: readonly ConnectorRule[];
   /**
-   * The services of all modules, by their name and by each word that no other service has, in the singular.
+   * The services of all modules, indexed by the singular of their name and of each word that is unique to
+   * them.
    */
   readonly #services = new Map<string, string>();
   /** The names of projects that have several services. Topic names often start with them. */
@@ -63,7 +66,7 @@ export class TopicOrigins {
       .find((prefix) => prefix !== undefined && this.#systems.has(prefix));
   }
 
-  /** Changes whenever `getOrigin` can return another result. */
+  /** A value that changes whenever `getOrigin` can return a different result. */
   get fingerprint(): string {
     return JSON.stringify([
       [...this.#references],
@@ -160,8 +163,8 @@ function findService(folder: string, { serviceNames }: NameOrigins): string | un
 }
 
 /**
- * Returns the names of a project with several modules, unless a module has the same name: then it is a
- * domain.
+ * Returns the names of a project with several modules. A name that a module also has is excluded, because it
+ * is a domain.
  */
 function systemNames({ serviceNames }: NameOrigins): readonly string[] {
   const { '.': names = [], ...modules } = serviceNames;

@@ -1,18 +1,18 @@
 /**
- * Whether two names are likely to be meant as one: a slip of the hand, or another way to write the same
- * words. Words that differ on purpose, such as `create` and `created`, `order` and `orders`, `prod` and
- * `prd`, are no typos.
+ * Detects names that probably mean the same topic, because of a typo or a different spelling of the same
+ * words. Deliberate differences, such as `create` and `created`, `order` and `orders`, or `prod` and `prd`,
+ * are not typos.
  */
 import { isEnvironment } from './environments.ts';
 import { createNameSpan, splitWords } from './words.ts';
 
-/** In shorter words one letter more or less makes another word as often as a typo. */
+/** In shorter words, a one-letter difference is as likely to be another word as a typo. */
 const minWordLength = 5;
-/** One of these at the end of a word inflects it: `created`, `orders`, `publisher`, `taken`, `delivery`. */
+/** Final letters that inflect a word: `created`, `orders`, `publisher`, `taken`, `delivery`. */
 const inflectionEndings = 'dsreny';
 const keyboard = ['qwertyuiop', 'asdfghjkl', 'zxcvbnm'];
 
-/** What is left of a name without case and separators, but for those between digits: `1-2` is not `12`. */
+/** Lowercases a name and removes its separators, except between digits, because `1-2` differs from `12`. */
 export function normalizeSpelling(name: string): string {
   return name
     .toLowerCase()
@@ -20,7 +20,7 @@ export function normalizeSpelling(name: string): string {
     .replace(/[._-]/g, '');
 }
 
-/** True when the names have the same words but for one, and that is mistyped in one of them. */
+/** Returns true if the names differ in exactly one word, and that difference is a typo. */
 export function differByTypo(a: string, b: string): boolean {
   const words = lowerWords(a);
   const others = lowerWords(b);
@@ -35,8 +35,8 @@ function lowerWords(name: string): readonly string[] {
 }
 
 /**
- * For two different words: a letter doubled, dropped, swapped with the next or replaced by that of a key
- * beside it.
+ * Returns true if a letter was doubled, dropped, swapped with the next one or replaced by an adjacent key.
+ * The words must differ.
  */
 function isTypo(a: string, b: string): boolean {
   const [short, long] = a.length <= b.length ? [a, b] : [b, a];
@@ -56,7 +56,7 @@ function isTypo(a: string, b: string): boolean {
   return letter === short[at + 1] && other === long[at + 1] && short.slice(at + 2) === long.slice(at + 2);
 }
 
-/** Each key touches two of the row below: `w` touches `a` and `s`. */
+/** Returns true for adjacent keys. Each key also touches two in the row below, as `w` touches `a` and `s`. */
 function areAdjacentKeys(a: string, b: string): boolean {
   const rowIndex = (letter: string) => keyboard.findIndex((row) => row.includes(letter));
   const [upper, lower] = rowIndex(a) <= rowIndex(b) ? [a, b] : [b, a];

@@ -9,7 +9,9 @@ const deployment = /(?:^|\/)(?:k8s|kubernetes|helm|charts|deploy(?:ments?)?|infr
 const administration =
   /(?:kafka[_-]?admin|topics?[_-]?(?:admin|config|creat|init|manager|provision|setup)|(?:create|ensure|init|setup)[_-]?topics?)[^/]*$|(?:^|\/)admin\.\w+$/i;
 
-/** Returns places with the act `unknown`, and places with the name '' that publish or read. */
+/**
+ * Returns the locations with the act `unknown`, and those that publish to or read a topic with the name ''.
+ */
 export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicLocation[] {
   const locations = uses
     .filter(({ name, role, path }) =>

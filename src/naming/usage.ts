@@ -1,6 +1,7 @@
 /**
- * Remarks on how files use a topic, whatever it is called: nothing reads it, nothing publishes to it, or code
- * and configuration name two. Silent wherever the files may not tell all: a wrong remark is worse than none.
+ * Reports how a topic is used, independent of its name: it is never read, it is never published to, or code
+ * and configuration disagree about it. Nothing is reported if the scan may be incomplete, because a false
+ * finding is worse than none.
  */
 import type { FindingCode, NamingConvention, NamingFinding } from './convention.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';
@@ -8,28 +9,28 @@ import { isConfigPath, isTestPath, type UsedTopic } from './topicMap.ts';
 
 export type OneSidedUsage = 'never-read' | 'never-written';
 
-/** What is known of a topic's use where its name stands. */
+/** The usage information for one occurrence of a topic name. */
 export interface TopicUsage {
   readonly oneSided?: OneSidedUsage | undefined;
-  /** What the configuration has in place of this default, and where. */
+  /** The name that the configuration sets instead of this default, and the file that sets it. */
   readonly configured?: { readonly name: string; readonly path: string } | undefined;
 }
 
-/** Dead letters wait for a person. */
+/** Dead-letter and similar topics are often only read manually. */
 const failureTopicPattern =
   /(?:^|[._-])(?:dlq|dlt|dead-?letters?|retry|retries|errors?|failed|poison)(?:[._-]|$)/i;
 
 /**
- * Topics that the application only publishes to, or only reads. Unless most have both sides, the other one is
- * in another repository, and nothing is said. Nor is it of a topic of which something unknown is done, such
- * as by configuration.
+ * Finds the topics that the application only publishes to or only reads. Returns none unless most topics have
+ * both sides, because the other side is then probably in another repository. Topics with a use of unknown
+ * direction are skipped.
  */
 export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, OneSidedUsage> {
   const roles = new Map<string, Set<UsedTopic['role']>>();
   for (const { name, role, path } of uses) {
     if (!isTestPath(path)) roles.set(name, (roles.get(name) ?? new Set()).add(role));
   }
-  // Some topic is read, or published to, that only the running program knows.
+  // The roles of the uses whose topic is only known at run time.
   const unknown = roles.get('') ?? new Set();
   const known = [...roles].filter(([name, topicRoles]) => name !== '' && !topicRoles.has(undefined));
   const oneSided = known.flatMap(([name, topicRoles]): readonly (readonly [string, OneSidedUsage])[] => {
@@ -45,13 +46,13 @@ export function oneSidedTopics(uses: readonly UsedTopic[]): ReadonlyMap<string, 
   );
 }
 
-/** What there is to say of a topic's use where its name stands. */
+/** Returns the usage findings for one occurrence of a topic name. */
 export function usageFindings(
   { name, path, oneSided, configured }: TopicUsage & { readonly name: string; readonly path: string },
   { unusedTopics = true, differentDefaults = true }: NamingConvention,
 ): readonly NamingFinding[] {
   return [
-    // The remark is shown in code. Repeating it in the configuration adds nothing.
+    // The finding is shown in code. Repeating it in the configuration adds nothing.
     ...(oneSided === undefined || !unusedTopics || isConfigPath(path)
       ? []
       : [

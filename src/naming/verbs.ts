@@ -1,9 +1,9 @@
 /**
- * Enough English to tell `created` (something happened) from `create` (do it): for guesses and hints only,
- * never for a warning.
+ * Word lists that distinguish events (`created`) from commands (`create`). They are only used for guesses and
+ * hints, never for warnings.
  */
 
-/** Verbs that name what commands ask for; an entry with a value has an irregular past. */
+/** Verbs that commands use, mapped to their past form if it is irregular. */
 const verbs: ReadonlyMap<string, string | undefined> = new Map<string, string | undefined>([
   ...regularVerbs(
     'accept activate add allocate apply approve archive assign authorize calculate cancel capture charge',
@@ -28,7 +28,7 @@ const verbs: ReadonlyMap<string, string | undefined> = new Map<string, string | 
   ['write', 'written'],
 ]);
 
-/** Verbs that are as often nouns: alone they prove nothing. */
+/** Verbs that are equally common as nouns, so they do not indicate a command on their own. */
 const verbsAlsoNouns = new Set(
   (
     'charge debit download export import index issue load lock move order pick place process refund ' +
@@ -36,7 +36,7 @@ const verbsAlsoNouns = new Set(
   ).split(' '),
 );
 
-/** Those that name a thing rather than what is done to it. */
+/** Verbs that usually name an entity rather than an action. */
 const mostlyNouns = new Set('index issue order place schedule store'.split(' '));
 
 const irregularPasts = new Set(
@@ -47,7 +47,7 @@ const irregularPasts = new Set(
   ).split(' '),
 );
 
-/** What is sent for a command, and what comes back. */
+/** Words for requests and their responses. */
 const exchanges = /^(?:requests?|reply|replies|responses?|results?)$/;
 
 /** Words for the result of an operation. A name with such a word is an event. */
@@ -63,7 +63,7 @@ const outcomeVerbs = new Set(['complete', 'expire', 'fail', 'finish']);
 /** Nouns for data that is recorded for later inspection. */
 const logNouns = /^(?:history|histories|audit|trail|traces?|metrics|stats|statistics)$/;
 
-/** Other nouns for a kind of data. They describe the messages of a domain, and are no domain themselves. */
+/** Other nouns for a kind of data. They describe the messages of a domain, and are not domains themselves. */
 const dataNouns = /^(?:status|state|info|data|details?|summary|records?|updates|changes|snapshots?|counts?)$/;
 
 /** Nouns for a step of a process. */
@@ -73,34 +73,37 @@ const stepNouns =
 /** Verbs that are also the name of a domain: `pay` in `pay-history`, but not in `pay-order`. */
 const domainVerbs = new Set('dispatch install invite pay query search ship'.split(' '));
 
-/** Words that lead on from a verb to something else than its object. */
+/** Words that can follow a verb but are not its object. */
 const connectingWords = new Set('all and as at by for from in of on or out to up with'.split(' '));
 
-/** Words that end in "ed" and are no pasts. */
+/** Words that end in "ed" but are not past forms. */
 const nonPastWords = new Set(
   'bed bleed breed embed exceed feed hundred indeed need proceed red sacred seed shed shred speed succeed wed weed'.split(
     ' ',
   ),
 );
 
-/** `created`, `paid`: something has happened. */
+/** Returns true for past forms, such as `created` and `paid`. */
 export function isPastTense(word: string): boolean {
   return irregularPasts.has(word) || (word.length > 3 && word.endsWith('ed') && !nonPastWords.has(word));
 }
 
-/** `create`, `send`: a request; verbs that double as nouns only count when `nounsToo` says so. */
+/**
+ * Returns true for imperatives, such as `create` and `send`. Verbs that are also nouns only count if
+ * `includeNouns` is set.
+ */
 export function isImperative(word: string, includeNouns = false): boolean {
   return verbs.has(word) && (includeNouns || !verbsAlsoNouns.has(word));
 }
 
-/** `reply`, `request`: the word before it says to what. */
+/** Returns true for words such as `request` and `reply`. */
 export function isExchange(word: string): boolean {
   return exchanges.test(word);
 }
 
 /**
- * `created`, `create`, `reply`: the word says what is done, `orders` does not. Verbs that double as nouns do
- * so at the end of a name: `payment.refund`, but not `refund.failed`.
+ * Returns true for actions such as `created`, `create` and `reply`, but not for `orders`. Verbs that are also
+ * nouns only count at the end of a name: `payment.refund`, but not `refund.failed`.
  */
 export function isAction(word: string, isAtEnd = false): boolean {
   return isResult(word) || isExchange(word) || isImperative(word, isAtEnd && !mostlyNouns.has(word));
@@ -137,18 +140,24 @@ export function startsDescription(word: string, next = ''): boolean {
   return isSubject && (isResult(next) || isExchange(next));
 }
 
-/** `create`, `refund reply`: the words of a description ask for something, or answer. */
+/** Returns true if a description is a request or its response, such as `create` or `refund reply`. */
 export function isCommand([verb = '', ...others]: readonly string[]): boolean {
   const isAlone = !mostlyNouns.has(verb) && others.every(isExchange);
   return (isImperative(verb, isAlone) || others.at(-1) === 'request') && ![verb, ...others].some(isResult);
 }
 
-/** What a verb before it is done to: `user` in `get user`, but no word of `get by id` and `create reply`. */
+/**
+ * Returns true if the word can be the object of a verb, such as `user` in `get user`. This excludes `by` in
+ * `get by id` and `reply` in `create reply`.
+ */
 export function isObject(word: string): boolean {
   return !isAction(word) && !connectingWords.has(word);
 }
 
-/** `create` → `created`, `cancel` → `cancelled`, `pay` → `paid`; undefined for an unknown verb. */
+/**
+ * Converts `create` to `created`, `cancel` to `cancelled` and `pay` to `paid`. Returns undefined for an
+ * unknown verb.
+ */
 export function toPastTense(verb: string): string | undefined {
   if (!verbs.has(verb)) {
     return undefined;
@@ -156,7 +165,7 @@ export function toPastTense(verb: string): string | undefined {
   return verbs.get(verb) ?? regularPast(verb);
 }
 
-/** `created` → `create`; undefined for an unknown verb. */
+/** Converts `created` to `create`. Returns undefined for an unknown verb. */
 export function toImperative(past: string): string | undefined {
   for (const verb of verbs.keys()) {
     if (toPastTense(verb) === past || (verb === 'cancel' && past === 'canceled')) {
@@ -166,7 +175,7 @@ export function toImperative(past: string): string | undefined {
   return undefined;
 }
 
-/** Verbs that double their last letter; `cancelled` is how most topics spell it. */
+/** Verbs that double their last letter in the past form. Most topics use the spelling `cancelled`. */
 const doublingVerbs = new Set(['cancel', 'ship', 'stop', 'submit', 'transfer']);
 
 function regularPast(verb: string): string {

@@ -1,9 +1,9 @@
 /**
- * Words in a name, whatever style it is written in: camelCase, kebab-case, under_score, dots.
- * Positions are kept, so that a finding can point at a word.
+ * Splits names into words in any style: camelCase, kebab-case, snake_case or dotted. Offsets are preserved so
+ * that a finding can point at a word.
  */
 
-/** A part of a name and where it stands in it. */
+/** A substring of a name with its offsets. */
 export interface NameSpan {
   readonly text: string;
   readonly start: number;
@@ -12,14 +12,14 @@ export interface NameSpan {
 
 const word = /\p{Lu}+(?![\p{Ll}])\d*|\p{Lu}?\p{Ll}+\d*|\p{L}+|\d+\p{Ll}*/gu;
 
-/** What most pieces are: known at a glance. */
+/** The fast path for the common case of a single lowercase word. */
 const plainWord = /^[a-z]+\d*$/;
 
-/** `orderHTTPCreated_v1` → order, HTTP, Created, v1. Digits stay with the letters before them. */
+/** Splits `orderHTTPCreated_v1` into order, HTTP, Created and v1. Digits stay with the preceding letters. */
 export function splitWords(piece: NameSpan): readonly NameSpan[] {
   if (plainWord.test(piece.text)) return [createNameSpan(piece.text, piece.start)];
   let at = 0;
-  // Between words are no letters, so that each is found where it was matched.
+  // There are no letters between the words, so `indexOf` finds each word where it was matched.
   return (piece.text.match(word) ?? []).map((text) => {
     const start = piece.text.indexOf(text, at);
     at = start + text.length;
@@ -27,7 +27,7 @@ export function splitWords(piece: NameSpan): readonly NameSpan[] {
   });
 }
 
-/** Splits at a separator; empty pieces (`a..b`) are dropped. */
+/** Splits at a separator and drops empty pieces, as in `a..b`. */
 export function splitAtSeparator(name: string, separator: string): readonly NameSpan[] {
   const pieces: NameSpan[] = [];
   let start = 0;
@@ -44,14 +44,17 @@ export function createNameSpan(text: string, start: number): NameSpan {
   return { text, start, end: start + text.length };
 }
 
-/** The lower-case words of a text joined by one character. */
+/** Lowercases the words of a text and joins them with `joiner`. */
 export function joinWords(text: string, joiner: string): string {
   return splitWords(createNameSpan(text, 0))
     .map((piece) => piece.text.toLowerCase())
     .join(joiner);
 }
 
-/** True when one insertion, deletion, substitution or swap of neighbours makes `a` into `b`. */
+/**
+ * Returns true if at most one insertion, deletion, substitution or swap of adjacent characters turns `a` into
+ * `b`.
+ */
 export function withinOneEdit(a: string, b: string): boolean {
   const [short, long] = a.length <= b.length ? [a, b] : [b, a];
   if (long.length - short.length > 1) {

@@ -1,4 +1,7 @@
-/** Puts the values of a scope into templates. A value is data: braces in it are never read as a template. */
+/**
+ * Substitutes the values of a scope into templates. Values are plain data, so braces in them are never parsed
+ * as templates.
+ */
 import { type JsonNode, memberOf, nodeOf, parseJson, printJson, stringNode } from '../../schema/exactJson.ts';
 import { createProblem, type KafkaFileProblem, truncateText, type ValueOrProblem } from '../syntax.ts';
 import {
@@ -13,10 +16,10 @@ import type { VariableDefinition } from './definitions.ts';
 import { mayBeText, type VariableReference } from './reference.ts';
 import { type BlockResult, escapeString, maskSecrets, type VariableScope } from './scope.ts';
 
-/** In `json` and `expression`, a value that stands inside a quoted string is escaped. */
+/** The syntax around a reference. In `json` and `expression`, a value inside a quoted string is escaped. */
 export type Quoting = 'none' | 'json' | 'expression';
 
-/** For topics, groups and expectations. The problem's offsets count within the text. */
+/** Renders a topic, group or expectation text. Problem offsets are relative to the text. */
 export function substituteText(
   text: string,
   scope: VariableScope,
@@ -29,12 +32,12 @@ export function substituteText(
   return 'problem' in bound ? bound : tryRendering(() => renderTemplate(bound.value, now, functions));
 }
 
-/** `json` for a template that begins as an object, an array or a string does. */
+/** Returns `json` if the template starts like a JSON object, array or string. */
 export function detectQuoting({ text, calls }: Template): Quoting {
   return calls[0]?.start !== 0 && /^(?:\{\s*"|\[\s*[[{"\d-]|")/.test(text) ? 'json' : 'none';
 }
 
-/** The template with a literal in place of each reference; its functions are still to be called. */
+/** Replaces each reference in a template with a literal. Function calls are left for rendering. */
 export function bindVariables(
   template: Template,
   scope: VariableScope,
@@ -52,7 +55,7 @@ export function bindVariables(
     const { start, end } = call;
     const resolved = resolveReference(call, scope);
     if (resolved === undefined) {
-      // An expectation about a misspelt name must not be judged as text.
+      // In an expectation, a misspelled name must be an error instead of being compared as text.
       if (!mayBeText(call) || quoting === 'expression') return { problem: unknownReferenceProblem(call) };
       calls.push(call);
     } else if ('problem' in resolved) {
@@ -87,7 +90,7 @@ export function bindVariables(
   return { value: { ...template, calls } };
 }
 
-/** What is said of a reference that names nothing. */
+/** Returns the problem for a reference that cannot be resolved. */
 export function unknownReferenceProblem(reference: VariableReference): KafkaFileProblem {
   const { name, path } = reference;
   const error = (template: string): KafkaFileProblem =>
@@ -116,8 +119,8 @@ function bindText(text: string, scope: VariableScope, quoting: Quoting): ValueOr
 }
 
 /**
- * In `"total": {{row.total}},` an empty cell would break the JSON. In an expression, `2026-11-02` would be a
- * subtraction.
+ * Returns true if an unquoted value must be valid JSON. An empty cell would break `"total": {{row.total}},`,
+ * and an expression would treat `2026-11-02` as a subtraction.
  */
 function mustBeJson(
   value: string,
@@ -133,7 +136,7 @@ function mustBeJson(
 
 const quotes: Readonly<Record<Quoting, string>> = { none: '', json: '"', expression: `"'` };
 
-/** The quote that is open after a text; '' for none. */
+/** Returns the quote character that is still open after a text, or '' if there is none. */
 function trackOpenQuote(text: string, before: string, quoting: Quoting): string {
   let open = before;
   for (const [mark] of text.matchAll(/\\.|["']/g)) {
@@ -143,7 +146,7 @@ function trackOpenQuote(text: string, before: string, quoting: Quoting): string 
   return open;
 }
 
-/** undefined when nothing has the name. */
+/** Resolves a reference. Returns undefined if the name is unknown. */
 function resolveReference(
   reference: VariableReference,
   scope: VariableScope,
@@ -180,7 +183,7 @@ function resolveVariable(name: string, scope: VariableScope): ValueOrProblem<str
   const index = scope.definitions.findLastIndex((candidate) => candidate.name.text === name);
   const definition = scope.definitions[index];
   if (definition !== undefined && !overrides.has(name)) {
-    // It sees only what stands above it, so there are no cycles.
+    // A definition can only refer to earlier ones, which rules out cycles.
     return evaluateDefinition(definition, {
       ...scope,
       definitions: scope.definitions.slice(0, index),
@@ -196,7 +199,7 @@ function resolveVariable(name: string, scope: VariableScope): ValueOrProblem<str
   );
 }
 
-/** Variables that repeat each other double with every line. */
+/** Limits the growth of variables that repeat each other, which can double with every line. */
 const maxVariableLength = 10_000_000;
 
 function evaluateDefinition(
@@ -236,7 +239,10 @@ function resolveBlockResult(result: BlockResult, reference: VariableReference): 
 
 const maxListedFields = 12;
 
-/** A string without its quotes, anything else as JSON with all its digits. */
+/**
+ * Returns the value at a path. A string is returned without quotes, and any other value as JSON with full
+ * precision.
+ */
 function selectPath(
   root: JsonNode,
   path: readonly string[],
@@ -262,7 +268,7 @@ function selectPath(
   return { value: node.type === 'string' ? node.value : printJson(node) };
 }
 
-/** `bindVariables` gives it its place. */
+/** Creates an error without a position. `bindVariables` adds the position. */
 function variableError(template: string, ...values: readonly string[]): ValueOrProblem<never> {
   return { problem: createProblem('variable', 'error', { start: 0, end: 0 }, template, ...values) };
 }

@@ -1,4 +1,4 @@
-/** One message of a PRODUCER block, with its variables and its row filled in. */
+/** Renders one message of a PRODUCER block with its variables and row values. */
 import { type JsonNode, parseJson, stringNode } from '../../schema/exactJson.ts';
 import type { FileRecord, ProducerPlan } from '../plan.ts';
 import { encodeRecord, renderText } from '../render.ts';
@@ -7,7 +7,10 @@ import { renderTemplate, type Template, tryRendering } from '../template.ts';
 import { bindVariables } from './fill.ts';
 import type { MessageText, VariableScope } from './scope.ts';
 
-/** A row of a file, which is data; or a line or an item of the block's value, which is a template. */
+/**
+ * The input for one message: a row of a data file, or a line or array item of the block's value. Only the
+ * latter is a template.
+ */
 export type MessageRow = { readonly line: number; readonly data: JsonNode } | { readonly template: Template };
 
 export interface RenderedMessage {

@@ -1,6 +1,5 @@
 /**
- * What is wrong with the variables of a file, as far as that can be told before it runs. Offsets count in the
- * file.
+ * Reports the variable problems that can be detected before a file runs. Offsets are relative to the file.
  */
 import { readProducerFields } from '../producerFields.ts';
 import {
@@ -23,12 +22,12 @@ import { mayBeText, mayHaveVariables, type VariableReference } from './reference
 import { findRowFile } from './rows.ts';
 
 interface VariableUse extends VariableReference {
-  /** undefined at the top of the file. */
+  /** The block that contains the use. Undefined at the top of the file. */
   readonly at: PositionedBlock | undefined;
   readonly usage: 'definition' | 'withRow' | 'other';
 }
 
-/** What is wrong on every cluster. */
+/** Returns the problems that do not depend on the cluster. */
 export function variableProblems(
   file: KafkaFile,
   functions?: TemplateFunctions,
@@ -56,8 +55,8 @@ export function variableProblems(
 }
 
 /**
- * Warnings, since another cluster or `--var` may define them.
- * @param externalNames the names that come from outside the file
+ * Reports undefined variables. They are only warnings, because another cluster or `--var` may define them.
+ * @param externalNames The variables that are defined outside the file.
  */
 export function undefinedVariableProblems(
   file: KafkaFile,
@@ -79,7 +78,7 @@ export function undefinedVariableProblems(
   });
 }
 
-/** `{{row.x}}` in a block whose file has no such column. */
+/** Reports `{{row.x}}` if the block's data file has no such column. */
 export function unknownColumnProblems(
   at: PositionedBlock,
   columns: readonly string[],
@@ -112,7 +111,7 @@ function withFix(
   return { ...error, fix: replacementFix({ start, end }, newText) };
 }
 
-/** The top of the file, and the blocks that are worth reading. */
+/** Returns the top of the file (as undefined) and the blocks that may define or use variables. */
 function sectionsWithVariables({ text, blocks }: KafkaFile): readonly (PositionedBlock | undefined)[] {
   return [
     undefined,

@@ -1,21 +1,21 @@
 /**
- * How a template names a value: `{{region}}`, `{{env.HOME}}`, `{{row.id}}`, `{{created.value.items[0].id}}`.
- * The spelling alone tells these from calls like `{{string.uuid}}`, so a block is read without the rest of
- * its file.
+ * Parses references such as `{{region}}`, `{{env.HOME}}`, `{{row.id}}` and `{{created.value.items[0].id}}`.
+ * Syntax alone distinguishes them from calls such as `{{string.uuid}}`, so a block can be parsed without the
+ * rest of its file.
  */
 import type { Span } from '../syntax.ts';
 
-/** The span includes the braces. */
+/** A reference in a template. The span includes the braces. */
 export interface VariableReference extends Span {
   readonly kind: 'reference';
-  /** Between the braces. */
+  /** The text between the braces. */
   readonly source: string;
-  /** A variable, `env`, `row`, or the name of a block. */
+  /** A variable name, `env`, `row` or a block name. */
   readonly name: string;
   readonly path: readonly string[];
 }
 
-/** What can follow the name of a PRODUCER block. */
+/** The fields that can follow the name of a PRODUCER block. */
 export const resultParts: readonly string[] = ['key', 'value', 'headers', 'topic', 'partition', 'offset'];
 
 const name = String.raw`[\p{L}_][\p{L}\p{N}_-]{0,99}`;
@@ -29,7 +29,7 @@ const variableHint = new RegExp(
   'u',
 );
 
-/** False for a text that neither defines nor names any, without parsing it. */
+/** A fast check. Returns false only if the text neither defines nor uses a variable. */
 export function mayHaveVariables(text: string): boolean {
   return variableHint.test(text);
 }
@@ -38,7 +38,7 @@ export function isVariableName(text: string): boolean {
   return wholeName.test(text) && text !== 'env' && text !== 'row';
 }
 
-/** The reference that begins at these `{{`; undefined when none does. */
+/** Returns the reference that starts at the `{{` at offset `open`, if there is one. */
 export function referenceAt(text: string, open: number): VariableReference | undefined {
   reference.lastIndex = open;
   const [whole, name = '', segments = ''] = reference.exec(text) ?? [];
@@ -49,12 +49,15 @@ export function referenceAt(text: string, open: number): VariableReference | und
   return { kind: 'reference', source: name + segments, name, path, start: open, end: open + whole.length };
 }
 
-/** All in a text, but for those that a literal quotes. */
+/** Returns all references in a text, except for escaped ones. */
 export function referencesIn(text: string): readonly VariableReference[] {
   return [...text.matchAll(/(?<!\{\{')\{\{(?!\{)/g)].flatMap(({ index }) => referenceAt(text, index) ?? []);
 }
 
-/** `{{Name}}` is plain text in "Tools for Apache Kafka". It is here, too, unless something has that name. */
+/**
+ * Returns true if an undefined name is treated as plain text. "Tools for Apache Kafka" sends `{{Name}}`
+ * unchanged, and so does Eddy unless the name is defined.
+ */
 export function mayBeText({ name }: Pick<VariableReference, 'name'>): boolean {
   return !/^[a-z]/.test(name);
 }

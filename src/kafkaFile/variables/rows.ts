@@ -1,6 +1,6 @@
 /**
- * `-- @messages:` makes many messages of a block: of the lines or the array in its value, or of the rows of a
- * file.
+ * Supports `-- @messages:`, which makes a block publish one message for each line or array item of its value,
+ * or for each row of a file.
  */
 import { parseJson } from '../../schema/exactJson.ts';
 import {
@@ -26,7 +26,7 @@ export function readRowSource(text: string): ValueOrProblem<RowSource> {
   return { problem: createProblem('pragma', 'error', { start: 0, end: text.length }, template, text) };
 }
 
-/** The path that a block names, at the place of its pragma's value. */
+/** Returns the path of a block's data file, with the span of the pragma value. */
 export function findRowFile(block: KafkaFileBlock): TextSpan | undefined {
   const pragmaValue = findPragma(block, 'messages')?.value;
   if (pragmaValue === undefined || block.kind !== 'producer') return undefined;
@@ -37,8 +37,8 @@ export function findRowFile(block: KafkaFileBlock): TextSpan | undefined {
 }
 
 /**
- * The lines or items of a block's value, at their places in the block; undefined when the value is one
- * message.
+ * Returns the lines or array items of a block's value, with offsets relative to the block. Returns undefined
+ * if the value is a single message.
  */
 export function inlineRows(block: KafkaFileBlock): readonly TextSpan[] | undefined {
   const kind = findPragma(block, 'messages')?.value.text;
@@ -48,7 +48,7 @@ export function inlineRows(block: KafkaFileBlock): readonly TextSpan[] | undefin
   return 'value' in result ? result.value.map((text) => shiftSpan(text, value.start)) : [];
 }
 
-/** The template of each message, with its place in the value. */
+/** Splits a value into one template per message. Offsets are relative to the value. */
 export function splitValue(value: string, kind: 'lines' | 'array'): ValueOrProblem<readonly TextSpan[]> {
   if (kind === 'lines') {
     return {
@@ -83,7 +83,10 @@ export function splitValue(value: string, kind: 'lines' | 'array'): ValueOrProbl
   };
 }
 
-/** Digits are JSON both inside a string and in place of a value. No offset changes. */
+/**
+ * Replaces template calls with digits, which are valid JSON both inside a string and as a value. Offsets do
+ * not change.
+ */
 function maskCallsWithDigits(text: string): string {
   let json = '';
   for (const { start, end } of parseTemplate(text, true).calls) {

@@ -1,6 +1,6 @@
 /**
- * Which values a block can name, and where they come from: `--var`, then the block, the file and the
- * environment.
+ * The variables that a block can use. In order of precedence, they come from `--var`, the block, the file and
+ * the environment.
  */
 
 import type { JsonNode } from '../../schema/exactJson.ts';
@@ -10,27 +10,27 @@ import type { KafkaFile, KafkaFileProblem, PositionedBlock } from '../syntax.ts'
 import type { TemplateFunctions } from '../template.ts';
 import { clusterAt, definitionsAt, producerOffsetsByName, type VariableDefinition } from './definitions.ts';
 
-/** What the blocks of one run share. */
+/** The state that all blocks of a run share. */
 export interface RunVariables {
-  /** `--var`. */
+  /** The values from `--var`. */
   readonly overrides: ReadonlyMap<string, string>;
   readonly environment: ReadonlyMap<string, string>;
-  /** undefined for one that has no value yet. */
+  /** A secret that has no value yet maps to undefined. */
   readonly secrets: ReadonlyMap<string, string | undefined>;
-  /** undefined in Restricted Mode. */
+  /** Undefined in Restricted Mode. */
   readonly processEnvironment: Readonly<Record<string, string | undefined>> | undefined;
-  /** The last message of each PRODUCER block that has run, by its name. */
+  /** The last message of each PRODUCER block that has run, by block name. */
   readonly results: Map<string, BlockResult>;
-  /** What the `@var` lines gave, by their place in the file: a variable has one value in a run. */
+  /** The evaluated `@var` definitions by file offset. A variable keeps its value for the whole run. */
   readonly generated: Map<number, string>;
-  /** Needed when `callsFunctions(file)`. */
+  /** Required if `callsFunctions(file)` is true. */
   readonly functions: TemplateFunctions | undefined;
   readonly seed: number;
-  /** When the run began, in milliseconds since the epoch. */
+  /** The start time of the run, in milliseconds since the epoch. */
   readonly now: number;
 }
 
-/** Texts before they were encoded. */
+/** The text of a message before encoding. */
 export interface MessageText {
   readonly key: string | null;
   readonly value: string | null;
@@ -40,18 +40,18 @@ export interface MessageText {
 export interface BlockResult extends MessageText {
   readonly topic: string;
   readonly partition: number;
-  /** -1 with acks=0. */
+  /** The offset, or -1 with acks=0. */
   readonly offset: number;
 }
 
 export interface VariableScope {
   readonly variables: RunVariables;
-  /** Those of the file, then those of the block; the last one of a name counts. */
+  /** The definitions of the file, followed by those of the block. The last definition of a name wins. */
   readonly definitions: readonly VariableDefinition[];
   readonly producers: ReadonlyMap<string, unknown>;
-  /** `-- @cluster:` of the block, else of the file. */
+  /** The `-- @cluster:` value of the block, or else of the file. */
   readonly cluster: string | undefined;
-  /** Such a line is misspelt, so the block must not run. */
+  /** Set if a `-- @cluster:` line is misspelled. The block must not run in that case. */
   readonly malformedGuard?: KafkaFileProblem | undefined;
   readonly row?: JsonNode | undefined;
 }
@@ -68,7 +68,7 @@ export function scopeAt(file: KafkaFile, block: PositionedBlock, variables: RunV
 
 export const secretMask = '••••';
 
-/** For everything that is shown or reported. */
+/** Masks all secrets in a text. Apply it to everything that is displayed or reported. */
 export function maskSecrets(text: string, { secrets }: Pick<RunVariables, 'secrets'>): string {
   return [...secrets.values()]
     .flatMap((secret) => (secret ? [secret, escapeString(secret, '"'), escapeString(secret, "'")] : []))
@@ -80,7 +80,10 @@ export function maskSecrets(text: string, { secrets }: Pick<RunVariables, 'secre
     );
 }
 
-/** Writers of JSON differ in what they escape: `=` may come back as `\u003d`, and `/` as `\/`. */
+/**
+ * Masks a secret regardless of its escaping. JSON writers differ: `=` may appear as `\u003d`, and `/` as
+ * `\/`.
+ */
 function maskEscapedSecret(text: string, secret: string): string {
   if (!text.includes('\\')) return text;
   const parts = unescapeString(text.replace(/\\+/g, '\\')).split(secret);
@@ -96,10 +99,10 @@ function maskEscapedSecret(text: string, secret: string): string {
     .join(secretMask);
 }
 
-/** Fewer characters tell nothing, and would match by chance. */
+/** A shorter prefix reveals nothing and would match by chance. */
 const minPrefixLength = 4;
 
-/** An excerpt may end in the middle of a secret. */
+/** Masks the start of a secret at the end of a truncated excerpt. */
 function maskTruncatedSecret(text: string, secret: string): string {
   if (!text.includes('…')) return text;
   let masked = text;
@@ -109,7 +112,7 @@ function maskTruncatedSecret(text: string, secret: string): string {
   return masked;
 }
 
-/** A text as it stands between these quotes. */
+/** Escapes a text for use between the given quotes. */
 export function escapeString(text: string, quote: string): string {
   const inside = JSON.stringify(text).slice(1, -1);
   return quote === "'" ? inside.replaceAll("'", "\\'") : inside;

@@ -1,8 +1,8 @@
-/** Which secrets a text needs, so that only those are asked for. */
+/** Determines which secrets a text needs, so that the user is only prompted for those. */
 import { referencesIn } from './reference.ts';
 import type { VariableScope } from './scope.ts';
 
-/** Those that it names itself, and through variables. */
+/** Returns the secrets that a text refers to, directly or through variables. */
 export function referencedSecrets(
   text: string,
   { definitions, variables }: VariableScope,
