@@ -37,10 +37,10 @@ import {
   readTimestamp,
   type StartPosition,
 } from './values.ts';
-import { substituteText } from './variables/fill.ts';
 import { readRowSource, splitValue } from './variables/rows.ts';
 import type { VariableScope } from './variables/scope.ts';
 import { referencedSecrets } from './variables/secrets.ts';
+import { substituteText } from './variables/substitute.ts';
 
 /** A record created from a producer block. It has the same shape as the record that the client sends. */
 export interface FileRecord {

@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve, sep } from 'node:path';
 import { isManifest, ServiceResolver } from '../naming/services.ts';
 import { topicLocations } from '../naming/topicMap.ts';
-import { unresolvedLocations } from '../naming/unresolvedPlaces.ts';
+import { unresolvedLocations } from '../naming/unresolvedLocations.ts';
 import type { FolderScanResult } from './folderScan.ts';
 import { findWorkTree } from './ignoreRules.ts';
 import type { ReportedUse } from './report/lintReport.ts';

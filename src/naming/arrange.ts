@@ -3,11 +3,12 @@
  * joins them into a suggested name. The ruler and the suggestion both use the result. Severity is decided
  * elsewhere.
  */
+
+import { assignFreeSegments, effectiveService } from './assignFreeSegments.ts';
 import type { NameContext, RulerSegment } from './convention.ts';
-import { assignFreeSegments, effectiveService } from './distribute.ts';
 import { isEnvironment } from './environments.ts';
 import { extractKnownParts, isNamespace, isNoise, type NamePart, withoutEnvironments } from './extract.ts';
-import type { NameTemplate, SegmentRule } from './shape.ts';
+import type { NameTemplate, SegmentRule } from './nameTemplate.ts';
 import { isAction, isCommand, isLogNoun, isOutcomeVerb, toPastTense } from './verbs.ts';
 import { joinWords, splitAtSeparator } from './words.ts';
 

@@ -3,10 +3,10 @@
  * is incremental, so a caller with ten thousand names can stay responsive.
  */
 import type { NameVerdict } from './check.ts';
-import { type LintConfig, type NameEvaluation, NameLinter } from './judge.ts';
-import { toMetricName } from './legality.ts';
-import { versionStem } from './neighbours.ts';
+import { type LintConfig, type NameEvaluation, NameLinter } from './nameLinter.ts';
 import type { NamingPolicy } from './policy.ts';
+import { versionStem } from './similarNames.ts';
+import { toMetricName } from './validity.ts';
 
 export interface AuditedName extends NameEvaluation {
   readonly name: string;

@@ -13,17 +13,17 @@ import type {
 } from './convention.ts';
 import { explainDerivedName } from './derivedNames.ts';
 import { isIgnored } from './ignored.ts';
+import { getNameTemplate, type NameTemplate } from './nameTemplate.ts';
+import { type Sentence, sentence, toEnglish } from './sentence.ts';
+import { findNearDuplicate, findOtherVersion } from './similarNames.ts';
+import { normalizeSpelling } from './typos.ts';
 import {
   findCollidingName,
   findPlaceholder,
   type TopicNameError,
   toValidName,
   validateTopicName,
-} from './legality.ts';
-import { findNearDuplicate, findOtherVersion } from './neighbours.ts';
-import { type Sentence, sentence, toEnglish } from './sentence.ts';
-import { getNameTemplate, type NameTemplate } from './shape.ts';
-import { normalizeSpelling } from './typos.ts';
+} from './validity.ts';
 import { isExchange, isImperative, isPastTense, isResult, toImperative, toPastTense } from './verbs.ts';
 
 export type NameVerdict = 'conforming' | 'convention' | 'illegal' | 'collision' | 'ignored';

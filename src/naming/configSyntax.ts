@@ -6,9 +6,9 @@
 import { findNodeAtLocation, getNodeValue, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import { isObject } from '../base/isObject.ts';
 import { defaultConvention, type NamingConvention } from './convention.ts';
+import { compileSegmentPattern, getNameTemplate } from './nameTemplate.ts';
 import { presets } from './presets.ts';
 import { type Sentence, sentence } from './sentence.ts';
-import { compileSegmentPattern, getNameTemplate } from './shape.ts';
 import type { NamingConfigKeys } from './teamConfig.ts';
 
 export interface NamingConfigProblem {

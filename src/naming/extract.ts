@@ -4,7 +4,7 @@
  * suggestions.
  */
 import { isEnvironment, isEnvironmentWord } from './environments.ts';
-import type { NameTemplate, SegmentRule } from './shape.ts';
+import type { NameTemplate, SegmentRule } from './nameTemplate.ts';
 import { type NameSpan, splitWords } from './words.ts';
 
 /**

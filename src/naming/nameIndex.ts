@@ -3,7 +3,7 @@
  * other spellings and typos. `check.ts` turns them into findings.
  */
 import { addTo } from '../base/multimap.ts';
-import { versionStem } from './neighbours.ts';
+import { versionStem } from './similarNames.ts';
 import { normalizeSpelling } from './typos.ts';
 
 /** Longer texts are not valid names, and would have too many variants to index. */

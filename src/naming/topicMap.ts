@@ -2,7 +2,7 @@
  * Builds the topic map of a folder: the files that publish to each topic, read it or only name it. It does
  * not read files or search them for names.
  */
-import { validateTopicName } from './legality.ts';
+import { validateTopicName } from './validity.ts';
 
 /** An occurrence of a topic name in a file. */
 export interface NameOccurrence {

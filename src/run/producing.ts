@@ -13,7 +13,11 @@ import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client
 import { failureOf } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/plan.ts';
 import type { KafkaFileProblem, ProducerBlock } from '../kafkaFile/syntax.ts';
-import { type MessageRow, type RenderedMessage, renderMessage } from '../kafkaFile/variables/message.ts';
+import {
+  type MessageRow,
+  type RenderedMessage,
+  renderMessage,
+} from '../kafkaFile/variables/renderMessage.ts';
 import { type BlockResult, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { withEncoders } from './planEncoders.ts';

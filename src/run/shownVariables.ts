@@ -1,8 +1,8 @@
 /** What a debugger shows at a block: the variables in its scope, and what else its templates name. */
 import type { KafkaFile, PositionedBlock } from '../kafkaFile/syntax.ts';
-import { substituteText } from '../kafkaFile/variables/fill.ts';
 import { referenceAt } from '../kafkaFile/variables/reference.ts';
 import { maskSecrets, type RunVariables, scopeAt } from '../kafkaFile/variables/scope.ts';
+import { substituteText } from '../kafkaFile/variables/substitute.ts';
 
 export function shownVariables(
   file: KafkaFile,

@@ -6,8 +6,8 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { NamingFinding } from '../naming/convention.ts';
-import { findPlaceholder } from '../naming/legality.ts';
 import { isViolation } from '../naming/policy.ts';
+import { findPlaceholder } from '../naming/validity.ts';
 
 export interface NameChoice {
   /** `take` accepts the name, `edit` lets the user complete it first, and `refuse` blocks it. */

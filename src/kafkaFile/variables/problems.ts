@@ -17,9 +17,9 @@ import {
 import { parseTemplate, type TemplateFunctions, unknownCallProblems } from '../template.ts';
 import { findSimilarName } from '../typos.ts';
 import { definitionsAt, pragmasAt, producerOffsetsByName, readDefinition } from './definitions.ts';
-import { unknownReferenceProblem } from './fill.ts';
 import { mayBeText, mayHaveVariables, type VariableReference } from './reference.ts';
 import { findRowFile } from './rows.ts';
+import { unknownReferenceProblem } from './substitute.ts';
 
 interface VariableUse extends VariableReference {
   /** The block that contains the use. Undefined at the top of the file. */

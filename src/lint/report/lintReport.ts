@@ -1,5 +1,5 @@
 /** The data that all report formats share: each topic name with its location and findings. */
-import type { NameEvaluation } from '../../naming/judge.ts';
+import type { NameEvaluation } from '../../naming/nameLinter.ts';
 import type { TopicLocation } from '../../naming/topicMap.ts';
 import type { LocatedName } from '../locatedName.ts';
 import type { SkippedFile } from '../walk.ts';

@@ -10,8 +10,8 @@ import {
   type KafkaFile,
   type ValueOrProblem,
 } from '../../kafkaFile/syntax.ts';
-import { substituteText } from '../../kafkaFile/variables/fill.ts';
 import { scopeAt, type VariableScope } from '../../kafkaFile/variables/scope.ts';
+import { substituteText } from '../../kafkaFile/variables/substitute.ts';
 import { type Outcome, RunError, recordLines } from '../outcome.ts';
 import type { RunContext } from '../runContext.ts';
 import { decodingFor } from './decoding.ts';

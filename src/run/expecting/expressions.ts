@@ -7,8 +7,8 @@ import {
   type TextSpan,
   type ValueOrProblem,
 } from '../../kafkaFile/syntax.ts';
-import { substituteText } from '../../kafkaFile/variables/fill.ts';
 import type { VariableScope } from '../../kafkaFile/variables/scope.ts';
+import { substituteText } from '../../kafkaFile/variables/substitute.ts';
 import { type Condition, compileConditions } from '../../messages/conditions.ts';
 import { compileExpression } from '../../messages/expression.ts';
 import type { FilterError } from '../../messages/filter.ts';

@@ -5,7 +5,7 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
-import { validateTopicName } from '../../naming/legality.ts';
+import { validateTopicName } from '../../naming/validity.ts';
 import type { Found, Occurrence, Role, Tentative } from '../recogniser.ts';
 import type { Picker } from './picks.ts';
 import {

@@ -1,7 +1,7 @@
 /** Finds topic names that nothing uses yet: the other constants in a class, enum or object of topic names. */
 
 import { addTo } from '../../base/multimap.ts';
-import { validateTopicName } from '../../naming/legality.ts';
+import { validateTopicName } from '../../naming/validity.ts';
 import type { Declaration, Expression, Program, Text } from './program.ts';
 
 /** Constants that stand among topic names and are something else. */

@@ -3,7 +3,7 @@
  * conventional name one press away. It creates nothing.
  */
 import * as vscode from 'vscode';
-import { findPlaceholder } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/validity.ts';
 import { completeName } from '../naming/completeName.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { formatConfigs, parseConfigs } from '../../client/admin/configText.ts';
 import type { NewTopic } from '../../client/model.ts';
-import { findPlaceholder } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/validity.ts';
 import { type NameChoice, type NameRules, nameChoices } from '../../sidebar/nameChoices.ts';
 import {
   configureInput,

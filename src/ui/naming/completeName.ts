@@ -3,7 +3,7 @@
  * the other.
  */
 import * as vscode from 'vscode';
-import { findPlaceholder } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/validity.ts';
 import { promptText, type StepPosition, type StepResult } from '../common/wizard.ts';
 
 /** @param refusal why a complete name cannot be used; undefined when it can */

@@ -3,7 +3,7 @@
  * made.
  */
 import * as vscode from 'vscode';
-import { findPlaceholder } from '../../naming/legality.ts';
+import { findPlaceholder } from '../../naming/validity.ts';
 import { type NamedPlace, type NameSources, placesInSource } from './places.ts';
 import { openAsSaved } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import { defaultConvention, type NamingConvention, type NamingFinding } from '../../naming/convention.ts';
-import { getNameTemplate } from '../../naming/shape.ts';
+import { getNameTemplate } from '../../naming/nameTemplate.ts';
 
 export const namingSection = 'eddy.naming';
 

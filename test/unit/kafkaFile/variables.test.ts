@@ -4,13 +4,13 @@ import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { planConsumer } from '../../../src/kafkaFile/plan.ts';
-import { substituteText } from '../../../src/kafkaFile/variables/fill.ts';
 import {
   undefinedVariableProblems,
   unknownColumnProblems,
 } from '../../../src/kafkaFile/variables/problems.ts';
 import { referenceAt } from '../../../src/kafkaFile/variables/reference.ts';
 import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
+import { substituteText } from '../../../src/kafkaFile/variables/substitute.ts';
 import { templateFunctions } from '../../../src/run/templateFunctions.ts';
 import { newVariables } from '../../../src/run/variables.ts';
 import { countingFunctions } from './functions.ts';

@@ -1,7 +1,7 @@
 /** Arrows on the topic map whose topic reaches the Kafka call through objects, settings or other files. */
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
-import { unresolvedLocations } from '../../../src/naming/unresolvedPlaces.ts';
+import { unresolvedLocations } from '../../../src/naming/unresolvedLocations.ts';
 import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
 

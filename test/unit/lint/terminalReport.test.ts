@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { CheckedName } from '../../../src/lint/report/lintReport.ts';
 import { formatTerminalReport, type TerminalInfo } from '../../../src/lint/report/terminalReport.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { NameLinter } from '../../../src/naming/judge.ts';
+import { NameLinter } from '../../../src/naming/nameLinter.ts';
 import { readTeamConfig } from '../../../src/naming/teamConfig.ts';
 
 interface Use {

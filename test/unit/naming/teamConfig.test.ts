@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { getVerdict } from '../../../src/naming/check.ts';
 import { defaultConvention, type NamingConvention } from '../../../src/naming/convention.ts';
+import { getNameTemplate } from '../../../src/naming/nameTemplate.ts';
 import { presets } from '../../../src/naming/presets.ts';
 import { toEnglish } from '../../../src/naming/sentence.ts';
-import { getNameTemplate } from '../../../src/naming/shape.ts';
 import {
   addToBaseline,
   addToIgnoreList,

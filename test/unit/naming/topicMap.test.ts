@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { isManifest, ServiceResolver } from '../../../src/naming/services.ts';
 import { buildTopicMap, isTestPath, topicLocations } from '../../../src/naming/topicMap.ts';
-import { unresolvedLocations } from '../../../src/naming/unresolvedPlaces.ts';
+import { unresolvedLocations } from '../../../src/naming/unresolvedLocations.ts';
 
 const written = (path: string, line = 0, mention = false) => ({ name: 'orders', path, line, mention });
 const use = (path: string, role: 'writes' | 'reads' | undefined, line = 5) => ({

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import { defaultConvention } from '../../../src/naming/convention.ts';
-import { NameLinter } from '../../../src/naming/judge.ts';
+import { NameLinter } from '../../../src/naming/nameLinter.ts';
 import type { UsedTopic } from '../../../src/naming/topicMap.ts';
 import { oneSidedTopics } from '../../../src/naming/usage.ts';
 

@@ -17,9 +17,9 @@ import type { CursorContext } from '../../../kafkaFile/service/cursorContext.ts'
 import type { FullServiceData, ServiceData } from '../../../kafkaFile/service/serviceData.ts';
 import { findProperty } from '../../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../../kafkaFile/variables/definitions.ts';
-import { substituteText } from '../../../kafkaFile/variables/fill.ts';
 import { findRowFile } from '../../../kafkaFile/variables/rows.ts';
 import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
+import { substituteText } from '../../../kafkaFile/variables/substitute.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
 import { newVariables } from '../../../run/variables.ts';
 import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';

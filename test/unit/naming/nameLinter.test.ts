@@ -3,13 +3,13 @@ import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention, type NamingConvention } from '../../../src/naming/convention.ts';
+import { NameIndex } from '../../../src/naming/nameIndex.ts';
 import {
   type LintConfig,
   type NameEvaluation,
   NameLinter,
   type UsedName,
-} from '../../../src/naming/judge.ts';
-import { NameIndex } from '../../../src/naming/nameIndex.ts';
+} from '../../../src/naming/nameLinter.ts';
 
 const conforming = 'ecommerce.order.event.created.v1';
 

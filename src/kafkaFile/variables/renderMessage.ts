@@ -4,8 +4,8 @@ import type { FileRecord, ProducerPlan } from '../plan.ts';
 import { encodeRecord, renderText } from '../render.ts';
 import type { ValueOrProblem } from '../syntax.ts';
 import { renderTemplate, type Template, tryRendering } from '../template.ts';
-import { bindVariables } from './fill.ts';
 import type { MessageText, VariableScope } from './scope.ts';
+import { bindVariables } from './substitute.ts';
 
 /**
  * The input for one message: a row of a data file, or a line or array item of the block's value. Only the

@@ -2,8 +2,9 @@
  * Finds names that resemble a topic name: probable duplicates and other versions. Both can be intentional, so
  * they are only reported as information.
  */
-import { toMetricName } from './legality.ts';
+
 import { differByTypo, normalizeSpelling } from './typos.ts';
+import { toMetricName } from './validity.ts';
 
 const minComparableLength = 5;
 

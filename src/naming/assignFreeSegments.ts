@@ -5,7 +5,7 @@
  */
 import type { NameContext } from './convention.ts';
 import { type ExtractedParts, type NamePart, wordsToPart } from './extract.ts';
-import type { NameTemplate, SegmentRule } from './shape.ts';
+import type { NameTemplate, SegmentRule } from './nameTemplate.ts';
 import { isAction, isDataNoun, isObject, startsDescription, startsWithNoun } from './verbs.ts';
 import { joinWords, type NameSpan, splitWords } from './words.ts';
 
