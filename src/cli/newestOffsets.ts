@@ -25,7 +25,7 @@ export async function findNewestOffsets(
       service,
       ranges.map((range) => ({ topic, ...range })),
     );
-    plan.found(batch);
+    plan.addResults(batch);
     for (const mark of batch) marks.push(mark);
   }
   const starts = new Map<number, number>();

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { decodeText } from '../base/decodeText.ts';
 import { errorMessage } from '../base/errors.ts';
-import { tokenKeysIn } from '../client/auth/tokenKeys.ts';
+import { parseTokenKeys } from '../client/auth/tokenKeys.ts';
 import type { TokenSettings } from '../server/control.ts';
 import { UsageError } from '../server/usageError.ts';
 
@@ -55,7 +55,7 @@ export function parseTokens(values: TokenArguments): TokenSettings {
 
 function readKeys(file: string): NonNullable<TokenSettings['keys']> {
   try {
-    return tokenKeysIn(decodeText(readFileSync(file))?.text ?? '');
+    return parseTokenKeys(decodeText(readFileSync(file))?.text ?? '');
   } catch (error) {
     const reason = errorMessage(error);
     throw new UsageError(

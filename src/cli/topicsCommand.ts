@@ -1,5 +1,5 @@
 /** The `topics` command: lists all non-internal topics with an upper bound on their message counts. */
-import { byTopic } from '../client/connection/metadata.ts';
+import { groupByTopic } from '../client/connection/metadata.ts';
 import type { TopicInfo } from '../client/model.ts';
 import { UsageError } from '../server/usageError.ts';
 import { parseClusterArguments, withCluster } from './clusterCommand.ts';
@@ -27,7 +27,7 @@ export async function topicsCommand(args: readonly string[]): Promise<number> {
     const { topics } = await service.metadata();
     const shown = topics.filter(({ internal }) => !internal).toSorted((a, b) => (a.name < b.name ? -1 : 1));
     const offsets = await service.offsets(shown.map(({ name }) => name));
-    const offsetSpans = new Map(byTopic(offsets).map(({ topic, items }) => [topic, items]));
+    const offsetSpans = new Map(groupByTopic(offsets).map(({ topic, items }) => [topic, items]));
     const lines = shown.map((topic) =>
       toTopicRow(topic, offsetSpans.get(topic.name)?.map(({ low, high }) => high - low) ?? []),
     );

@@ -25,14 +25,14 @@ import { GroupReader } from './consume/groupReader.ts';
 import { listOffsets } from './consume/offsets.ts';
 import { TopicReader } from './consume/topicReader.ts';
 import { type KafkaError, localError } from './errors.ts';
-import { atCoordinator } from './groups/groupAdmin.ts';
-import { groupKind } from './groups/groupKinds.ts';
+import { withCoordinator } from './groups/groupAdmin.ts';
+import { parseGroupKind } from './groups/groupKinds.ts';
 import {
-  describeAt,
-  describeListed,
+  describeAtCoordinator,
+  describeListedGroups,
   type GroupState,
+  listGroupPartitions,
   listGroups,
-  partitionsOf,
   withLag,
 } from './groups/groups.ts';
 import type {
@@ -86,9 +86,9 @@ export class ClusterClient implements ClusterService {
   ): Promise<readonly PartitionOffsets[]> {
     const open = this.#open();
     const cluster = await open.recent();
-    const wanted = new Set(topics);
+    const requested = new Set(topics);
     const partitions = cluster.topics
-      .filter((topic) => wanted.has(topic.name))
+      .filter((topic) => requested.has(topic.name))
       .flatMap((topic) => topic.partitions.map(({ partition }) => ({ topic: topic.name, partition })));
     return await listOffsets(open.wire, cluster, partitions, isolation);
   }
@@ -134,33 +134,33 @@ export class ClusterClient implements ClusterService {
   async describeGroups(): Promise<readonly GroupDetail[]> {
     const open = this.#open();
     const listed = await listGroups(open.wire, (await open.recent()).brokers);
-    return await withOffsets(open, await describeListed(open.wire, listed));
+    return await withOffsets(open, await describeListedGroups(open.wire, listed));
   }
 
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const open = this.#open();
     const { wire } = open;
-    const coordinator = await atCoordinator(wire, groupId, 'Describe', (one) => one.find());
-    const listed = await wire.request(listGroupsApi, coordinator, {});
+    const address = await withCoordinator(wire, groupId, 'Describe', (coordinator) => coordinator.find());
+    const listed = await wire.request(listGroupsApi, address, {});
     wire.check(listed.errorCode);
-    const type = groupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
-    const described = await describeAt(wire, coordinator, coordinator.id, [{ groupId, type }], (error) => {
+    const type = parseGroupKind(listed.groups.find((group) => group.groupId === groupId)?.groupType ?? '');
+    const described = await describeAtCoordinator(wire, address, address.id, [{ groupId, type }], (error) => {
       throw error;
     });
     const [group] = await withOffsets(open, described);
-    return group ?? deadGroup(groupId, coordinator.id);
+    return group ?? deadGroup(groupId, address.id);
   }
 
   async consume(options: ConsumeOptions, handlers: ConsumeHandlers): Promise<Consumption> {
-    return this.#hold(
+    return this.#track(
       options.groupId === undefined
-        ? await browse(this.#ownWire(), options, handlers)
+        ? await browse(this.#createWire(), options, handlers)
         : this.#join(options.groupId, options, handlers),
     );
   }
 
   async read(options: ReadOptions, handlers: ReadHandlers): Promise<Reading> {
-    return this.#hold(new TopicReader(this.#ownWire(), options, handlers));
+    return this.#track(new TopicReader(this.#createWire(), options, handlers));
   }
 
   async close(): Promise<void> {
@@ -173,23 +173,23 @@ export class ClusterClient implements ClusterService {
    * Closed with the client, unless it was closed before or has closed itself.
    * @throws {KafkaError} `CLOSED` when it comes too late
    */
-  #hold<Held extends Consumption>(held: Held): Held {
-    const close = held.close.bind(held);
-    held.close = async () => {
-      this.#consumptions.delete(held);
+  #track<Tracked extends Consumption>(consumption: Tracked): Tracked {
+    const close = consumption.close.bind(consumption);
+    consumption.close = async () => {
+      this.#consumptions.delete(consumption);
       await close();
     };
     if (this.#closed) {
-      void held.close();
-      throw closed();
+      void consumption.close();
+      throw closedError();
     }
-    this.#consumptions.add(held);
-    return held;
+    this.#consumptions.add(consumption);
+    return consumption;
   }
 
   /** @throws {KafkaError} `CLOSED` */
-  #ownWire(): Wire {
-    if (this.#closed) throw closed();
+  #createWire(): Wire {
+    if (this.#closed) throw closedError();
     return new Wire(this.profile, { clientId: this.#clientId });
   }
 
@@ -202,13 +202,13 @@ export class ClusterClient implements ClusterService {
 
   /** @throws {KafkaError} `CLOSED` */
   #open(): OpenCluster {
-    if (this.#closed) throw closed();
+    if (this.#closed) throw closedError();
     this.#opened ??= new OpenCluster(this.profile, this.#clientId, this.#hasMajority);
     return this.#opened;
   }
 }
 
-function closed(): KafkaError {
+function closedError(): KafkaError {
   return localError('CLOSED', 'The connection was closed.');
 }
 
@@ -218,12 +218,12 @@ async function withOffsets(
   groups: readonly GroupState[],
 ): Promise<readonly GroupDetail[]> {
   const cluster = await open.recent();
-  const wanted = new Map<string, TopicPartition>();
-  for (const item of groups.flatMap(partitionsOf)) {
-    wanted.set(partitionKey(item.topic, item.partition), item);
+  const requested = new Map<string, TopicPartition>();
+  for (const item of groups.flatMap(listGroupPartitions)) {
+    requested.set(partitionKey(item.topic, item.partition), item);
   }
   // Where no leader answers, the groups are known all the same, and their lag is not.
-  const ranges = await listOffsets(open.wire, cluster, [...wanted.values()]).catch(() => []);
+  const ranges = await listOffsets(open.wire, cluster, [...requested.values()]).catch(() => []);
   return groups.map((group) => withLag(group, ranges));
 }
 

@@ -10,16 +10,16 @@ import { connect as connectTls } from 'node:tls';
 import { ClusterClient } from './clusterClient.ts';
 import {
   apiVersionsRequest,
-  offeredMechanisms,
-  readFrame,
+  readOfferedMechanisms,
+  readProbeFrame,
   saslHandshakeRequest,
 } from './connection/probeFrames.ts';
-import { tlsOptions } from './connection/tlsOptions.ts';
-import { addressOf } from './connection/wire.ts';
+import { toNodeTlsOptions } from './connection/tlsOptions.ts';
+import { parseBrokerAddress } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 
-export type Finding =
+export type ConnectionFinding =
   /** Every step went well. */
   | { readonly kind: 'well'; readonly brokers: number; readonly clusterId: string }
   /** The host has no address; or nobody says whether it has one. */
@@ -27,7 +27,12 @@ export type Finding =
   | { readonly kind: 'refused' | 'timedOut'; readonly server: string }
   | { readonly kind: 'unreachable'; readonly server: string; readonly reason: string }
   /** A broker sends its clients to an address that cannot be reached from here. */
-  | { readonly kind: 'advertised'; readonly broker: number; readonly address: string; readonly why: Finding }
+  | {
+      readonly kind: 'advertised';
+      readonly broker: number;
+      readonly address: string;
+      readonly why: ConnectionFinding;
+    }
   | { readonly kind: 'kafka'; readonly name: string; readonly message: string }
   | ProtocolFinding
   | CertificateFinding;
@@ -61,12 +66,12 @@ export type CertificateFinding =
   | { readonly kind: 'tlsFailed'; readonly server: string; readonly reason: string };
 
 /** Milliseconds that each step may take. */
-const usualPatience = 4_000;
+const defaultStepTimeoutMs = 4_000;
 
-interface Surroundings {
+interface DiagnoseOptions {
   /** Of a host's name; rejects as Node's does. */
   lookup(host: string): Promise<unknown>;
-  readonly patience: number;
+  readonly timeoutMs: number;
 }
 
 /**
@@ -75,16 +80,16 @@ interface Surroundings {
  */
 export async function diagnose(
   profile: ClusterProfile,
-  surroundings: Surroundings = { lookup, patience: usualPatience },
-): Promise<readonly Finding[]> {
-  const examineHere = (server: string) => examine(server, profile, surroundings);
-  const servers = await Promise.all(profile.bootstrapServers.map(examineHere));
+  options: DiagnoseOptions = { lookup, timeoutMs: defaultStepTimeoutMs },
+): Promise<readonly ConnectionFinding[]> {
+  const probe = (server: string) => probeServer(server, profile, options);
+  const servers = await Promise.all(profile.bootstrapServers.map(probe));
   const problems = servers.filter((finding) => finding !== undefined);
   if (problems.length === servers.length) return problems;
   const client = new ClusterClient({ profile });
   try {
     const cluster = await client.metadata();
-    return [...problems, ...(await examineAdvertised(cluster, examineHere))];
+    return [...problems, ...(await probeAdvertised(cluster, probe))];
   } catch (error) {
     const { name, message } = toKafkaError(error);
     const server = profile.bootstrapServers.join(',');
@@ -98,70 +103,71 @@ export async function diagnose(
   }
 }
 
-async function examineAdvertised(
+async function probeAdvertised(
   cluster: ClusterInfo,
-  examineHere: (server: string) => Promise<Finding | undefined>,
-): Promise<readonly Finding[]> {
+  probe: (server: string) => Promise<ConnectionFinding | undefined>,
+): Promise<readonly ConnectionFinding[]> {
   const findings = await Promise.all(
-    cluster.brokers.map(async ({ id, host, port }): Promise<Finding | undefined> => {
+    cluster.brokers.map(async ({ id, host, port }): Promise<ConnectionFinding | undefined> => {
       const address = `${host}:${port}`;
-      const why = await examineHere(address);
+      const why = await probe(address);
       return why && { kind: 'advertised', broker: id, address, why };
     }),
   );
-  const bad = findings.filter((finding) => finding !== undefined);
-  return bad.length > 0
-    ? bad
+  const problems = findings.filter((finding) => finding !== undefined);
+  return problems.length > 0
+    ? problems
     : [{ kind: 'well', brokers: cluster.brokers.length, clusterId: cluster.clusterId }];
 }
 
 /** undefined = a Kafka broker answers there, and offers the mechanism that is wanted. */
-async function examine(
+async function probeServer(
   server: string,
   profile: ClusterProfile,
-  { lookup: find, patience }: Surroundings,
-): Promise<Finding | undefined> {
-  const { host, port } = addressOf(server);
-  const silence = sleep(patience, 'silence', { ref: false });
-  const found = await Promise.race([find(host), silence]).catch((error: unknown) => error);
-  if (found === 'silence') return { kind: 'dnsSilent', server };
-  if (found instanceof Error) return unresolved(found, server);
+  { lookup: find, timeoutMs }: DiagnoseOptions,
+): Promise<ConnectionFinding | undefined> {
+  const { host, port } = parseBrokerAddress(server);
+  const timeout = sleep(timeoutMs, 'silence', { ref: false });
+  const resolved = await Promise.race([find(host), timeout]).catch((error: unknown) => error);
+  if (resolved === 'silence') return { kind: 'dnsSilent', server };
+  if (resolved instanceof Error) return classifyDnsError(resolved, server);
   let socket: Socket | undefined;
   try {
-    socket = await open(host, port, profile, patience);
-    const finding = await speak(socket, server, profile);
-    const isTls = finding?.kind === 'hangsUp' && (await speaksTls(host, port, patience));
+    socket = await openSocket(host, port, profile, timeoutMs);
+    const finding = await probeProtocol(socket, server, profile);
+    const isTls = finding?.kind === 'hangsUp' && (await acceptsTls(host, port, timeoutMs));
     return isTls ? { kind: 'wantsTls', server } : finding;
   } catch (error) {
-    const finding = findingOf(error, server);
-    const isCutOff = profile.security?.tls !== undefined && finding.kind === 'unreachable';
-    if (isCutOff && (await speaksPlaintext(host, port, patience))) return { kind: 'wantsPlaintext', server };
-    return isBareOfCertificate(error, profile) ? { kind: 'wantsCertificate', server } : finding;
+    const finding = classifyError(error, server);
+    const wasDisconnected = profile.security?.tls !== undefined && finding.kind === 'unreachable';
+    if (wasDisconnected && (await acceptsPlaintext(host, port, timeoutMs)))
+      return { kind: 'wantsPlaintext', server };
+    return lacksClientCertificate(error, profile) ? { kind: 'wantsCertificate', server } : finding;
   } finally {
     socket?.destroy();
   }
 }
 
 /** Java says that a certificate is bad when there is none. */
-function isBareOfCertificate(error: unknown, { security }: ClusterProfile): boolean {
+function lacksClientCertificate(error: unknown, { security }: ClusterProfile): boolean {
   const { code = '' } = error as NodeJS.ErrnoException;
   return security?.tls?.cert === undefined && code.includes('ALERT_BAD_CERTIFICATE');
 }
 
 /** Kafka takes the first bytes of TLS for the length of a request that is too long, and just hangs up. */
-async function speaksPlaintext(host: string, port: number, patience: number): Promise<boolean> {
+async function acceptsPlaintext(host: string, port: number, timeoutMs: number): Promise<boolean> {
   const profile = { id: '', name: '', bootstrapServers: [] };
   try {
-    const socket = await open(host, port, profile, patience);
-    const answer = await ask(socket, apiVersionsRequest);
+    const socket = await openSocket(host, port, profile, timeoutMs);
+    const response = await sendProbe(socket, apiVersionsRequest);
     socket.destroy();
-    return 'frame' in answer;
+    return 'frame' in response;
   } catch {
     return false;
   }
 }
 
-function unresolved(error: NodeJS.ErrnoException, server: string): Finding {
+function classifyDnsError(error: NodeJS.ErrnoException, server: string): ConnectionFinding {
   switch (error.code) {
     case 'ENOTFOUND':
     case 'ENODATA':
@@ -169,15 +175,15 @@ function unresolved(error: NodeJS.ErrnoException, server: string): Finding {
     case 'EAI_AGAIN':
       return { kind: 'dnsSilent', server };
     default:
-      return findingOf(error, server);
+      return classifyError(error, server);
   }
 }
 
 /** Most servers of TLS just hang up on who does not speak it. */
-async function speaksTls(host: string, port: number, patience: number): Promise<boolean> {
+async function acceptsTls(host: string, port: number, timeoutMs: number): Promise<boolean> {
   const security = { tls: { insecure: true } };
   const profile = { id: '', name: '', bootstrapServers: [], security };
-  return await open(host, port, profile, patience).then(
+  return await openSocket(host, port, profile, timeoutMs).then(
     (socket) => {
       socket.destroy();
       return true;
@@ -186,14 +192,19 @@ async function speaksTls(host: string, port: number, patience: number): Promise<
   );
 }
 
-function open(host: string, port: number, { security }: ClusterProfile, patience: number): Promise<Socket> {
+function openSocket(
+  host: string,
+  port: number,
+  { security }: ClusterProfile,
+  timeoutMs: number,
+): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const tls = security?.tls;
     const socket: Socket =
       tls === undefined
         ? connect({ host, port }, () => resolve(socket))
-        : connectTls(tlsOptions(tls, { host, port }), () => resolve(socket));
-    socket.setTimeout(patience, () =>
+        : connectTls(toNodeTlsOptions(tls, { host, port }), () => resolve(socket));
+    socket.setTimeout(timeoutMs, () =>
       socket.destroy(Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' })),
     );
     socket.once('error', reject);
@@ -202,27 +213,28 @@ function open(host: string, port: number, { security }: ClusterProfile, patience
 }
 
 /** Asks what every broker answers, and if there is a login, whether it can be done in this way. */
-async function speak(
+async function probeProtocol(
   socket: Socket,
   server: string,
   { security }: ClusterProfile,
-): Promise<Finding | undefined> {
-  const answer = await ask(socket, apiVersionsRequest);
-  if (!('frame' in answer)) return strange(answer.bytes, server, security?.tls !== undefined);
+): Promise<ConnectionFinding | undefined> {
+  const response = await sendProbe(socket, apiVersionsRequest);
+  if (!('frame' in response))
+    return classifyUnexpectedBytes(response.bytes, server, security?.tls !== undefined);
   const mechanism = security?.sasl?.mechanism;
   // Where there are no logins, none is offered.
-  const handshake = await ask(socket, saslHandshakeRequest(mechanism ?? 'PLAIN'));
-  const offered = 'frame' in handshake ? offeredMechanisms(handshake.frame) : [];
+  const handshake = await sendProbe(socket, saslHandshakeRequest(mechanism ?? 'PLAIN'));
+  const offered = 'frame' in handshake ? readOfferedMechanisms(handshake.frame) : [];
   if (mechanism === undefined) {
     return offered.length === 0 ? undefined : { kind: 'wantsLogin', server, offered };
   }
   return offered.includes(mechanism) ? undefined : { kind: 'noSuchMechanism', server, mechanism, offered };
 }
 
-type Answer = { readonly frame: Buffer } | { readonly bytes: Buffer };
+type ProbeResponse = { readonly frame: Buffer } | { readonly bytes: Buffer };
 
 /** Resolves with a whole frame, or with what came instead of one. */
-function ask(socket: Socket, request: Buffer): Promise<Answer> {
+function sendProbe(socket: Socket, request: Buffer): Promise<ProbeResponse> {
   return new Promise((resolve, reject) => {
     let bytes: Buffer = Buffer.alloc(0);
     socket.removeAllListeners('close').removeAllListeners('error').removeAllListeners('data');
@@ -230,7 +242,7 @@ function ask(socket: Socket, request: Buffer): Promise<Answer> {
     socket.once('close', () => resolve({ bytes }));
     socket.on('data', (data: Buffer) => {
       bytes = Buffer.concat([bytes, data]);
-      const frame = readFrame(bytes);
+      const frame = readProbeFrame(bytes);
       if (frame === 'none') resolve({ bytes });
       else if (frame !== 'more') resolve({ frame });
     });
@@ -238,7 +250,7 @@ function ask(socket: Socket, request: Buffer): Promise<Answer> {
   });
 }
 
-function strange(bytes: Buffer, server: string, isTls: boolean): Finding {
+function classifyUnexpectedBytes(bytes: Buffer, server: string, isTls: boolean): ConnectionFinding {
   // A TLS record of the type "alert".
   if (bytes[0] === 0x15 && bytes[1] === 0x03) return { kind: 'wantsTls', server };
   if (bytes.length > 0) {
@@ -252,7 +264,7 @@ function strange(bytes: Buffer, server: string, isTls: boolean): Finding {
   return isTls ? { kind: 'wantsCertificate', server } : { kind: 'hangsUp', server };
 }
 
-const unknownAuthority = new Set([
+const unknownAuthorityCodes = new Set([
   'DEPTH_ZERO_SELF_SIGNED_CERT',
   'SELF_SIGNED_CERT_IN_CHAIN',
   'UNABLE_TO_GET_ISSUER_CERT',
@@ -261,13 +273,13 @@ const unknownAuthority = new Set([
   'CERT_SIGNATURE_FAILURE',
 ]);
 
-function findingOf(error: unknown, server: string): Finding {
+function classifyError(error: unknown, server: string): ConnectionFinding {
   if (error instanceof KafkaError) return { kind: 'kafka', name: error.name, message: error.message };
   const { code = '', message } = error as Error & { readonly code?: string };
   if (code === 'ECONNREFUSED') return { kind: 'refused', server };
   if (code === 'ETIMEDOUT') return { kind: 'timedOut', server };
   // Node.js goes on with advice for its own command line.
-  if (unknownAuthority.has(code))
+  if (unknownAuthorityCodes.has(code))
     return { kind: 'unknownAuthority', server, reason: message.replace(/;.*/s, '') };
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
     return { kind: 'expired', server, reason: message };

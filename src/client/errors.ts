@@ -68,24 +68,27 @@ export interface Permission {
 /**
  * An error that a broker answers with.
  * @param detail what the broker says of it, where it does
- * @param needed to name what is missing: brokers say only that something is forbidden
+ * @param permission to name what is missing: brokers say only that something is forbidden
  */
-export function brokerError(code: number, detail?: string | null, needed?: Permission): KafkaError {
+export function brokerError(code: number, detail?: string | null, permission?: Permission): KafkaError {
   const { name, retriable, message } = errorByCode(code);
-  const lacks = needed && missing(code, needed);
-  return new KafkaError({ code, name, retriable, message: lacks || detail || message });
+  const permissionMessage = permission && describeMissingPermission(code, permission);
+  return new KafkaError({ code, name, retriable, message: permissionMessage || detail || message });
 }
 
-function missing(code: number, { operation, topic, group, transactionalId }: Permission): string | undefined {
-  const places: Readonly<Record<number, string | undefined>> = {
+function describeMissingPermission(
+  code: number,
+  { operation, topic, group, transactionalId }: Permission,
+): string | undefined {
+  const resources: Readonly<Record<number, string | undefined>> = {
     [errorCodes.TOPIC_AUTHORIZATION_FAILED]: topic ? `topic "${topic}"` : undefined,
     [errorCodes.GROUP_AUTHORIZATION_FAILED]: group ? `group "${group}"` : undefined,
     [errorCodes.TRANSACTIONAL_ID_AUTHORIZATION_FAILED]:
       transactionalId && `transactional id "${transactionalId}"`,
     [errorCodes.CLUSTER_AUTHORIZATION_FAILED]: 'the cluster',
   };
-  const place = places[code];
-  return place && `No ${operation} permission on ${place}. Ask an administrator of the cluster for it.`;
+  const resource = resources[code];
+  return resource && `No ${operation} permission on ${resource}. Ask an administrator of the cluster for it.`;
 }
 
 /** Any thrown value as a `KafkaError`. */
@@ -98,17 +101,21 @@ export function toKafkaError(error: unknown): KafkaError {
   }
   const { code } = error as NodeJS.ErrnoException;
   const name = code !== undefined && networkCodes.has(code) ? 'NETWORK' : 'UNKNOWN';
-  return localError(name, refusalOf(error) ?? (error.message || reasonsOf(error)), error);
+  return localError(
+    name,
+    describeConnectionRefused(error) ?? (error.message || joinAggregateMessages(error)),
+    error,
+  );
 }
 
 /** Node.js says `connect ECONNREFUSED`. */
-function refusalOf(error: NodeJS.ErrnoException): string | undefined {
+function describeConnectionRefused(error: NodeJS.ErrnoException): string | undefined {
   if (error.code !== 'ECONNREFUSED' || !('address' in error && 'port' in error)) return undefined;
   return `${error.address}:${error.port} refused the connection.`;
 }
 
 /** Where a name has several addresses, Node.js says only of each why it cannot be reached. */
-function reasonsOf(error: Error): string {
+function joinAggregateMessages(error: Error): string {
   return error instanceof AggregateError ? error.errors.map(({ message }: Error) => message).join(', ') : '';
 }
 

@@ -5,7 +5,7 @@
 import { pollUntil, retry } from '../base/retry.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
-import { describeEveryTopic } from './connection/everyTopic.ts';
+import { describeAllTopics } from './connection/everyTopic.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
 import { Wire } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
@@ -31,10 +31,10 @@ export class OpenCluster {
   /** Connects nowhere yet. @param hasMajority when somebody knows better than what the cluster tells */
   constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
     this.wire = new Wire(profile, { clientId });
-    this.#produceWire = new Wire(profile, { clientId, requestTimeout: 20_000 });
+    this.#produceWire = new Wire(profile, { clientId, requestTimeoutMs: 20_000 });
     this.quorumWire = new Wire(profile, { clientId });
     const majority = new MajorityWatch(this.wire, this.quorumWire);
-    this.sender = new RecordSender(this.#produceWire, hasMajority ?? (() => majority.look()));
+    this.sender = new RecordSender(this.#produceWire, hasMajority ?? (() => majority.hasMajority()));
     this.#controller = new ControllerWatch(this.quorumWire, profile.bootstrapServers);
   }
 
@@ -45,11 +45,11 @@ export class OpenCluster {
     const address = this.#recent?.cluster.brokers.find(({ id }) => id === leader);
     this.wire.preferred = address;
     this.#produceWire.preferred = address;
-    const described = await describeEveryTopic(this.wire).catch((error: unknown) => {
+    const described = await describeAllTopics(this.wire).catch((error: unknown) => {
       // It has died since: the others know what becomes of the cluster.
       if (this.#recent === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
       this.wire.preferred = undefined;
-      return describeEveryTopic(this.wire);
+      return describeAllTopics(this.wire);
     });
     const brokers = described.brokers.map((broker) =>
       this.wire.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,

@@ -3,7 +3,7 @@
  * VS Code.
  */
 import { errorMessage } from '../base/errors.ts';
-import { type CertificateFinding, diagnose, type Finding } from '../client/doctor.ts';
+import { type CertificateFinding, type ConnectionFinding, diagnose } from '../client/doctor.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 
@@ -12,7 +12,7 @@ export type CertificateResult =
   | { readonly kind: 'unreadableFile'; readonly file: string; readonly reason: string };
 
 export type TestResult =
-  | Finding
+  | ConnectionFinding
   | CertificateResult
   | { readonly kind: 'registry'; readonly subjects: number }
   | { readonly kind: 'registryFailed'; readonly reason: string }

@@ -6,7 +6,7 @@
 import type { Disposable } from '../base/disposable.ts';
 import { Emitter } from '../base/emitter.ts';
 import type { Localizer } from '../base/localizer.ts';
-import { isPracticeName } from '../client/consume/practiceConsumer.ts';
+import { isPracticeClientId } from '../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
@@ -259,7 +259,7 @@ export class Learning {
 
 /** Of the explorer and its practice consumers. */
 function isOwnClient(id: string): boolean {
-  return id === 'eddy' || id.startsWith('eddy-') || isPracticeName(id);
+  return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
 }
 
 function listIn(memory: WorkspaceState, key: string): readonly string[] {

@@ -4,7 +4,7 @@
  */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import { isPracticeName } from '../client/consume/practiceConsumer.ts';
+import { isPracticeClientId } from '../client/consume/practiceConsumer.ts';
 import { isRemovable } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition, StreamsTasks } from '../client/model.ts';
 import { commaList, joinLabels } from './labels.ts';
@@ -71,7 +71,7 @@ export function isAssignedTo({ assignment }: GroupMember, { topic, partition }: 
 
 /** Adds `.fixed` if Kafka cannot remove the member, which hides Remove Member from its menu. */
 export function memberContext(group: GroupDetail, member: GroupMember): string {
-  const kind = isPracticeName(member.clientId) ? 'practiceMember' : 'member';
+  const kind = isPracticeClientId(member.clientId) ? 'practiceMember' : 'member';
   return isRemovable(group, member) ? kind : `${kind}.fixed`;
 }
 

@@ -49,7 +49,7 @@ const matchAllFilter = {
 };
 
 export async function describeAcls(cluster: OpenCluster): Promise<readonly AclResource[] | undefined> {
-  if (!(await cluster.wire.has(describeAclsApi))) return undefined;
+  if (!(await cluster.wire.supports(describeAclsApi))) return undefined;
   const response = await cluster.wire.request(describeAclsApi, 'any', matchAllFilter);
   if (response.errorCode === errorCodes.SECURITY_DISABLED) return undefined;
   cluster.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });

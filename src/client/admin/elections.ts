@@ -2,8 +2,8 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import type { PartitionResults } from '../adminService.ts';
-import { partitionParts } from '../connection/leaders.ts';
-import { topicError, topicInfoOf } from '../connection/metadata.ts';
+import { toPartitionResults } from '../connection/leaders.ts';
+import { findTopicInfo, topicError } from '../connection/metadata.ts';
 import { brokerError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -26,7 +26,7 @@ export async function electPreferredLeaders(
         .filter(({ errorCode }) => errorCode !== errorCodes.ELECTION_NOT_NEEDED)
         .map(({ partitionId, ...result }) => ({ ...result, partitionIndex: partitionId })),
     }));
-    return partitionParts(open.wire, topics, 'Alter', () => ({}));
+    return toPartitionResults(open.wire, topics, 'Alter', () => ({}));
   });
 }
 
@@ -34,7 +34,7 @@ async function fetchPartitions(
   open: OpenCluster,
   topic: string,
 ): Promise<{ readonly topic: string; readonly partitions: readonly number[] }> {
-  const info = topicInfoOf(await open.metadata(), topic);
+  const info = findTopicInfo(await open.metadata(), topic);
   if (info === undefined)
     throw topicError(brokerError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION), topic, 'Alter');
   return { topic, partitions: info.partitions.map(({ partition }) => partition) };

@@ -15,10 +15,10 @@ import type {
   QuorumReplica,
   TimedOffset,
 } from '../adminService.ts';
-import { askLeaders, partitionParts } from '../connection/leaders.ts';
-import { byTopic } from '../connection/metadata.ts';
+import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
-import { consumerReplica, isolationLevels } from '../consume/offsets.ts';
+import { consumerReplicaId, isolationLevels } from '../consume/offsets.ts';
 import { type KafkaError, localError, toKafkaError } from '../errors.ts';
 import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
@@ -37,14 +37,14 @@ export async function offsetsForTimes(
   { isolation = 'read_uncommitted' }: IsolationOption = {},
 ): Promise<PartitionResults<TimedOffset>> {
   const timestamp = typeof time === 'number' ? Math.trunc(time) : specialTimestamps[time];
-  return await askLeaders(open, partitions, async (broker, items) => {
+  return await queryLeaders(open, partitions, async (broker, items) => {
     if (
       time === 'max-timestamp' &&
       (await open.wire.version(listOffsetsApi, broker)) < minMaxTimestampVersion
     ) {
       throw localError('UNSUPPORTED', 'Kafka before 3.0 cannot find the latest timestamp.');
     }
-    const topics = byTopic(items).map(({ topic, items: topicItems }) => ({
+    const topics = groupByTopic(items).map(({ topic, items: topicItems }) => ({
       name: topic,
       partitions: topicItems.map((item) => ({
         partitionIndex: item.partition,
@@ -53,11 +53,11 @@ export async function offsetsForTimes(
       })),
     }));
     const response = await open.wire.request(listOffsetsApi, broker, {
-      replicaId: consumerReplica,
+      replicaId: consumerReplicaId,
       isolationLevel: isolationLevels[isolation],
       topics,
     });
-    return partitionParts(open.wire, response.topics, 'Describe', (result) => ({
+    return toPartitionResults(open.wire, response.topics, 'Describe', (result) => ({
       offset: nonNegative(result.offset),
       timestamp: nonNegative(result.timestamp),
       leaderEpoch: result.leaderEpoch < 0 ? undefined : result.leaderEpoch,
@@ -143,13 +143,13 @@ export async function describeProducers(
   open: OpenCluster,
   partitions: readonly TopicPartition[],
 ): Promise<PartitionResults<PartitionProducers>> {
-  return await askLeaders(open, partitions, async (broker, items) => {
-    const topics = byTopic(items).map(({ topic, items: topicItems }) => ({
+  return await queryLeaders(open, partitions, async (broker, items) => {
+    const topics = groupByTopic(items).map(({ topic, items: topicItems }) => ({
       name: topic,
       partitionIndexes: topicItems.map(({ partition }) => partition),
     }));
     const response = await open.wire.request(describeProducersApi, broker, { topics });
-    return partitionParts(open.wire, response.topics, 'Read', (result) => ({
+    return toPartitionResults(open.wire, response.topics, 'Read', (result) => ({
       producers: result.activeProducers.map((producer) => ({
         producerId: producer.producerId,
         producerEpoch: producer.producerEpoch,

@@ -3,8 +3,8 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import type { PartitionFailure, PartitionReassignmentInfo, PartitionResults } from '../adminService.ts';
-import { partitionParts } from '../connection/leaders.ts';
-import { byTopic } from '../connection/metadata.ts';
+import { toPartitionResults } from '../connection/leaders.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import type { TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
@@ -29,7 +29,7 @@ export async function cancelReassignments(
   open: OpenCluster,
   reassignments: readonly TopicPartition[],
 ): Promise<PartitionResults<TopicPartition>> {
-  const topics = byTopic(reassignments).map(({ topic, items }) => ({
+  const topics = groupByTopic(reassignments).map(({ topic, items }) => ({
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition, replicas: null })),
   }));
@@ -39,7 +39,7 @@ export async function cancelReassignments(
       topics,
     });
     open.wire.check(response.errorCode, response.errorMessage, { operation: 'Alter' });
-    const { items, failures } = partitionParts(open.wire, response.responses, 'Alter', () => ({}));
+    const { items, failures } = toPartitionResults(open.wire, response.responses, 'Alter', () => ({}));
     const isDone = ({ error }: PartitionFailure): boolean =>
       mayBeDone && error.code === errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
     return {

@@ -5,8 +5,8 @@ import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
 import { deleteRecordsApi } from '../../protocol/messages/deleteRecords.ts';
 import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
 import type { LowWatermark, PartitionResults, ValidateOption } from '../adminService.ts';
-import { askLeaders, partitionParts } from '../connection/leaders.ts';
-import { byTopic, topicInfoOf } from '../connection/metadata.ts';
+import { queryLeaders, toPartitionResults } from '../connection/leaders.ts';
+import { findTopicInfo, groupByTopic } from '../connection/metadata.ts';
 import type { NewTopic, PartitionOffset, TopicInfo } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
 
@@ -25,7 +25,7 @@ export async function createTopic(
     replicationFactor: topic.replicationFactor,
     configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
   };
-  const existed = topicInfoOf(await open.recent(), topic.name) !== undefined;
+  const existed = findTopicInfo(await open.recent(), topic.name) !== undefined;
   await open.atController(async (controller, mayBeDone) => {
     const response = await open.wire.request(createTopicsApi, controller, {
       topics: [request],
@@ -80,7 +80,7 @@ export async function createPartitions(
     });
     const result = response.results[0];
     if (mayBeDone && result?.errorCode === errorCodes.INVALID_PARTITIONS) {
-      const currentCount = topicInfoOf(await open.recent(), topic)?.partitions.length;
+      const currentCount = findTopicInfo(await open.recent(), topic)?.partitions.length;
       if (currentCount === total) return;
     }
     open.wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'Alter', topic });
@@ -94,20 +94,20 @@ export async function deleteRecords(
   open: OpenCluster,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<LowWatermark>> {
-  return await askLeaders(open, offsets, async (broker, items) => {
-    const topics = byTopic(items).map(({ topic, items: topicItems }) => ({
+  return await queryLeaders(open, offsets, async (broker, items) => {
+    const topics = groupByTopic(items).map(({ topic, items: topicItems }) => ({
       name: topic,
       partitions: topicItems.map(({ partition, offset }) => ({ partitionIndex: partition, offset })),
     }));
     const response = await open.wire.request(deleteRecordsApi, broker, { topics, timeoutMs });
-    return partitionParts(open.wire, response.topics, 'Delete', ({ lowWatermark }) => ({ lowWatermark }));
+    return toPartitionResults(open.wire, response.topics, 'Delete', ({ lowWatermark }) => ({ lowWatermark }));
   });
 }
 
 /** A `count` of -1 stands for the cluster's default partition count. */
 async function waitForPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
   await open.settled((cluster) => {
-    const partitions = topicInfoOf(cluster, topic)?.partitions ?? [];
+    const partitions = findTopicInfo(cluster, topic)?.partitions ?? [];
     return partitions.length >= Math.max(count, 1) && partitions.every((partition) => partition.leader >= 0);
   });
 }

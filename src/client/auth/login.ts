@@ -4,7 +4,7 @@ import { localError } from '../errors.ts';
 import type { SaslOptions } from '../model.ts';
 import { authenticateWithIam } from './mskLogin.ts';
 import { ScramClient } from './scramClient.ts';
-import { tokenOf } from './tokens.ts';
+import { getBearerToken } from './tokens.ts';
 
 /**
  * Sends the client's bytes and returns the broker's response.
@@ -18,7 +18,7 @@ export type SaslExchange = (bytes: Buffer) => Promise<Buffer>;
  */
 export async function logIn(sasl: SaslOptions, host: string, exchange: SaslExchange): Promise<void> {
   if (sasl.mechanism === 'OAUTHBEARER') {
-    await authenticateWithToken(await tokenOf(sasl), sasl.extensions ?? {}, exchange);
+    await authenticateWithToken(await getBearerToken(sasl), sasl.extensions ?? {}, exchange);
   } else if (sasl.mechanism === 'AWS_MSK_IAM') {
     await authenticateWithIam(sasl, host, exchange);
   } else if (sasl.mechanism === 'PLAIN') {

@@ -15,7 +15,7 @@ export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | 
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (url?.protocol === 'https:') return undefined;
   if (url?.protocol !== 'http:') return 'noAddress';
-  return isThisMachine(url.hostname) ? undefined : 'unencrypted';
+  return isLoopbackHost(url.hostname) ? undefined : 'unencrypted';
 }
 
 /**
@@ -76,7 +76,7 @@ function assertSecureEndpoint(tokenEndpoint: string): void {
   throw localError('AUTHENTICATION', reason);
 }
 
-function isThisMachine(hostname: string): boolean {
+function isLoopbackHost(hostname: string): boolean {
   const host = hostname.replace(/^\[|\]$/g, '');
   if (isIP(host) === 4) return host.startsWith('127.');
   return host === '::1' || host === 'localhost' || host.endsWith('.localhost');

@@ -5,19 +5,19 @@
 import { createPublicKey, type JsonWebKey } from 'node:crypto';
 
 /** @throws {Error} when the text has no key that signatures can be checked with */
-export function tokenKeysIn(text: string): readonly JsonWebKey[] {
-  const keys = text.includes('-----BEGIN') ? pemKeys(text) : jsonKeys(text);
+export function parseTokenKeys(text: string): readonly JsonWebKey[] {
+  const keys = text.includes('-----BEGIN') ? parsePemKeys(text) : parseJwks(text);
   if (keys.length === 0) throw new Error('it has no public key');
   return keys;
 }
 
-function pemKeys(text: string): readonly JsonWebKey[] {
-  const parts = text.match(/-----BEGIN ([A-Z ]+)-----[^-]+-----END \1-----/g) ?? [];
-  return parts.map((pem) => createPublicKey(pem).export({ format: 'jwk' }));
+function parsePemKeys(text: string): readonly JsonWebKey[] {
+  const blocks = text.match(/-----BEGIN ([A-Z ]+)-----[^-]+-----END \1-----/g) ?? [];
+  return blocks.map((pem) => createPublicKey(pem).export({ format: 'jwk' }));
 }
 
 /** Keys for encryption are left out. */
-function jsonKeys(text: string): readonly JsonWebKey[] {
+function parseJwks(text: string): readonly JsonWebKey[] {
   const value = JSON.parse(text) as JsonWebKey & { readonly keys?: readonly JsonWebKey[] };
   const keys = (value.keys ?? [value]).filter(({ kty, use }) => kty !== undefined && use !== 'enc');
   for (const key of keys) if (key.kty !== 'oct') createPublicKey({ key, format: 'jwk' });

@@ -3,26 +3,26 @@ import type { SaslOptions } from '../model.ts';
 import { ExpiringCache } from './expiringCache.ts';
 import { fetchToken } from './tokenEndpoint.ts';
 
-type Bearer = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>;
+type BearerOptions = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>;
 
-const fetched = new WeakMap<Bearer, ExpiringCache<string>>();
+const tokenCaches = new WeakMap<BearerOptions, ExpiringCache<string>>();
 
 /**
  * Milliseconds between two questions to an endpoint that is out of order: every reading tries again and
  * again.
  */
-const failureAge = 1_000;
+const failureTtlMs = 1_000;
 
 /** @throws {KafkaError} `AUTHENTICATION` when the endpoint gives none; a second later it is asked again */
-export async function tokenOf(sasl: Bearer): Promise<string> {
+export async function getBearerToken(sasl: BearerOptions): Promise<string> {
   if ('token' in sasl) return sasl.token;
   const token =
-    fetched.get(sasl) ??
+    tokenCaches.get(sasl) ??
     new ExpiringCache(async () => {
       const value = await fetchToken(sasl);
-      return { value, ends: endOf(value) };
-    }, failureAge);
-  fetched.set(sasl, token);
+      return { value, ends: readExpiry(value) };
+    }, failureTtlMs);
+  tokenCaches.set(sasl, token);
   return await token.get();
 }
 
@@ -30,7 +30,7 @@ export async function tokenOf(sasl: Bearer): Promise<string> {
  * What a JSON Web Token says of its end (RFC 7519, `exp`), in milliseconds since 1970; other tokens say
  * nothing.
  */
-function endOf(token: string): number | undefined {
+function readExpiry(token: string): number | undefined {
   try {
     const claims: unknown = JSON.parse(Buffer.from(token.split('.')[1] ?? '', 'base64url').toString());
     const { exp } = claims as { readonly exp?: unknown };

@@ -16,7 +16,7 @@ import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { logIn } from '../auth/login.ts';
 import { brokerError, localError, toKafkaError } from '../errors.ts';
 import type { ClusterSecurity, SaslOptions } from '../model.ts';
-import { tlsOptions } from './tlsOptions.ts';
+import { toNodeTlsOptions } from './tlsOptions.ts';
 
 export interface BrokerAddress {
   readonly host: string;
@@ -27,28 +27,28 @@ interface ConnectionOptions {
   readonly clientId: string;
   readonly security: ClusterSecurity | undefined;
   /** Milliseconds a broker may take to answer before the connection is given up. */
-  readonly requestTimeout: number;
+  readonly requestTimeoutMs: number;
 }
 
 /** Milliseconds until the socket stands, TLS included. */
-const connectTimeout = 3_000;
+const connectTimeoutMs = 3_000;
 /** Milliseconds for each answer until requests may be sent; only those may wait for something. */
-const greetingTimeout = 10_000;
+const handshakeTimeoutMs = 10_000;
 /** An answer holds at most what was asked for, and one batch that may be larger. */
-const longestAnswer = 1024 ** 3;
+const maxResponseBytes = 1024 ** 3;
 /** A login is renewed when so much of its time is over. */
-const sessionShare = 0.8;
+const sessionRenewalFraction = 0.8;
 
 /** Who asks is told from version 3 on. */
-const anybody = { clientSoftwareName: '', clientSoftwareVersion: '' };
+const unnamedSoftware = { clientSoftwareName: '', clientSoftwareVersion: '' };
 
 /** Stands for the connection itself among the requests that are waited for, which count from 1. */
-const connecting = 0;
-const nothing = Buffer.alloc(0);
+const connectCorrelationId = 0;
+const emptyBuffer = Buffer.alloc(0);
 
-interface Waiting {
-  readonly answer: (frame: Buffer) => void;
-  readonly fail: (error: Error) => void;
+interface PendingRequest {
+  readonly resolve: (frame: Buffer) => void;
+  readonly reject: (error: Error) => void;
 }
 
 export class BrokerConnection {
@@ -59,28 +59,28 @@ export class BrokerConnection {
   readonly opened: Promise<void>;
   readonly #socket: Socket;
   readonly #options: ConnectionOptions;
-  readonly #waiting = new Map<number, Waiting>();
-  readonly #frames = new FrameReader(longestAnswer);
+  readonly #pending = new Map<number, PendingRequest>();
+  readonly #frames = new FrameReader(maxResponseBytes);
   #versions: ReadonlyMap<number, readonly [lowest: number, highest: number]> = new Map();
   #correlationId = 0;
   /** Milliseconds that an answer may take now. */
-  #patience: number;
-  #ended: Error | undefined;
+  #responseTimeoutMs: number;
+  #closeReason: Error | undefined;
   /**
    * By the broker's quota nothing is sent before (KIP-219). On a clock that nobody sets back, else it would
    * last as long.
    */
-  #quietUntil = 0;
+  #throttledUntilMs = 0;
   /** When the broker will want another login (KIP-368). */
-  #loginEnds = Number.POSITIVE_INFINITY;
+  #sessionExpiresAtMs = Number.POSITIVE_INFINITY;
 
   /** Connects at once. @throws the error of TLS settings that cannot be read */
   constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.#options = options;
-    this.#patience = Math.min(greetingTimeout, options.requestTimeout);
+    this.#responseTimeoutMs = Math.min(handshakeTimeoutMs, options.requestTimeoutMs);
     this.#socket = openSocket(address, options.security, () => {
       this.#socket.setNoDelay(true).setKeepAlive(true);
-      this.#settle(connecting, nothing);
+      this.#settle(connectCorrelationId, emptyBuffer);
     });
     this.#socket.on('data', (chunk: Buffer) => this.#receive(chunk));
     this.#socket.on('error', (error) => this.#end(error));
@@ -92,18 +92,18 @@ export class BrokerConnection {
 
   /** Whether requests may go on: it is open or about to be, and no new login is due. */
   get isUsable(): boolean {
-    return this.#ended === undefined && Date.now() < this.#loginEnds;
+    return this.#closeReason === undefined && Date.now() < this.#sessionExpiresAtMs;
   }
 
-  /** The highest version of an API that both sides know, or undefined. @param newest that the caller knows */
-  version(api: Api, newest = api.maxVersion): number | undefined {
+  /** The highest version of an API that both sides know, or undefined. @param maxVersion that the caller knows */
+  version(api: Api, maxVersion = api.maxVersion): number | undefined {
     const [lowest, highest] = this.#versions.get(api.key) ?? [0, -1];
-    const version = Math.min(newest, highest);
+    const version = Math.min(maxVersion, highest);
     return version >= Math.max(lowest, api.minVersion) ? version : undefined;
   }
 
   /**
-   * @param isAnswered false for a request that brokers do not answer: then it resolves once it is written,
+   * @param expectsResponse false for a request that brokers do not answer: then it resolves once it is written,
    * with undefined
    * @throws {KafkaError} `NETWORK` when no answer comes
    */
@@ -111,26 +111,34 @@ export class BrokerConnection {
     api: A,
     version: number,
     body: Encodable<A['request']>,
-    isAnswered = true,
+    expectsResponse = true,
   ): Promise<Decoded<A['response']>> {
-    const throttled = this.#quietUntil - performance.now();
+    const throttled = this.#throttledUntilMs - performance.now();
     if (throttled > 0) await sleep(throttled);
-    if (this.#ended !== undefined) throw toKafkaError(this.#ended);
+    if (this.#closeReason !== undefined) throw toKafkaError(this.#closeReason);
     this.#correlationId += 1;
     const correlationId = this.#correlationId;
     const parts = encodeRequestFrame(api, version, { correlationId, clientId: this.#options.clientId }, body);
-    const answer = this.#wait(correlationId, this.#patience, `The broker did not answer ${api.name}`);
+    const pendingFrame = this.#awaitResponse(
+      correlationId,
+      this.#responseTimeoutMs,
+      `The broker did not answer ${api.name}`,
+    );
     this.#socket.cork();
     for (const part of parts) this.#socket.write(part);
     // Behind everything else: an error ends the connection, and with it the waiting.
-    if (!isAnswered) this.#socket.write(nothing, (error) => error || this.#settle(correlationId, nothing));
+    if (!expectsResponse)
+      this.#socket.write(emptyBuffer, (error) => error || this.#settle(correlationId, emptyBuffer));
     this.#socket.uncork();
-    const frame = await answer;
-    if (!isAnswered) return undefined as never;
+    const frame = await pendingFrame;
+    if (!expectsResponse) return undefined as never;
     const reader = new Reader(frame);
     decodeResponseHeader(reader, api, version);
     const response = api.response.read(version, reader) as Decoded<A['response']>;
-    this.#quietUntil = Math.max(this.#quietUntil, performance.now() + throttleOf(response));
+    this.#throttledUntilMs = Math.max(
+      this.#throttledUntilMs,
+      performance.now() + readThrottleTimeMs(response),
+    );
     return response;
   }
 
@@ -140,8 +148,8 @@ export class BrokerConnection {
   }
 
   /** Once those who wait have their answers. */
-  async retire(): Promise<void> {
-    while (this.#waiting.size > 0) await sleep(100, undefined, { ref: false });
+  async closeWhenIdle(): Promise<void> {
+    while (this.#pending.size > 0) await sleep(100, undefined, { ref: false });
     this.close();
   }
 
@@ -149,17 +157,17 @@ export class BrokerConnection {
    * A broker answers in order, so that one answer that does not come holds up all that follow: the connection
    * ends.
    */
-  #wait(what: number, milliseconds: number, silence: string): Promise<Buffer> {
+  #awaitResponse(correlationId: number, timeoutMs: number, timeoutMessage: string): Promise<Buffer> {
     return new Promise((resolve, reject) => {
       const deadline = setTimeout(() => {
-        this.#end(localError('NETWORK', `${silence} within ${milliseconds / 1000} s.`));
-      }, milliseconds);
-      this.#waiting.set(what, {
-        answer: (frame) => {
+        this.#end(localError('NETWORK', `${timeoutMessage} within ${timeoutMs / 1000} s.`));
+      }, timeoutMs);
+      this.#pending.set(correlationId, {
+        resolve: (frame) => {
           clearTimeout(deadline);
           resolve(frame);
         },
-        fail: (error) => {
+        reject: (error) => {
           clearTimeout(deadline);
           reject(toKafkaError(error));
         },
@@ -167,10 +175,10 @@ export class BrokerConnection {
     });
   }
 
-  #settle(what: number, frame: Buffer): void {
-    const waiting = this.#waiting.get(what);
-    this.#waiting.delete(what);
-    waiting?.answer(frame);
+  #settle(correlationId: number, frame: Buffer): void {
+    const pending = this.#pending.get(correlationId);
+    this.#pending.delete(correlationId);
+    pending?.resolve(frame);
   }
 
   #receive(chunk: Buffer): void {
@@ -182,22 +190,22 @@ export class BrokerConnection {
   }
 
   #end(error: Error): void {
-    if (this.#ended !== undefined) return;
-    this.#ended = error;
+    if (this.#closeReason !== undefined) return;
+    this.#closeReason = error;
     this.#socket.destroy();
-    const waiting = [...this.#waiting.values()];
-    this.#waiting.clear();
-    for (const { fail } of waiting) fail(error);
+    const pending = [...this.#pending.values()];
+    this.#pending.clear();
+    for (const { reject } of pending) reject(error);
   }
 
   async #open({ host, port }: BrokerAddress): Promise<void> {
     try {
-      await this.#wait(connecting, connectTimeout, `${host}:${port} did not answer`);
-      await this.#greet();
+      await this.#awaitResponse(connectCorrelationId, connectTimeoutMs, `${host}:${port} did not answer`);
+      await this.#fetchApiVersions();
       const { sasl, tls } = this.#options.security ?? {};
       // Through a tunnel the broker still has the name of its certificate.
       if (sasl !== undefined) await this.#logIn(sasl, tls?.serverName ?? host);
-      this.#patience = this.#options.requestTimeout;
+      this.#responseTimeoutMs = this.#options.requestTimeoutMs;
     } catch (error) {
       this.close();
       throw toKafkaError(error);
@@ -205,8 +213,8 @@ export class BrokerConnection {
   }
 
   /** In version 0, which every broker since 0.10 reads, whatever else it knows. */
-  async #greet(): Promise<void> {
-    const { errorCode, apiKeys } = await this.request(apiVersionsApi, 0, anybody);
+  async #fetchApiVersions(): Promise<void> {
+    const { errorCode, apiKeys } = await this.request(apiVersionsApi, 0, unnamedSoftware);
     if (errorCode !== errorCodes.NONE) throw brokerError(errorCode);
     this.#versions = new Map(
       apiKeys.map(({ apiKey, minVersion, maxVersion }) => [apiKey, [minVersion, maxVersion]]),
@@ -228,7 +236,7 @@ export class BrokerConnection {
       const answer = await this.request(saslAuthenticateApi, version, { authBytes });
       if (answer.errorCode !== errorCodes.NONE) throw brokerError(answer.errorCode, answer.errorMessage);
       if (answer.sessionLifetimeMs > 0) {
-        this.#loginEnds = Date.now() + answer.sessionLifetimeMs * sessionShare;
+        this.#sessionExpiresAtMs = Date.now() + answer.sessionLifetimeMs * sessionRenewalFraction;
       }
       return answer.authBytes;
     });
@@ -244,10 +252,10 @@ function openSocket(
   const tls = security?.tls;
   return tls === undefined
     ? connectPlain({ host, port }, onOpen)
-    : connectTls(tlsOptions(tls, { host, port }), onOpen);
+    : connectTls(toNodeTlsOptions(tls, { host, port }), onOpen);
 }
 
-function throttleOf(response: unknown): number {
+function readThrottleTimeMs(response: unknown): number {
   const throttled = (response as { readonly throttleTimeMs?: number }).throttleTimeMs;
   return throttled ?? 0;
 }

@@ -6,18 +6,18 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
-import { addressOf, type Wire } from './wire.ts';
+import { parseBrokerAddress, type Wire } from './wire.ts';
 
 /** Milliseconds; at first longer, since without any answer there is no controller to show. */
-const patience = 300;
-const firstPatience = 2_000;
+const waitMs = 300;
+const firstWaitMs = 2_000;
 /** Milliseconds until a server that refuses is asked again: rights seldom change. */
-const refusalAge = 30_000;
+const deniedRetryMs = 30_000;
 /** Milliseconds without an answer after which there is no leader: an election takes less. */
-const longestElection = 5_000;
+const maxElectionMs = 5_000;
 const metadataTopic = '__cluster_metadata';
 
-interface Answer {
+interface QuorumLeader {
   readonly leader: number;
   readonly epoch: number;
 }
@@ -29,13 +29,13 @@ export class ControllerWatch {
    * What each server said last. One that is cut off from the others may go on to believe in a controller long
    * gone.
    */
-  readonly #answers = new Map<string, Answer | 'unsupported'>();
-  readonly #asking = new Map<string, Promise<void>>();
+  readonly #leaderByServer = new Map<string, QuorumLeader | 'unsupported'>();
+  readonly #pendingQueries = new Map<string, Promise<void>>();
   readonly #unreachable = new Set<string>();
-  #firstAsked: number | undefined;
-  #refusedAt = Number.NEGATIVE_INFINITY;
+  #firstQueryAtMs: number | undefined;
+  #deniedAtMs = Number.NEGATIVE_INFINITY;
   /** Since when questions have been in vain. */
-  #inVainSince: number | undefined;
+  #noLeaderSinceMs: number | undefined;
 
   /** @param servers `host:port`, each of which is asked as long as one of them can be reached */
   constructor(wire: Wire, servers: readonly string[]) {
@@ -49,87 +49,87 @@ export class ControllerWatch {
    * @param brokers those of the cluster: it goes on when every server is gone
    */
   async leader(brokers: readonly BrokerAddress[]): Promise<number | 'refused' | undefined> {
-    if (!this.#isRefused) {
-      const before = this.#within(brokers);
-      await this.#hear(before);
+    if (!this.#isDenied) {
+      const before = this.#serversToQuery(brokers);
+      await this.#awaitFirstResponse(before);
       // They may have turned out to be gone just now.
-      const after = this.#within(brokers);
-      if (after.length > before.length) await this.#hear(after);
+      const after = this.#serversToQuery(brokers);
+      if (after.length > before.length) await this.#awaitFirstResponse(after);
     }
-    const answers = this.#within(brokers).flatMap((server) => this.#answers.get(server) ?? []);
-    const newest = newestOf(answers.filter((answer) => answer !== 'unsupported'));
-    if (newest === undefined && answers.length > 0) return undefined;
-    return newest?.leader ?? (this.#isRefused ? 'refused' : -1);
+    const leaders = this.#serversToQuery(brokers).flatMap((server) => this.#leaderByServer.get(server) ?? []);
+    const newest = latestLeader(leaders.filter((leader) => leader !== 'unsupported'));
+    if (newest === undefined && leaders.length > 0) return undefined;
+    return newest?.leader ?? (this.#isDenied ? 'refused' : -1);
   }
 
   /**
    * Nobody has told for longer than an election takes: most likely there is no majority to elect a leader.
    */
   get isSilent(): boolean {
-    return this.#inVainSince !== undefined && Date.now() - this.#inVainSince > longestElection;
+    return this.#noLeaderSinceMs !== undefined && Date.now() - this.#noLeaderSinceMs > maxElectionMs;
   }
 
-  get #isRefused(): boolean {
-    return Date.now() - this.#refusedAt < refusalAge;
+  get #isDenied(): boolean {
+    return Date.now() - this.#deniedAtMs < deniedRetryMs;
   }
 
   /** Whom to ask. */
-  #within(brokers: readonly BrokerAddress[]): readonly string[] {
+  #serversToQuery(brokers: readonly BrokerAddress[]): readonly string[] {
     if (this.#servers.some((server) => !this.#unreachable.has(server))) return this.#servers;
     return [...new Set([...this.#servers, ...brokers.map(({ host, port }) => `${host}:${port}`)])];
   }
 
   /** Returns with the first answer: a server that is cut off keeps silent until its request times out. */
-  async #hear(servers: readonly string[]): Promise<void> {
-    const asking = servers.map((server) => this.#askOnce(server));
-    this.#firstAsked ??= Date.now();
-    const left = this.#answers.size === 0 ? this.#firstAsked + firstPatience - Date.now() : 0;
+  async #awaitFirstResponse(servers: readonly string[]): Promise<void> {
+    const pending = servers.map((server) => this.#queryOnce(server));
+    this.#firstQueryAtMs ??= Date.now();
+    const remainingMs = this.#leaderByServer.size === 0 ? this.#firstQueryAtMs + firstWaitMs - Date.now() : 0;
     await Promise.race([
-      Promise.any(asking),
-      sleep(Math.max(patience, left), undefined, { ref: false }),
+      Promise.any(pending),
+      sleep(Math.max(waitMs, remainingMs), undefined, { ref: false }),
     ]).catch(() => {});
   }
 
-  #askOnce(server: string): Promise<void> {
-    const asking =
-      this.#asking.get(server) ??
-      this.#ask(server).finally(() => {
-        this.#asking.delete(server);
+  #queryOnce(server: string): Promise<void> {
+    const pending =
+      this.#pendingQueries.get(server) ??
+      this.#query(server).finally(() => {
+        this.#pendingQueries.delete(server);
       });
-    this.#asking.set(server, asking);
-    return asking;
+    this.#pendingQueries.set(server, pending);
+    return pending;
   }
 
   /** @throws {KafkaError} when the server says nothing of use */
-  async #ask(server: string): Promise<void> {
+  async #query(server: string): Promise<void> {
     const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
-    this.#inVainSince ??= Date.now();
+    this.#noLeaderSinceMs ??= Date.now();
     try {
-      const response = await this.#wire.request(describeQuorumApi, addressOf(server), { topics });
+      const response = await this.#wire.request(describeQuorumApi, parseBrokerAddress(server), { topics });
       this.#unreachable.delete(server);
       const partition = response.topics[0]?.partitions[0];
       this.#wire.check(response.errorCode || (partition?.errorCode ?? -1));
       if (partition !== undefined) {
-        this.#answers.set(server, { leader: partition.leaderId, epoch: partition.leaderEpoch });
-        if (partition.leaderId >= 0) this.#inVainSince = undefined;
+        this.#leaderByServer.set(server, { leader: partition.leaderId, epoch: partition.leaderEpoch });
+        if (partition.leaderId >= 0) this.#noLeaderSinceMs = undefined;
       }
     } catch (error) {
       // An election is over soon: what was known last stands until then.
       const { name } = toKafkaError(error);
-      const isRefusal = name === 'CLUSTER_AUTHORIZATION_FAILED';
-      if (isRefusal) this.#refusedAt = Date.now();
-      if (isRefusal || name === 'UNSUPPORTED') this.#inVainSince = undefined;
-      if (isRefusal || name === 'NETWORK') this.#answers.delete(server);
+      const isDenied = name === 'CLUSTER_AUTHORIZATION_FAILED';
+      if (isDenied) this.#deniedAtMs = Date.now();
+      if (isDenied || name === 'UNSUPPORTED') this.#noLeaderSinceMs = undefined;
+      if (isDenied || name === 'NETWORK') this.#leaderByServer.delete(server);
       if (name === 'NETWORK') this.#unreachable.add(server);
       else this.#unreachable.delete(server);
       if (name !== 'UNSUPPORTED') throw error;
       // Costs no request, and another version may start there.
-      this.#answers.set(server, 'unsupported');
+      this.#leaderByServer.set(server, 'unsupported');
     }
   }
 }
 
 /** Epochs only grow: of two that call themselves the leader, the one elected later is. */
-function newestOf(answers: readonly Answer[]): Answer | undefined {
-  return answers.toSorted((a, b) => b.epoch - a.epoch)[0];
+function latestLeader(leaders: readonly QuorumLeader[]): QuorumLeader | undefined {
+  return leaders.toSorted((a, b) => b.epoch - a.epoch)[0];
 }

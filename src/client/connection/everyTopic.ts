@@ -7,47 +7,47 @@ import { describeTopicPartitionsApi } from '../../protocol/messages/describeTopi
 import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ClusterInfo, TopicInfo } from '../model.ts';
-import { clusterInfo, describeCluster, topicInfo } from './metadata.ts';
+import { describeCluster, toClusterInfo, toTopicInfo } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
 /**
  * What a broker puts into one answer at most unless it is configured otherwise
  * (`max.request.partition.size.limit`).
  */
-const partitionsOfPage = 2_000;
+const partitionsPerPage = 2_000;
 
 type Page = Decoded<typeof describeTopicPartitionsApi.response>;
 
 /** Never creates a topic. @throws {KafkaError} when no broker answers */
-export async function describeEveryTopic(wire: Wire): Promise<ClusterInfo> {
-  if (!(await wire.has(describeTopicPartitionsApi))) return (await describeCluster(wire, null)).cluster;
+export async function describeAllTopics(wire: Wire): Promise<ClusterInfo> {
+  if (!(await wire.supports(describeTopicPartitionsApi))) return (await describeCluster(wire, null)).cluster;
   const [response, topics] = await Promise.all([
     wire.request(metadataApi, 'any', { topics: [], allowAutoTopicCreation: false }),
-    everyPage(wire),
+    fetchAllPages(wire),
   ]);
   wire.brokers = response.brokers;
-  return clusterInfo(response, topics);
+  return toClusterInfo(response, topics);
 }
 
-async function everyPage(wire: Wire): Promise<readonly TopicInfo[]> {
+async function fetchAllPages(wire: Wire): Promise<readonly TopicInfo[]> {
   const topics: TopicInfo[] = [];
   let cursor: Page['nextCursor'] = null;
   do {
     const page: Page = await wire.request(describeTopicPartitionsApi, 'any', {
       topics: [],
-      responsePartitionLimit: partitionsOfPage,
+      responsePartitionLimit: partitionsPerPage,
       cursor,
     });
-    for (const topic of page.topics) add(topics, wire, topic);
+    for (const topic of page.topics) appendTopic(topics, wire, topic);
     cursor = page.nextCursor;
   } while (cursor !== null);
   return topics;
 }
 
 /** Pages come sorted by name; the last topic of a page may go on in the next. */
-function add(topics: TopicInfo[], wire: Wire, topic: Page['topics'][number]): void {
+function appendTopic(topics: TopicInfo[], wire: Wire, topic: Page['topics'][number]): void {
   if (topic.errorCode !== 0 || topic.name === null) return;
-  const info = topicInfo(wire, topic.name, topic);
+  const info = toTopicInfo(wire, topic.name, topic);
   const last = topics.at(-1);
   if (last?.name !== info.name) topics.push(info);
   else topics[topics.length - 1] = { ...last, partitions: [...last.partitions, ...info.partitions] };

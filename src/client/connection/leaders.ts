@@ -7,59 +7,62 @@ import type { PartitionFailure, PartitionResults } from '../adminService.ts';
 import { type Operation, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, TopicPartition } from '../model.ts';
 import type { OpenCluster } from '../openCluster.ts';
-import { byBroker, leaderOf, partitionKey, topicInfoOf } from './metadata.ts';
+import { findPartitionLeader, findTopicInfo, groupByBroker, partitionKey } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
 const retryLimits = { maxAttempts: 4, delayMs: 250 };
 const unknownTopicOrPartition = 3;
 const leaderNotAvailable = 5;
 
-/** @param ask one broker for partitions that it leads; what it throws is the failure of all of them */
-export async function askLeaders<Item extends TopicPartition, Answer extends TopicPartition>(
+/** @param query one broker for partitions that it leads; what it throws is the failure of all of them */
+export async function queryLeaders<Item extends TopicPartition, Result extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],
-  ask: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Answer>>,
-): Promise<PartitionResults<Answer>> {
-  const answers: Answer[] = [];
+  query: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Result>>,
+): Promise<PartitionResults<Result>> {
+  const results: Result[] = [];
   const failures: PartitionFailure[] = [];
-  let waiting = items;
+  let remaining = items;
   const runRound = async (attempt: number): Promise<boolean> => {
     if (attempt > 1) await open.metadata();
-    const round = await askOnce(open, waiting, ask);
-    answers.push(...round.items);
-    const again = new Set<string>();
+    const round = await queryOnce(open, remaining, query);
+    results.push(...round.items);
+    const retryKeys = new Set<string>();
     for (const failure of round.failures) {
       if (failure.error.retriable && attempt < retryLimits.maxAttempts) {
-        again.add(partitionKey(failure.topic, failure.partition));
+        retryKeys.add(partitionKey(failure.topic, failure.partition));
       } else {
         failures.push(failure);
       }
     }
-    waiting = waiting.filter((item) => again.has(partitionKey(item.topic, item.partition)));
-    return waiting.length === 0;
+    remaining = remaining.filter((item) => retryKeys.has(partitionKey(item.topic, item.partition)));
+    return remaining.length === 0;
   };
   const { signal } = open.wire;
   if (items.length > 0 && !(await pollUntil(runRound, { ...retryLimits, signal }))) signal.throwIfAborted();
-  return { items: answers, failures };
+  return { items: results, failures };
 }
 
 /** One round: every partition is in the answers or in the failures. */
-async function askOnce<Item extends TopicPartition, Answer extends TopicPartition>(
+async function queryOnce<Item extends TopicPartition, Result extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],
-  ask: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Answer>>,
-): Promise<PartitionResults<Answer>> {
+  query: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Result>>,
+): Promise<PartitionResults<Result>> {
   const cluster = await open.recent();
-  const led = byBroker(items, (item) => leaderOf(cluster, item.topic, item.partition));
-  const asked = new Set(led.flatMap((group) => group.items));
-  const leaderless = items.filter((item) => !asked.has(item));
+  const byLeader = groupByBroker(items, (item) => findPartitionLeader(cluster, item.topic, item.partition));
+  const queried = new Set(byLeader.flatMap((group) => group.items));
+  const leaderless = items.filter((item) => !queried.has(item));
   const rounds = await Promise.all(
-    led.map(({ broker, items: own }) =>
-      ask(broker, own).catch((error: unknown) => ({ items: [], failures: failAll(own, error) })),
+    byLeader.map(({ broker, items: leaderItems }) =>
+      query(broker, leaderItems).catch((error: unknown) => ({
+        items: [],
+        failures: failAll(leaderItems, error),
+      })),
     ),
   );
   const failures = leaderless.map(({ topic, partition }) => {
-    const known = topicInfoOf(cluster, topic)?.partitions.some((info) => info.partition === partition);
+    const known = findTopicInfo(cluster, topic)?.partitions.some((info) => info.partition === partition);
     const error = open.wire.error(known === true ? leaderNotAvailable : unknownTopicOrPartition);
     return { topic, partition, error: toKafkaError(error) };
   });
@@ -75,9 +78,9 @@ export function failAll(items: readonly TopicPartition[], error: unknown): reado
   return items.map(({ topic, partition }) => ({ topic, partition, error: reason }));
 }
 
-interface TopicAnswer<Answer> {
+interface TopicResponse<Result> {
   readonly name: string;
-  readonly partitions: readonly (Answer & {
+  readonly partitions: readonly (Result & {
     readonly partitionIndex: number;
     readonly errorCode: number;
     readonly errorMessage?: string | null | undefined;
@@ -88,20 +91,20 @@ interface TopicAnswer<Answer> {
  * Kafka's answer by topic and partition, divided into what worked, as `item` makes it, and what did not.
  * @param operation that it takes on the topic
  */
-export function partitionParts<Answer, Item extends object>(
+export function toPartitionResults<Result, Item extends object>(
   wire: Wire,
-  topics: readonly TopicAnswer<Answer>[],
+  topics: readonly TopicResponse<Result>[],
   operation: Operation,
-  item: (answer: Answer) => Item,
+  toItem: (result: Result) => Item,
 ): PartitionResults<TopicPartition & Item> {
   const items: (TopicPartition & Item)[] = [];
   const failures: PartitionFailure[] = [];
   for (const { name: topic, partitions } of topics) {
-    for (const answer of partitions) {
-      const partition = answer.partitionIndex;
-      const error = wire.error(answer.errorCode, answer.errorMessage, { operation, topic });
+    for (const result of partitions) {
+      const partition = result.partitionIndex;
+      const error = wire.error(result.errorCode, result.errorMessage, { operation, topic });
       if (error === undefined) {
-        items.push({ topic, partition, ...item(answer) });
+        items.push({ topic, partition, ...toItem(result) });
       } else {
         failures.push({ topic, partition, error });
       }

@@ -12,20 +12,20 @@ import { isEddyCluster } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
 /** Milliseconds that are not worth a word: whoever waits gives a new controller its time. */
-const noticeable = 200;
-const interval = 100;
+const maxSilenceMs = 200;
+const pollIntervalMs = 100;
 /** Whoever has not looked for so long does not wait any more. */
-const lookAge = 1_000;
+const idleTimeoutMs = 1_000;
 
 export class MajorityWatch {
   readonly #wire: Wire;
   readonly #quorumWire: Wire;
   #isWatching = false;
-  #lookedAt = 0;
+  #lastCheckMs = 0;
   /** When the brokers were asked who leads; undefined once one of them has said so. */
-  #askedAt: number | undefined;
+  #queryStartMs: number | undefined;
   /** What was asked by so much later (ms) has been answered. */
-  #silence = 0;
+  #silenceMs = 0;
 
   /** @param quorumWire has connections of its own: whatever is asked there waits as well */
   constructor(wire: Wire, quorumWire: Wire) {
@@ -34,41 +34,42 @@ export class MajorityWatch {
   }
 
   /** As far as is known by now; to be called every now and then while somebody waits for the cluster. */
-  look(): boolean {
-    this.#lookedAt = performance.now();
+  hasMajority(): boolean {
+    this.#lastCheckMs = performance.now();
     if (!this.#isWatching) void this.#watch();
-    return this.#silence < noticeable;
+    return this.#silenceMs < maxSilenceMs;
   }
 
   async #watch(): Promise<void> {
     this.#isWatching = true;
-    while (performance.now() - this.#lookedAt < lookAge) {
-      if (this.#askedAt === undefined) void this.#ask();
-      await sleep(interval);
-      await this.#compare().catch(() => {});
+    while (performance.now() - this.#lastCheckMs < idleTimeoutMs) {
+      if (this.#queryStartMs === undefined) void this.#queryQuorum();
+      await sleep(pollIntervalMs);
+      await this.#measureSilence().catch(() => {});
     }
     this.#isWatching = false;
   }
 
   /** Every broker: one that is cut off from a majority keeps silent, too. */
-  async #ask(): Promise<void> {
-    this.#askedAt = performance.now();
+  async #queryQuorum(): Promise<void> {
+    this.#queryStartMs = performance.now();
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
-    const answers = this.#wire.brokers.map(async (broker) => {
-      const { topics: found } = await this.#quorumWire.request(describeQuorumApi, broker, { topics });
-      if ((found[0]?.partitions[0]?.leaderId ?? -1) < 0) throw new Error('no leader');
+    const responses = this.#wire.brokers.map(async (broker) => {
+      const { topics: described } = await this.#quorumWire.request(describeQuorumApi, broker, { topics });
+      if ((described[0]?.partitions[0]?.leaderId ?? -1) < 0) throw new Error('no leader');
     });
-    await Promise.any(answers).catch(() => {});
-    this.#askedAt = undefined;
-    this.#silence = 0;
+    await Promise.any(responses).catch(() => {});
+    this.#queryStartMs = undefined;
+    this.#silenceMs = 0;
   }
 
   /** @throws {KafkaError} when nobody answers at all, which says nothing of a majority */
-  async #compare(): Promise<void> {
-    const askedAt = this.#askedAt;
-    if (askedAt === undefined) return;
-    const later = performance.now() - askedAt;
+  async #measureSilence(): Promise<void> {
+    const queryStartMs = this.#queryStartMs;
+    if (queryStartMs === undefined) return;
+    const elapsedMs = performance.now() - queryStartMs;
     const { clusterId } = await this.#wire.request(metadataApi, 'any', { topics: [] });
-    if (this.#askedAt === askedAt && isEddyCluster({ clusterId: clusterId ?? '' })) this.#silence = later;
+    if (this.#queryStartMs === queryStartMs && isEddyCluster({ clusterId: clusterId ?? '' }))
+      this.#silenceMs = elapsedMs;
   }
 }

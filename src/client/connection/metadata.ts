@@ -11,7 +11,7 @@ import type { Wire } from './wire.ts';
 
 type MetadataResponse = Decoded<typeof metadataApi.response>;
 
-export interface Described {
+export interface ClusterDescription {
   readonly cluster: ClusterInfo;
   /** By topic name: those that were asked for and cannot be described now. */
   readonly errors: ReadonlyMap<string, KafkaError>;
@@ -25,7 +25,7 @@ export async function describeCluster(
   wire: Wire,
   topics: readonly string[] | null,
   allowAutoCreation = false,
-): Promise<Described> {
+): Promise<ClusterDescription> {
   const response = await wire.request(metadataApi, 'any', {
     topics: topics === null ? null : topics.map((name) => ({ name, topicId: zeroUuid })),
     allowAutoTopicCreation: allowAutoCreation,
@@ -39,13 +39,13 @@ export async function describeCluster(
       continue;
     }
     if (error === undefined) {
-      described.push(topicInfo(wire, topic.name, topic));
+      described.push(toTopicInfo(wire, topic.name, topic));
     } else {
       errors.set(topic.name, error);
     }
   }
   const topicsByName = described.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  return { cluster: clusterInfo(response, topicsByName), errors };
+  return { cluster: toClusterInfo(response, topicsByName), errors };
 }
 
 /**
@@ -57,11 +57,11 @@ export function topicError(error: KafkaError, topic: string, operation: Operatio
 }
 
 /** @param topics sorted by name */
-export function clusterInfo(response: MetadataResponse, topics: readonly TopicInfo[]): ClusterInfo {
+export function toClusterInfo(response: MetadataResponse, topics: readonly TopicInfo[]): ClusterInfo {
   return {
     clusterId: response.clusterId ?? '',
     controllerId: response.controllerId,
-    brokers: response.brokers.map(brokerInfo).toSorted((a, b) => a.id - b.id),
+    brokers: response.brokers.map(toBrokerInfo).toSorted((a, b) => a.id - b.id),
     topics,
   };
 }
@@ -75,27 +75,31 @@ export function isEddyCluster({ clusterId }: Pick<ClusterInfo, 'clusterId'>): bo
 }
 
 /** The broker that leads a partition, when the cluster lists both. */
-export function leaderOf(cluster: ClusterInfo, topic: string, partition: number): BrokerInfo | undefined {
-  const leader = partitionInfo(cluster, topic, partition)?.leader;
+export function findPartitionLeader(
+  cluster: ClusterInfo,
+  topic: string,
+  partition: number,
+): BrokerInfo | undefined {
+  const leader = findPartitionInfo(cluster, topic, partition)?.leader;
   return cluster.brokers.find((broker) => broker.id === leader);
 }
 
-export function partitionInfo(
+export function findPartitionInfo(
   cluster: ClusterInfo,
   topic: string,
   partition: number,
 ): PartitionInfo | undefined {
-  const partitions = topicInfoOf(cluster, topic)?.partitions;
-  const likely = partitions?.[partition];
-  return likely?.partition === partition
-    ? likely
+  const partitions = findTopicInfo(cluster, topic)?.partitions;
+  const atIndex = partitions?.[partition];
+  return atIndex?.partition === partition
+    ? atIndex
     : partitions?.find((candidate) => candidate.partition === partition);
 }
 
 const topicsByName = new WeakMap<ClusterInfo, ReadonlyMap<string, TopicInfo>>();
 
 /** A topic of the cluster by name, in constant time after the first question: clusters have 10,000 topics. */
-export function topicInfoOf(cluster: ClusterInfo, topic: string): TopicInfo | undefined {
+export function findTopicInfo(cluster: ClusterInfo, topic: string): TopicInfo | undefined {
   let byName = topicsByName.get(cluster);
   if (byName === undefined) {
     byName = new Map(cluster.topics.map((info) => [info.name, info]));
@@ -110,7 +114,7 @@ export function partitionKey(topic: string, partition: number): string {
 }
 
 /** Groups `items` by the broker `leader` names; items without one are dropped. */
-export function byBroker<Item>(
+export function groupByBroker<Item>(
   items: Iterable<Item>,
   leader: (item: Item) => BrokerInfo | undefined,
 ): readonly { readonly broker: BrokerInfo; readonly items: readonly Item[] }[] {
@@ -127,7 +131,7 @@ export function byBroker<Item>(
 }
 
 /** Groups partitions (or what carries one) by topic, as Kafka's requests list them. */
-export function byTopic<Item extends { readonly topic: string }>(
+export function groupByTopic<Item extends { readonly topic: string }>(
   items: Iterable<Item>,
 ): readonly { readonly topic: string; readonly items: readonly Item[] }[] {
   const groups = new Map<string, Item[]>();
@@ -139,7 +143,7 @@ export function byTopic<Item extends { readonly topic: string }>(
   return [...groups].map(([topic, grouped]) => ({ topic, items: grouped }));
 }
 
-function brokerInfo(broker: MetadataResponse['brokers'][number]): BrokerInfo {
+function toBrokerInfo(broker: MetadataResponse['brokers'][number]): BrokerInfo {
   return { id: broker.nodeId, host: broker.host, port: broker.port, rack: broker.rack ?? undefined };
 }
 
@@ -158,7 +162,7 @@ interface DescribedTopic {
   }[];
 }
 
-export function topicInfo(wire: Wire, name: string, topic: DescribedTopic): TopicInfo {
+export function toTopicInfo(wire: Wire, name: string, topic: DescribedTopic): TopicInfo {
   const partitions = topic.partitions.map((partition) => ({
     partition: partition.partitionIndex,
     leader: partition.leaderId,

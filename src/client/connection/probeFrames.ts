@@ -9,7 +9,7 @@ const apiVersionsVersion = 0;
 const saslHandshakeVersion = 1;
 const header = { correlationId: 0, clientId: 'eddy' };
 /** No answer to these is as long. */
-const longestFrame = 1024 * 1024;
+const maxFrameBytes = 1024 * 1024;
 
 export const apiVersionsRequest: Buffer = Buffer.concat(
   encodeRequestFrame(apiVersionsApi, apiVersionsVersion, header, {
@@ -23,16 +23,16 @@ export function saslHandshakeRequest(mechanism: string): Buffer {
 }
 
 /** Mechanisms that the broker has, from its answer to SaslHandshake. */
-export function offeredMechanisms(frame: Buffer): readonly string[] {
+export function readOfferedMechanisms(frame: Buffer): readonly string[] {
   const reader = new Reader(frame);
   decodeResponseHeader(reader, saslHandshakeApi, saslHandshakeVersion);
   return saslHandshakeApi.response.read(saslHandshakeVersion, reader).mechanisms;
 }
 
 /** The first frame without its length; `none` = what there is cannot be one. */
-export function readFrame(bytes: Buffer): Buffer | 'more' | 'none' {
+export function readProbeFrame(bytes: Buffer): Buffer | 'more' | 'none' {
   if (bytes.length < 4) return bytes.length > 0 && bytes[0] !== 0 ? 'none' : 'more';
   const length = bytes.readInt32BE(0);
-  if (length < 4 || length > longestFrame) return 'none';
+  if (length < 4 || length > maxFrameBytes) return 'none';
   return bytes.length < 4 + length ? 'more' : bytes.subarray(4, 4 + length);
 }

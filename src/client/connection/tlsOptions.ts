@@ -4,7 +4,7 @@ import type { ConnectionOptions } from 'node:tls';
 import type { TlsOptions } from '../model.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
 
-export function tlsOptions(tls: TlsOptions, { host, port }: BrokerAddress): ConnectionOptions {
+export function toNodeTlsOptions(tls: TlsOptions, { host, port }: BrokerAddress): ConnectionOptions {
   const { ca, cert, key, passphrase, anyName, insecure } = tls;
   // By this name servers of many names tell them apart (SNI); an IP address is none.
   const servername = tls.serverName ?? (isIP(host) === 0 ? host : undefined);

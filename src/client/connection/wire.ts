@@ -12,14 +12,14 @@ import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
 interface WireOptions {
   readonly clientId: string;
   /** Milliseconds a broker may take to answer before the connection is given up; 10 s unless told. */
-  readonly requestTimeout?: number;
+  readonly requestTimeoutMs?: number;
 }
 
 /**
  * Where later versions want what this client has no use for: topic ids instead of names, or lists instead of
  * one.
  */
-const newestVersions: Readonly<Record<string, number>> = {
+const maxVersions: Readonly<Record<string, number>> = {
   Produce: 12,
   OffsetCommit: 9,
   OffsetFetch: 9,
@@ -28,7 +28,7 @@ const newestVersions: Readonly<Record<string, number>> = {
 };
 
 /** As each cluster told last: all its wires go on when every server that the user named is gone. */
-const brokersOf = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
+const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
 
 export class Wire {
   readonly #profile: ClusterProfile;
@@ -41,7 +41,7 @@ export class Wire {
   /** Where requests to any broker go first. */
   preferred: BrokerAddress | undefined;
   /** The one that was reached last. */
-  #reached: BrokerAddress | undefined;
+  #lastReached: BrokerAddress | undefined;
 
   constructor(profile: ClusterProfile, options: WireOptions) {
     this.#profile = profile;
@@ -62,7 +62,7 @@ export class Wire {
   ): Promise<Decoded<A['response']>> {
     try {
       const connection = await this.#connection(to);
-      return await connection.request(api, versionOf(connection, api), body);
+      return await connection.request(api, negotiateVersion(connection, api), body);
     } catch (error) {
       throw toKafkaError(error);
     }
@@ -71,9 +71,13 @@ export class Wire {
   /**
    * A request that brokers do not answer. Resolves once it is written, which is all that can be known of it.
    */
-  async tell<A extends Api>(api: A, to: BrokerAddress, body: Encodable<A['request']>): Promise<void> {
+  async sendWithoutResponse<A extends Api>(
+    api: A,
+    to: BrokerAddress,
+    body: Encodable<A['request']>,
+  ): Promise<void> {
     const connection = await this.#connection(to);
-    await connection.request(api, versionOf(connection, api), body, false);
+    await connection.request(api, negotiateVersion(connection, api), body, false);
   }
 
   /**
@@ -81,22 +85,22 @@ export class Wire {
    * @throws as `request`
    */
   async version(api: Api, to: BrokerAddress | 'any'): Promise<number> {
-    return versionOf(await this.#connection(to), api);
+    return negotiateVersion(await this.#connection(to), api);
   }
 
   /** Whether the cluster has an API at all. @throws {KafkaError} when no broker answers */
-  async has(api: Api): Promise<boolean> {
+  async supports(api: Api): Promise<boolean> {
     return (await this.#connection('any')).version(api) !== undefined;
   }
 
   /** The error of a code in an answer; undefined for 0. */
-  error(code: number, detail?: string | null, needed?: Permission): KafkaError | undefined {
-    return code === 0 ? undefined : brokerError(code, detail, needed);
+  error(code: number, detail?: string | null, permission?: Permission): KafkaError | undefined {
+    return code === 0 ? undefined : brokerError(code, detail, permission);
   }
 
   /** @throws {KafkaError} unless `code` is 0. */
-  check(code: number, detail?: string | null, needed?: Permission): void {
-    const error = this.error(code, detail, needed);
+  check(code: number, detail?: string | null, permission?: Permission): void {
+    const error = this.error(code, detail, permission);
     if (error !== undefined) {
       throw error;
     }
@@ -104,16 +108,16 @@ export class Wire {
 
   /** Those of the cluster, as far as any of its wires has heard of them. */
   get brokers(): readonly BrokerAddress[] {
-    return brokersOf.get(this.#profile) ?? [];
+    return knownBrokers.get(this.#profile) ?? [];
   }
 
   set brokers(brokers: readonly BrokerAddress[]) {
-    brokersOf.set(this.#profile, brokers);
+    knownBrokers.set(this.#profile, brokers);
   }
 
   /** Whether the last connection to it failed: the cluster lists a dead broker until its session ends. */
   isUnreachable(broker: BrokerAddress): boolean {
-    return this.#unreachable.has(keyOf(broker));
+    return this.#unreachable.has(addressKey(broker));
   }
 
   get closed(): boolean {
@@ -128,18 +132,18 @@ export class Wire {
   }
 
   /** Requests that wait for an answer fail with that reason; the next ones connect anew. */
-  hangUp(reason: KafkaError): void {
+  disconnect(reason: KafkaError): void {
     for (const connection of this.#connections.values()) connection.close(reason);
     this.#connections.clear();
   }
 
   async #connection(to: BrokerAddress | 'any'): Promise<BrokerConnection> {
-    const addresses = to === 'any' ? this.#anywhere() : [to];
+    const addresses = to === 'any' ? this.#candidateAddresses() : [to];
     let failure: unknown = localError('NETWORK', 'The cluster has no address.');
     for (const address of addresses) {
       try {
         const connection = await this.#connectTo(address);
-        if (to === 'any') this.#reached = address;
+        if (to === 'any') this.#lastReached = address;
         return connection;
       } catch (error) {
         failure = error;
@@ -150,19 +154,19 @@ export class Wire {
     throw toKafkaError(failure);
   }
 
-  #anywhere(): readonly BrokerAddress[] {
-    const known = [this.preferred, this.#reached].filter((address) => address !== undefined);
-    const all = [...known, ...this.#profile.bootstrapServers.map(addressOf), ...this.brokers];
-    return [...new Map(all.map((address) => [keyOf(address), address])).values()];
+  #candidateAddresses(): readonly BrokerAddress[] {
+    const known = [this.preferred, this.#lastReached].filter((address) => address !== undefined);
+    const all = [...known, ...this.#profile.bootstrapServers.map(parseBrokerAddress), ...this.brokers];
+    return [...new Map(all.map((address) => [addressKey(address), address])).values()];
   }
 
   async #connectTo(address: BrokerAddress): Promise<BrokerConnection> {
     this.signal.throwIfAborted();
-    const key = keyOf(address);
+    const key = addressKey(address);
     const known = this.#connections.get(key);
     const connection = known?.isUsable === true ? known : this.#open(address);
     this.#connections.set(key, connection);
-    if (connection !== known) void known?.retire();
+    if (connection !== known) void known?.closeWhenIdle();
     try {
       await connection.opened;
       this.#unreachable.delete(key);
@@ -174,24 +178,24 @@ export class Wire {
   }
 
   #open(address: BrokerAddress): BrokerConnection {
-    const { clientId, requestTimeout = 10_000 } = this.#options;
+    const { clientId, requestTimeoutMs = 10_000 } = this.#options;
     const { security } = this.#profile;
-    return new BrokerConnection(address, { clientId, security, requestTimeout });
+    return new BrokerConnection(address, { clientId, security, requestTimeoutMs });
   }
 }
 
 /** @param server `host:port`; an IPv6 address stands in brackets */
-export function addressOf(server: string): BrokerAddress {
+export function parseBrokerAddress(server: string): BrokerAddress {
   const colon = server.lastIndexOf(':');
   return { host: server.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(server.slice(colon + 1)) };
 }
 
-function keyOf({ host, port }: BrokerAddress): string {
+function addressKey({ host, port }: BrokerAddress): string {
   return `${host}:${port}`;
 }
 
-function versionOf(connection: BrokerConnection, api: Api): number {
-  const version = connection.version(api, newestVersions[api.name]);
+function negotiateVersion(connection: BrokerConnection, api: Api): number {
+  const version = connection.version(api, maxVersions[api.name]);
   if (version !== undefined) return version;
   throw localError(
     'UNSUPPORTED',

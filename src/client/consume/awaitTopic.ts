@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterService } from '../clusterService.ts';
 import type { TopicInfo } from '../model.ts';
 
-const lookEvery = 1_000;
+const defaultPollIntervalMs = 1_000;
 
 /**
  * Resolves as soon as each partition of the topic has a leader; with undefined when nobody wants it any more.
@@ -11,18 +11,18 @@ const lookEvery = 1_000;
 export async function awaitTopic(
   service: Pick<ClusterService, 'metadata'>,
   name: string,
-  isWanted: () => boolean,
-  every = lookEvery,
+  shouldWait: () => boolean,
+  pollIntervalMs = defaultPollIntervalMs,
 ): Promise<TopicInfo | undefined> {
-  while (isWanted()) {
+  while (shouldWait()) {
     // A cluster that does not answer now may do so later.
     const topics = await service.metadata().then(
       (cluster) => cluster.topics,
       () => [],
     );
-    const topic = topics.find((one) => one.name === name);
-    if (topic?.partitions.every(({ leader }) => leader >= 0)) return isWanted() ? topic : undefined;
-    await sleep(every, undefined, { ref: false });
+    const topic = topics.find((candidate) => candidate.name === name);
+    if (topic?.partitions.every(({ leader }) => leader >= 0)) return shouldWait() ? topic : undefined;
+    await sleep(pollIntervalMs, undefined, { ref: false });
   }
   return undefined;
 }

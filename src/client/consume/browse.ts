@@ -21,7 +21,7 @@ export async function browse(
   handlers: ConsumeHandlers,
 ): Promise<Consumption> {
   try {
-    const positions = options.partitions ?? (await startingPoints(wire, options));
+    const positions = options.partitions ?? (await resolveStartOffsets(wire, options));
     const loop = new FetchLoop(wire, handlers, { isolation });
     loop.add(positions);
     return loop;
@@ -31,7 +31,7 @@ export async function browse(
   }
 }
 
-async function startingPoints(wire: Wire, options: ConsumeOptions): Promise<readonly PartitionOffset[]> {
+async function resolveStartOffsets(wire: Wire, options: ConsumeOptions): Promise<readonly PartitionOffset[]> {
   const { cluster, errors } = await describeCluster(wire, options.topics);
   for (const [topic, error] of errors) {
     throw topicError(error, topic, 'Read');

@@ -9,19 +9,19 @@ import type { Decoded } from '../../protocol/schema.ts';
 import type { Isolation } from '../adminService.ts';
 import type { OpenTransactions, ReadRange } from '../clusterService.ts';
 import {
-  byBroker,
-  byTopic,
   describeCluster,
-  leaderOf,
+  findPartitionLeader,
+  findTopicInfo,
+  groupByBroker,
+  groupByTopic,
   partitionKey,
   topicError,
-  topicInfoOf,
 } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
 import { KafkaError, toKafkaError } from '../errors.ts';
 import type { BrokerInfo, ClusterInfo, PartitionOffset, TopicPartition } from '../model.ts';
 import { isolationLevels, listOffsets } from './offsets.ts';
-import { readableRecords } from './recordReader.ts';
+import { readFetchedRecords } from './recordReader.ts';
 
 export interface FetchHandlers {
   /** Awaited before each record, and the record is dropped if its partition was taken away meanwhile. */
@@ -36,7 +36,7 @@ export interface FetchHandlers {
    * Behind what was delivered came only what no consumer gets, such as the end of a transaction: reading goes
    * on at `offset`.
    */
-  onPassedOver?(position: PartitionOffset): void;
+  onSkipped?(position: PartitionOffset): void;
   /** All of an answer has been delivered; awaited before the broker is asked again. */
   onFetched?(): Promise<void> | undefined;
   /** Nothing more is read of these: they have reached their `until`, or failed for good. */
@@ -56,32 +56,32 @@ interface FetchOptions {
 }
 
 /** Milliseconds a broker may hold a request when there is nothing new. */
-const maxWait = 500;
+const maxWaitMs = 500;
 const defaultPartitionBytes = 256 * 1024;
 const defaultBytes = 4 * 1024 * 1024;
-const retryDelay = 250;
-const nothing = Buffer.alloc(0);
+const retryDelayMs = 250;
+const emptyBuffer = Buffer.alloc(0);
 /** So long (ms) a missing topic may be news that has not reached every broker. */
-const missingGrace = 5_000;
+const missingTopicGraceMs = 5_000;
 
-type FetchAnswer = Decoded<typeof fetchApi.response>;
+type FetchResponse = Decoded<typeof fetchApi.response>;
 
 /** The next offset to read. Replaced, never reused, when partitions are assigned anew. */
-interface Position {
+interface FetchPosition {
   readonly topic: string;
   readonly partition: number;
   /** Where to end; undefined = never. */
   readonly until?: number | undefined;
   offset: number;
   /** The number of the answer that brought something last. */
-  served: number;
+  lastServed: number;
   /** What was told of it has not passed yet. */
   failing?: boolean;
 }
 
 /** What an answer holds of one partition. */
-interface Source {
-  readonly position: Position;
+interface PartitionRecords {
+  readonly position: FetchPosition;
   readonly records: Iterator<StoredRecord>;
   /** The offset behind the last record that was delivered. */
   delivered: number;
@@ -92,10 +92,10 @@ export class FetchLoop {
   readonly #handlers: FetchHandlers;
   readonly #options: FetchOptions;
   readonly #running = new Map<number, Promise<void>>();
-  #positions: ReadonlyMap<string, Position> = new Map();
+  #positions: ReadonlyMap<string, FetchPosition> = new Map();
   #cluster: ClusterInfo | undefined;
   #refreshing: Promise<void> | undefined;
-  #answers = 0;
+  #responseCount = 0;
   /** Loops of brokers of which nothing more can be taken for now. */
   #waiting: (() => void)[] = [];
   #closed = false;
@@ -111,7 +111,7 @@ export class FetchLoop {
   add(positions: readonly ReadRange[]): void {
     const all = new Map(this.#positions);
     for (const position of positions) {
-      all.set(partitionKey(position.topic, position.partition), { ...position, served: 0 });
+      all.set(partitionKey(position.topic, position.partition), { ...position, lastServed: 0 });
     }
     this.#positions = all;
     this.#refresh();
@@ -149,13 +149,13 @@ export class FetchLoop {
         const { cluster, errors } = await describeCluster(this.#wire, topics);
         this.#cluster = cluster;
         this.#dropMissing(errors, missingSince);
-        if (this.#spawn()) {
+        if (this.#startBrokerLoops()) {
           return;
         }
       } catch (error) {
         this.#fail(error, [...this.#positions.values()]);
       }
-      await this.#pause(retryDelay);
+      await this.#pause(retryDelayMs);
     }
   }
 
@@ -163,27 +163,29 @@ export class FetchLoop {
     for (const [topic, error] of errors) {
       const start = since.get(topic) ?? Date.now();
       since.set(topic, start);
-      if (!error.retriable || Date.now() - start > missingGrace) {
-        const gone = [...this.#positions.values()].filter((position) => position.topic === topic);
+      if (!error.retriable || Date.now() - start > missingTopicGraceMs) {
+        const missing = [...this.#positions.values()].filter((position) => position.topic === topic);
         const { code, name, message } = topicError(error, topic, 'Read');
         this.#report(new KafkaError({ code, name, retriable: false, message }, error));
-        for (const position of gone) this.#end(position);
+        for (const position of missing) this.#end(position);
       }
     }
   }
 
   /** Starts a loop for each leader that has none; false when a position has no leader to read from. */
-  #spawn(): boolean {
+  #startBrokerLoops(): boolean {
     const cluster = this.#cluster;
     if (cluster === undefined) {
       return false;
     }
     this.#wake();
     const positions = [...this.#positions.values()];
-    const leaders = byBroker(positions, (position) => leaderOf(cluster, position.topic, position.partition));
+    const leaders = groupByBroker(positions, (position) =>
+      findPartitionLeader(cluster, position.topic, position.partition),
+    );
     for (const { broker } of leaders) {
       if (!this.#running.has(broker.id)) {
-        const loop = this.#follow(broker);
+        const loop = this.#runBrokerLoop(broker);
         this.#running.set(broker.id, loop);
         void loop.finally(() => {
           this.#running.delete(broker.id);
@@ -195,36 +197,37 @@ export class FetchLoop {
   }
 
   /** Reads from one broker until it leads none of the positions, or something shows that leaders changed. */
-  async #follow(broker: BrokerInfo): Promise<void> {
+  async #runBrokerLoop(broker: BrokerInfo): Promise<void> {
     while (!this.#closed) {
       const cluster = this.#cluster;
       const positions = [...this.#positions.values()].filter(
         (position) =>
-          cluster !== undefined && leaderOf(cluster, position.topic, position.partition)?.id === broker.id,
+          cluster !== undefined &&
+          findPartitionLeader(cluster, position.topic, position.partition)?.id === broker.id,
       );
       // An answer may be full before it comes to the last ones (KIP-74): who was served last is asked for
       // last, as Kafka's consumer does it.
-      const led = positions.sort((one, other) => one.served - other.served);
+      const led = positions.sort((a, b) => a.lastServed - b.lastServed);
       if (cluster === undefined || led.length === 0) {
         return;
       }
-      const wanted = led.filter((position) => this.#handlers.wants?.(position) !== false);
-      if (wanted.length === 0) {
+      const fetchable = led.filter((position) => this.#handlers.wants?.(position) !== false);
+      if (fetchable.length === 0) {
         await new Promise<void>((resolve) => this.#waiting.push(resolve));
         continue;
       }
       try {
-        const response = await this.#fetch(broker, cluster, wanted);
-        const good = await this.#take(response, cluster, wanted);
+        const response = await this.#fetch(broker, cluster, fetchable);
+        const leadersValid = await this.#handleResponse(response, cluster, fetchable);
         this.#wake();
-        this.#recovered(wanted);
-        if (!good) {
-          await this.#pause(retryDelay);
+        this.#markRecovered(fetchable);
+        if (!leadersValid) {
+          await this.#pause(retryDelayMs);
           return;
         }
       } catch (error) {
-        this.#fail(error, wanted);
-        await this.#pause(retryDelay);
+        this.#fail(error, fetchable);
+        await this.#pause(retryDelayMs);
         return;
       }
     }
@@ -234,10 +237,14 @@ export class FetchLoop {
     for (const wake of this.#waiting.splice(0)) wake();
   }
 
-  async #fetch(broker: BrokerInfo, cluster: ClusterInfo, led: readonly Position[]): Promise<FetchAnswer> {
-    const topics = byTopic(led).map(({ topic, items }) => ({
+  async #fetch(
+    broker: BrokerInfo,
+    cluster: ClusterInfo,
+    positions: readonly FetchPosition[],
+  ): Promise<FetchResponse> {
+    const topics = groupByTopic(positions).map(({ topic, items }) => ({
       topic,
-      topicId: topicInfoOf(cluster, topic)?.id ?? zeroUuid,
+      topicId: findTopicInfo(cluster, topic)?.id ?? zeroUuid,
       partitions: items.map((position) => ({
         partition: position.partition,
         fetchOffset: position.offset,
@@ -245,7 +252,7 @@ export class FetchLoop {
       })),
     }));
     return await this.#wire.request(fetchApi, broker, {
-      maxWaitMs: maxWait,
+      maxWaitMs,
       minBytes: 1,
       maxBytes: this.#options.maxBytes ?? defaultBytes,
       isolationLevel: isolationLevels[this.#options.isolation ?? 'read_uncommitted'],
@@ -255,51 +262,57 @@ export class FetchLoop {
   }
 
   /** Delivers what came, partitions by turns; false when leaders have to be looked up again. */
-  async #take(response: FetchAnswer, cluster: ClusterInfo, led: readonly Position[]): Promise<boolean> {
+  async #handleResponse(
+    response: FetchResponse,
+    cluster: ClusterInfo,
+    positions: readonly FetchPosition[],
+  ): Promise<boolean> {
     this.#wire.check(response.errorCode);
-    let good = true;
-    this.#answers++;
-    const sources: Source[] = [];
+    let leadersValid = true;
+    this.#responseCount++;
+    const sources: PartitionRecords[] = [];
     for (const topic of response.responses) {
       // Older versions tell the name, newer ones the id.
       const name = topic.topic || cluster.topics.find((candidate) => candidate.id === topic.topicId)?.name;
-      for (const answer of topic.partitions) {
-        const position = led.find((item) => item.topic === name && item.partition === answer.partitionIndex);
-        const error = this.#wire.error(answer.errorCode, undefined, { operation: 'Read', topic: name });
+      for (const result of topic.partitions) {
+        const position = positions.find(
+          (item) => item.topic === name && item.partition === result.partitionIndex,
+        );
+        const error = this.#wire.error(result.errorCode, undefined, { operation: 'Read', topic: name });
         if (position === undefined) {
           continue;
         }
         if (error === undefined) {
-          if ((answer.records?.length ?? 0) > 0) position.served = this.#answers;
+          if ((result.records?.length ?? 0) > 0) position.lastServed = this.#responseCount;
           const { isolation, transactions } = this.#options;
-          const records = readableRecords(position, answer.records ?? nothing, {
-            aborted: answer.abortedTransactions ?? [],
+          const records = readFetchedRecords(position, result.records ?? emptyBuffer, {
+            aborted: result.abortedTransactions ?? [],
             open: transactions,
             isolation,
           });
           sources.push({ position, records, delivered: position.offset });
         } else {
-          good = (await this.#recover(position, cluster, error)) && good;
+          leadersValid = (await this.#recover(position, cluster, error)) && leadersValid;
         }
       }
     }
     await this.#deliver(sources);
     await this.#handlers.onFetched?.();
-    for (const position of led.filter(hasEnded)) this.#end(position);
-    return good;
+    for (const position of positions.filter(hasEnded)) this.#end(position);
+    return leadersValid;
   }
 
-  async #deliver(sources: readonly Source[]): Promise<void> {
+  async #deliver(sources: readonly PartitionRecords[]): Promise<void> {
     const assigned = this.#positions;
     let open = sources.filter(({ position }) => this.#owns(position));
     while (open.length > 0) {
-      const left: (typeof open)[number][] = [];
+      const remaining: (typeof open)[number][] = [];
       for (const source of open) {
         const { done, value } = source.records.next();
         const { topic, partition, offset } = source.position;
         if (done === true) {
           if (offset > source.delivered && this.#owns(source.position)) {
-            this.#handlers.onPassedOver?.({ topic, partition, offset });
+            this.#handlers.onSkipped?.({ topic, partition, offset });
           }
           continue;
         }
@@ -309,19 +322,19 @@ export class FetchLoop {
           this.#handlers.onRecord(value);
           source.position.offset = value.offset + 1;
           source.delivered = source.position.offset;
-          left.push(source);
+          remaining.push(source);
         }
       }
-      open = left;
+      open = remaining;
     }
   }
 
-  #owns(position: Position): boolean {
+  #owns(position: FetchPosition): boolean {
     return this.#positions.get(partitionKey(position.topic, position.partition)) === position;
   }
 
   /** True when reading can go on with the leaders we know. */
-  async #recover(position: Position, cluster: ClusterInfo, error: KafkaError): Promise<boolean> {
+  async #recover(position: FetchPosition, cluster: ClusterInfo, error: KafkaError): Promise<boolean> {
     if (error.name !== 'OFFSET_OUT_OF_RANGE') {
       if (!error.retriable) {
         this.#report(error);
@@ -343,7 +356,7 @@ export class FetchLoop {
    * What a batch holds may be unreadable, and the next one not; what the broker refuses, it will refuse
    * again.
    */
-  #fail(error: unknown, positions: readonly Position[]): void {
+  #fail(error: unknown, positions: readonly FetchPosition[]): void {
     this.#report(error);
     for (const position of positions) {
       position.failing = true;
@@ -351,14 +364,15 @@ export class FetchLoop {
     }
   }
 
-  #recovered(positions: readonly Position[]): void {
+  #markRecovered(positions: readonly FetchPosition[]): void {
     const failing = positions.filter((position) => position.failing);
     for (const position of failing) position.failing = false;
-    const isWell = failing.length > 0 && ![...this.#positions.values()].some((position) => position.failing);
-    if (isWell && !this.#closed) this.#handlers.onRecovered?.();
+    const allRecovered =
+      failing.length > 0 && ![...this.#positions.values()].some((position) => position.failing);
+    if (allRecovered && !this.#closed) this.#handlers.onRecovered?.();
   }
 
-  #end(position: Position): void {
+  #end(position: FetchPosition): void {
     if (this.#owns(position)) {
       const { topic, partition } = position;
       this.#positions = new Map([...this.#positions].filter(([, item]) => item !== position));
@@ -374,11 +388,11 @@ export class FetchLoop {
   }
 
   /** Short, so that closing does not have to cut it. */
-  async #pause(milliseconds: number): Promise<void> {
-    if (!this.#closed) await new Promise((resolve) => setTimeout(resolve, milliseconds));
+  async #pause(delayMs: number): Promise<void> {
+    if (!this.#closed) await new Promise((resolve) => setTimeout(resolve, delayMs));
   }
 }
 
-function hasEnded({ offset, until }: Position): boolean {
+function hasEnded({ offset, until }: FetchPosition): boolean {
   return until !== undefined && offset >= until;
 }

@@ -37,8 +37,8 @@ interface GroupReaderHandlers extends FetchHandlers {
 }
 
 /** Milliseconds after which a member that was killed is missed, unless told otherwise. */
-export const usualSessionTimeout = 10_000;
-const commitInterval = 500;
+export const defaultSessionTimeoutMs = 10_000;
+const commitIntervalMs = 500;
 
 export class GroupReader {
   readonly #options: GroupReaderOptions;
@@ -63,24 +63,24 @@ export class GroupReader {
       {
         ...handlers,
         onRecord: (record) => this.#process(record),
-        onPassedOver: (position) => this.#passedTo(position),
+        onSkipped: (position) => this.#markProcessed(position),
       },
       { isolation: options.isolation },
     );
     this.#membership = new Membership(
       options.protocol ?? 'classic',
-      (requestTimeout) => new Wire(profile, { clientId, requestTimeout }),
+      (requestTimeoutMs) => new Wire(profile, { clientId, requestTimeoutMs }),
       {
         groupId: options.groupId,
         topics: options.topics,
         instanceId: options.instanceId,
-        sessionTimeout: options.sessionTimeout ?? usualSessionTimeout,
-        rebalanceTimeout: 10_000,
-        heartbeatInterval: 1_000,
+        sessionTimeoutMs: options.sessionTimeout ?? defaultSessionTimeoutMs,
+        rebalanceTimeoutMs: 10_000,
+        heartbeatIntervalMs: 1_000,
       },
       {
-        onAssigned: (gained) => this.#take(gained),
-        onRevoked: (lost) => this.#giveUp(lost),
+        onAssigned: (gained) => this.#assign(gained),
+        onRevoked: (lost) => this.#revoke(lost),
         onError: (error) => this.#report(error),
       },
     );
@@ -88,7 +88,7 @@ export class GroupReader {
       this.#committing ??= this.#commit().finally(() => {
         this.#committing = undefined;
       });
-    }, commitInterval);
+    }, commitIntervalMs);
     this.#membership.start();
   }
 
@@ -125,22 +125,22 @@ export class GroupReader {
   #process(record: StoredRecord): void {
     this.#handlers.onRecord(record);
     const { topic, partition, offset } = record;
-    this.#passedTo({ topic, partition, offset: offset + 1 });
+    this.#markProcessed({ topic, partition, offset: offset + 1 });
   }
 
-  #passedTo(position: PartitionOffset): void {
+  #markProcessed(position: PartitionOffset): void {
     this.#processed.set(partitionKey(position.topic, position.partition), position);
   }
 
-  async #take(gained: readonly TopicPartition[]): Promise<void> {
-    const positions = gained.length === 0 ? [] : await this.#startingPoints(gained);
+  async #assign(gained: readonly TopicPartition[]): Promise<void> {
+    const positions = gained.length === 0 ? [] : await this.#resolveStartOffsets(gained);
     if (!this.#stopping) {
       this.#loop.add(positions);
       this.#handlers.onAssignment?.(this.#membership.partitions);
     }
   }
 
-  async #giveUp(lost: readonly TopicPartition[]): Promise<void> {
+  async #revoke(lost: readonly TopicPartition[]): Promise<void> {
     this.#loop.remove(lost);
     await this.#committing;
     await this.#commit();
@@ -149,8 +149,8 @@ export class GroupReader {
   }
 
   /** Committed offsets, and `from` where there are none. */
-  async #startingPoints(partitions: readonly TopicPartition[]): Promise<readonly PartitionOffset[]> {
-    const committed = await this.#committed();
+  async #resolveStartOffsets(partitions: readonly TopicPartition[]): Promise<readonly PartitionOffset[]> {
+    const committed = await this.#fetchCommitted();
     const missing = partitions.filter((item) => !committed.has(partitionKey(item.topic, item.partition)));
     if (missing.length > 0) {
       const { cluster } = await describeCluster(this.#control, [
@@ -163,19 +163,19 @@ export class GroupReader {
       }
     }
     // A partition without a leader cannot say: an impossible offset makes its leader say it later.
-    const unknown = this.#options.from === 'earliest' ? 0 : Number.MAX_SAFE_INTEGER;
+    const fallbackOffset = this.#options.from === 'earliest' ? 0 : Number.MAX_SAFE_INTEGER;
     return partitions.map((item) => {
-      const offset = committed.get(partitionKey(item.topic, item.partition)) ?? unknown;
+      const offset = committed.get(partitionKey(item.topic, item.partition)) ?? fallbackOffset;
       return { ...item, offset };
     });
   }
 
-  async #committed(): Promise<Map<string, number>> {
+  async #fetchCommitted(): Promise<Map<string, number>> {
     const { coordinator } = this.#membership;
-    const answer = await coordinator.committed();
-    coordinator.check(answer?.errorCode ?? 0);
+    const response = await coordinator.fetchCommitted();
+    coordinator.check(response?.errorCode ?? 0);
     const committed = new Map<string, number>();
-    for (const topic of answer?.topics ?? []) {
+    for (const topic of response?.topics ?? []) {
       for (const partition of topic.partitions) {
         coordinator.check(partition.errorCode, topic.name);
         if (partition.committedOffset >= 0) {
@@ -197,7 +197,7 @@ export class GroupReader {
       }
     } catch (error) {
       const reason = toKafkaError(error);
-      if (!duringRebalance.has(reason.name)) this.#report(reason);
+      if (!rebalanceErrors.has(reason.name)) this.#report(reason);
     }
   }
 
@@ -209,7 +209,7 @@ export class GroupReader {
 }
 
 /** The group moves on without this commit; the next owner reads those records again. */
-const duringRebalance = new Set([
+const rebalanceErrors = new Set([
   'REBALANCE_IN_PROGRESS',
   'ILLEGAL_GENERATION',
   'UNKNOWN_MEMBER_ID',

@@ -5,7 +5,7 @@
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import { byBroker, byTopic, leaderOf, partitionKey } from '../connection/metadata.ts';
+import { findPartitionLeader, groupByBroker, groupByTopic, partitionKey } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
 import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
 
@@ -14,13 +14,13 @@ const earliestTimestamp = -2;
 const latestTimestamp = -1;
 
 /** Kafka's number for who asks without being a replica. */
-export const consumerReplica = -1;
+export const consumerReplicaId = -1;
 
 /** Kafka's numbers. */
 export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
 
 /** One answer about more partitions would hold up whoever reads it. */
-const partitionsOfRequest = 1_000;
+const partitionsPerRequest = 1_000;
 
 /**
  * @param isolation for a reader of committed records a partition ends where its oldest open transaction
@@ -33,41 +33,43 @@ export async function listOffsets(
   partitions: readonly TopicPartition[],
   isolation: Isolation = 'read_uncommitted',
 ): Promise<readonly PartitionOffsets[]> {
-  const byLeader = byBroker(partitions, (item) => leaderOf(cluster, item.topic, item.partition));
-  const asked = byLeader.map(async ({ broker, items }) => {
+  const byLeader = groupByBroker(partitions, (item) =>
+    findPartitionLeader(cluster, item.topic, item.partition),
+  );
+  const requests = byLeader.map(async ({ broker, items }) => {
     const offsets: PartitionOffsets[] = [];
-    for (let from = 0; from < items.length; from += partitionsOfRequest) {
-      const some = items.slice(from, from + partitionsOfRequest);
+    for (let from = 0; from < items.length; from += partitionsPerRequest) {
+      const chunk = items.slice(from, from + partitionsPerRequest);
       const [low, high] = await Promise.all([
-        ask(wire, broker, some, earliestTimestamp, isolation),
-        ask(wire, broker, some, latestTimestamp, isolation),
+        requestOffsets(wire, broker, chunk, earliestTimestamp, isolation),
+        requestOffsets(wire, broker, chunk, latestTimestamp, isolation),
       ]);
-      offsets.push(...join(low, high));
+      offsets.push(...joinOffsets(low, high));
     }
     return offsets;
   });
-  const settled = await Promise.allSettled(asked);
-  const answers = settled.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
-  const failure = settled.find((answer) => answer.status === 'rejected');
-  if (answers.length === 0 && failure !== undefined) {
+  const settled = await Promise.allSettled(requests);
+  const results = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const failure = settled.find((result) => result.status === 'rejected');
+  if (results.length === 0 && failure !== undefined) {
     throw failure.reason;
   }
-  return answers.flat();
+  return results.flat();
 }
 
-async function ask(
+async function requestOffsets(
   wire: Wire,
   broker: BrokerAddress,
   partitions: readonly TopicPartition[],
   timestamp: number,
   isolation: Isolation,
 ): Promise<readonly PartitionOffset[]> {
-  const topics = byTopic(partitions).map(({ topic, items }) => ({
+  const topics = groupByTopic(partitions).map(({ topic, items }) => ({
     name: topic,
     partitions: items.map((item) => ({ partitionIndex: item.partition, currentLeaderEpoch: -1, timestamp })),
   }));
   const response = await wire.request(listOffsetsApi, broker, {
-    replicaId: consumerReplica,
+    replicaId: consumerReplicaId,
     isolationLevel: isolationLevels[isolation],
     topics,
   });
@@ -82,7 +84,7 @@ async function ask(
   );
 }
 
-function join(
+function joinOffsets(
   low: readonly PartitionOffset[],
   high: readonly PartitionOffset[],
 ): readonly PartitionOffsets[] {

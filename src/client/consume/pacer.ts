@@ -6,17 +6,17 @@
 export interface PacerClock {
   now(): number;
   /** Calls back once after so many milliseconds; returns how to cancel. */
-  after(milliseconds: number, callback: () => void): () => void;
+  after(delayMs: number, callback: () => void): () => void;
 }
 
 /** Work that could not be let through in time is caught up for at most so long (ms), not forever. */
-const maxDebt = 100;
+const maxCatchUpMs = 100;
 
 export class Pacer {
   readonly #clock: PacerClock;
   readonly #waiting: (() => void)[] = [];
   #perSecond: number;
-  #next: number;
+  #nextAtMs: number;
   #cancel: (() => void) | undefined;
   #stopped = false;
 
@@ -24,12 +24,12 @@ export class Pacer {
   constructor(perSecond: number, clock: PacerClock = systemClock) {
     this.#clock = clock;
     this.#perSecond = perSecond;
-    this.#next = clock.now();
+    this.#nextAtMs = clock.now();
   }
 
   setRate(perSecond: number): void {
     this.#perSecond = perSecond;
-    this.#next = this.#clock.now();
+    this.#nextAtMs = this.#clock.now();
     this.#release();
   }
 
@@ -40,8 +40,8 @@ export class Pacer {
   }
 
   /** Resolves when the next piece of work may start; undefined when it may start now. */
-  turn(): Promise<void> | undefined {
-    if (this.#waiting.length === 0 && this.#take()) {
+  acquire(): Promise<void> | undefined {
+    if (this.#waiting.length === 0 && this.#tryAcquire()) {
       return undefined;
     }
     return new Promise((resolve) => {
@@ -50,15 +50,15 @@ export class Pacer {
     });
   }
 
-  #take(): boolean {
+  #tryAcquire(): boolean {
     if (this.#stopped) {
       return true;
     }
     const now = this.#clock.now();
-    if (this.#perSecond <= 0 || this.#next > now) {
+    if (this.#perSecond <= 0 || this.#nextAtMs > now) {
       return false;
     }
-    this.#next = Math.max(this.#next, now - maxDebt) + 1000 / this.#perSecond;
+    this.#nextAtMs = Math.max(this.#nextAtMs, now - maxCatchUpMs) + 1000 / this.#perSecond;
     return true;
   }
 
@@ -66,19 +66,21 @@ export class Pacer {
   #release(): void {
     this.#cancel?.();
     this.#cancel = undefined;
-    while (this.#waiting.length > 0 && this.#take()) {
+    while (this.#waiting.length > 0 && this.#tryAcquire()) {
       this.#waiting.shift()?.();
     }
     if (this.#waiting.length > 0 && this.#perSecond > 0) {
-      this.#cancel = this.#clock.after(Math.max(1, this.#next - this.#clock.now()), () => this.#release());
+      this.#cancel = this.#clock.after(Math.max(1, this.#nextAtMs - this.#clock.now()), () =>
+        this.#release(),
+      );
     }
   }
 }
 
 const systemClock: PacerClock = {
   now: () => Date.now(),
-  after(milliseconds, callback) {
-    const timer = setTimeout(callback, milliseconds);
+  after(delayMs, callback) {
+    const timer = setTimeout(callback, delayMs);
     return () => clearTimeout(timer);
   },
 };

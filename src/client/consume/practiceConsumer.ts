@@ -4,7 +4,7 @@
  */
 
 import { Emitter, type Event } from '../../base/emitter.ts';
-import { byTopic } from '../connection/metadata.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { GroupProtocol } from '../groups/membership.ts';
 import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.ts';
@@ -12,11 +12,11 @@ import { GroupReader } from './groupReader.ts';
 import { Pacer } from './pacer.ts';
 
 /** The client id of a practice consumer: by it every window knows that a member is one. */
-export function practiceName(number: number): string {
+export function practiceClientId(number: number): string {
   return `practice-${number}`;
 }
 
-export function isPracticeName(clientId: string): boolean {
+export function isPracticeClientId(clientId: string): boolean {
   return /^practice-[1-9]\d*$/.test(clientId);
 }
 
@@ -24,7 +24,7 @@ export interface PracticeConsumerOptions {
   readonly profile: ClusterProfile;
   readonly groupId: string;
   readonly topics: readonly string[];
-  /** Shown as the member's; a `practiceName`. */
+  /** Shown as the member's; a `practiceClientId`. */
   readonly clientId: string;
   /** How fast it works; 0 = it owns its partitions and does nothing. */
   readonly messagesPerSecond: number;
@@ -52,13 +52,13 @@ export interface PracticeState {
    * Of each partition that it has processed anything of: from the first of these offsets to before the
    * second.
    */
-  readonly ranges: readonly ReadRange[];
+  readonly ranges: readonly ProcessedRange[];
   readonly messagesPerSecond: number;
   /** The last failure; it goes on unless `phase` is `failed`. */
   readonly error: KafkaError | undefined;
 }
 
-export interface ReadRange extends TopicPartition {
+export interface ProcessedRange extends TopicPartition {
   readonly first: number;
   readonly next: number;
 }
@@ -135,11 +135,11 @@ class RunningPracticeConsumer implements PracticeConsumer {
       const reader: GroupReader = new GroupReader(
         { ...this.options, from: 'earliest' },
         {
-          turn: () => this.#pacer.turn(),
-          onRecord: (record) => this.#processed(record),
+          turn: () => this.#pacer.acquire(),
+          onRecord: (record) => this.#onRecord(record),
           onError: (error) => this.#fail(error),
           onRecovered: () => this.#update({ error: undefined }),
-          onAssignment: (assignment) => this.#assigned(assignment, reader.memberId),
+          onAssignment: (assignment) => this.#onAssignment(assignment, reader.memberId),
         },
       );
       return reader;
@@ -149,31 +149,32 @@ class RunningPracticeConsumer implements PracticeConsumer {
     }
   }
 
-  #processed({ topic, partition, offset }: PartitionOffset): void {
+  #onRecord({ topic, partition, offset }: PartitionOffset): void {
     const { processed, ranges } = this.#state;
-    const isIts = (range: ReadRange): boolean => range.topic === topic && range.partition === partition;
-    const first = ranges.find(isIts)?.first ?? offset;
-    const others = ranges.filter((range) => !isIts(range));
+    const isSamePartition = (range: ProcessedRange): boolean =>
+      range.topic === topic && range.partition === partition;
+    const first = ranges.find(isSamePartition)?.first ?? offset;
+    const others = ranges.filter((range) => !isSamePartition(range));
     this.#update({
       processed: processed + 1,
       ranges: [...others, { topic, partition, first, next: offset + 1 }],
     });
   }
 
-  #assigned(assignment: readonly TopicPartition[] | undefined, memberId: string | undefined): void {
-    if (this.#over) {
+  #onAssignment(assignment: readonly TopicPartition[] | undefined, memberId: string | undefined): void {
+    if (this.#isStopped) {
       return;
     }
     const phase = assignment === undefined ? 'joining' : assignment.length === 0 ? 'idle' : 'consuming';
-    const byTopics = byTopic(assignment ?? []).map(({ topic, items }) => ({
+    const topics = groupByTopic(assignment ?? []).map(({ topic, items }) => ({
       topic,
       partitions: items.map((item) => item.partition),
     }));
-    this.#update({ phase, memberId, assignment: byTopics, error: undefined });
+    this.#update({ phase, memberId, assignment: topics, error: undefined });
   }
 
   #fail(error: KafkaError): void {
-    if (!this.#over) {
+    if (!this.#isStopped) {
       this.#update(error.retriable ? { error } : { error, phase: 'failed', assignment: [] });
     }
   }
@@ -184,7 +185,7 @@ class RunningPracticeConsumer implements PracticeConsumer {
     }
   }
 
-  get #over(): boolean {
+  get #isStopped(): boolean {
     return this.#state.phase === 'closed' || this.#state.phase === 'killed';
   }
 

@@ -21,7 +21,7 @@ import {
   readRecordCount,
 } from '../../protocol/recordBatch.ts';
 import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
-import { type TransactionOptions, transactionReader } from './transactionReader.ts';
+import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';
 
 /**
  * Yields the records at and after `position.offset`, and before `position.until`, in order. At the end of
@@ -31,7 +31,7 @@ import { type TransactionOptions, transactionReader } from './transactionReader.
  * its transaction
  * @throws {RecordError} for a batch that cannot be read; the position stands behind it then
  */
-export function* readableRecords(
+export function* readFetchedRecords(
   position: {
     readonly topic: string;
     readonly partition: number;
@@ -42,20 +42,20 @@ export function* readableRecords(
   transactions: TransactionOptions = {},
 ): Iterator<StoredRecord> {
   const { topic, partition, until = Number.POSITIVE_INFINITY } = position;
-  const transactionOf = transactionReader(position, transactions);
-  for (const at of batchPositions(batches)) {
-    const batch = batchView(batches, at);
+  const findTransaction = createTransactionLookup(position, transactions);
+  for (const batchPosition of batchPositions(batches)) {
+    const batch = batchView(batches, batchPosition);
     const from = position.offset;
-    const end = endOf(batch);
+    const end = batchEndOffset(batch);
     try {
-      const transaction = transactionOf(batch);
-      const isLeftOut = transaction?.outcome === 'aborted' && transactions.open === undefined;
-      if (!isLeftOut && !isControl(batch, 0)) {
-        const info = batchInfo(batch);
+      const transaction = findTransaction(batch);
+      const isSkipped = transaction?.outcome === 'aborted' && transactions.open === undefined;
+      if (!isSkipped && !isControl(batch, 0)) {
+        const info = toStoredBatch(batch);
         for (const record of decodeRecords(batch, codecs)) {
           if (record.offset < from) continue;
           if (record.offset >= until) break;
-          yield storedRecord(topic, partition, record, info, transaction);
+          yield toStoredRecord(topic, partition, record, info, transaction);
         }
       }
     } finally {
@@ -65,11 +65,11 @@ export function* readableRecords(
 }
 
 /** Formats before Kafka 0.11 have no last offset in front: there the first one is the last. */
-function endOf(batch: Buffer): number {
+function batchEndOffset(batch: Buffer): number {
   return (readMagic(batch, 0) < 2 ? readBaseOffset(batch, 0) : readLastOffset(batch, 0)) + 1;
 }
 
-function storedRecord(
+function toStoredRecord(
   topic: string,
   partition: number,
   { offset, timestamp, key, value, headers, storedSize }: DecodedRecord,
@@ -93,7 +93,7 @@ function storedRecord(
   };
 }
 
-function batchInfo(batch: Buffer): StoredBatch {
+function toStoredBatch(batch: Buffer): StoredBatch {
   const codec = readCompressionCodec(batch, 0);
   const known = compressionCodec(codec);
   const producerId = readProducerId(batch, 0);

@@ -14,11 +14,11 @@ export class TopicReader implements Reading {
   readonly done: Promise<void>;
   readonly #handlers: ReadHandlers;
   readonly #loop: FetchLoop;
-  readonly #open = new Set<string>();
+  readonly #unfinished = new Set<string>();
   readonly #finish: () => void;
-  #taken: StoredRecord[] = [];
+  #buffered: StoredRecord[] = [];
   #delivery: Promise<void> = Promise.resolve();
-  #gate: Deferred | undefined;
+  #paused: Deferred | undefined;
   #closing: Promise<void> | undefined;
 
   /** The wire is the reader's own and is closed with it. */
@@ -30,10 +30,10 @@ export class TopicReader implements Reading {
     this.#loop = new FetchLoop(
       wire,
       {
-        onRecord: (record) => this.#taken.push(record),
+        onRecord: (record) => this.#buffered.push(record),
         wants: (partition) => handlers.wants?.(partition) !== false,
         onFetched: () => this.#deliver(),
-        onEnd: (partition) => this.#ended(partition),
+        onEnd: (partition) => this.#onPartitionEnd(partition),
         onError: (error) => this.#closing === undefined && handlers.onError(error),
         onRecovered: () => this.#closing === undefined && handlers.onRecovered?.(),
       },
@@ -41,7 +41,7 @@ export class TopicReader implements Reading {
     );
     const empty = options.ranges.filter(({ offset, until }) => until !== undefined && offset >= until);
     const ranges = options.ranges.filter((range) => !empty.includes(range));
-    for (const { topic, partition } of ranges) this.#open.add(partitionKey(topic, partition));
+    for (const { topic, partition } of ranges) this.#unfinished.add(partitionKey(topic, partition));
     this.#loop.add(ranges);
     // Whoever called has the reading in hand before it hears of an end.
     setImmediate(() => {
@@ -51,12 +51,12 @@ export class TopicReader implements Reading {
   }
 
   pause(): void {
-    this.#gate ??= deferred();
+    this.#paused ??= deferred();
   }
 
   resume(): void {
-    this.#gate?.resolve();
-    this.#gate = undefined;
+    this.#paused?.resolve();
+    this.#paused = undefined;
   }
 
   async close(): Promise<void> {
@@ -73,9 +73,9 @@ export class TopicReader implements Reading {
   /** Answers of several brokers are delivered one after another. */
   #deliver(): Promise<void> {
     this.#delivery = this.#delivery.then(async () => {
-      while (this.#gate !== undefined) await this.#gate.promise;
-      const records = this.#taken;
-      this.#taken = [];
+      while (this.#paused !== undefined) await this.#paused.promise;
+      const records = this.#buffered;
+      this.#buffered = [];
       if (records.length > 0 && this.#closing === undefined) {
         await this.#handlers.onRecords(records);
       }
@@ -88,15 +88,15 @@ export class TopicReader implements Reading {
     return this.#delivery;
   }
 
-  #ended({ topic, partition }: TopicPartition): void {
-    this.#open.delete(partitionKey(topic, partition));
+  #onPartitionEnd({ topic, partition }: TopicPartition): void {
+    this.#unfinished.delete(partitionKey(topic, partition));
     if (this.#closing === undefined) this.#handlers.onEnd?.({ topic, partition });
     this.#endIfDone();
   }
 
   /** A loop cannot be waited for from within itself: it is closed behind its own turn. */
   #endIfDone(): void {
-    if (this.#open.size === 0) void Promise.resolve().then(() => this.close());
+    if (this.#unfinished.size === 0) void Promise.resolve().then(() => this.close());
   }
 }
 

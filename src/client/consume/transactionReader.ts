@@ -24,31 +24,34 @@ export interface TransactionOptions extends IsolationOption {
 }
 
 /** To be asked of every batch of an answer, in order; undefined = committed, or of no transaction. */
-export type TransactionOf = (batch: Buffer) => Transaction | undefined;
+export type TransactionLookup = (batch: Buffer) => Transaction | undefined;
 
 const abortedTransaction: Transaction = { outcome: 'aborted' };
 
-export function transactionReader(partition: TopicPartition, options: TransactionOptions): TransactionOf {
+export function createTransactionLookup(
+  partition: TopicPartition,
+  options: TransactionOptions,
+): TransactionLookup {
   const { isolation, aborted = [], open } = options;
-  const isAborted = abortedFilter(aborted);
-  const openOne = open === undefined ? () => undefined : openTransactions(partition, open);
+  const isAborted = createAbortedFilter(aborted);
+  const trackOpen = open === undefined ? () => undefined : trackOpenTransactions(partition, open);
   return (batch) => {
-    const ongoing = openOne(batch);
+    const ongoing = trackOpen(batch);
     if (isAborted(batch)) return abortedTransaction;
     return isolation === 'read_committed' ? undefined : ongoing;
   };
 }
 
 /** Whether a batch belongs to an aborted transaction. */
-function abortedFilter(transactions: readonly AbortedTransaction[]): (batch: Buffer) => boolean {
+function createAbortedFilter(transactions: readonly AbortedTransaction[]): (batch: Buffer) => boolean {
   if (transactions.length === 0) return () => false;
-  const coming = transactions.toSorted((a, b) => a.firstOffset - b.firstOffset);
+  const sorted = transactions.toSorted((a, b) => a.firstOffset - b.firstOffset);
   const producers = new Set<number>();
   let next = 0;
   return (batch) => {
     const last = readLastOffset(batch, 0);
-    for (; next < coming.length; next++) {
-      const transaction = coming[next] as AbortedTransaction;
+    for (; next < sorted.length; next++) {
+      const transaction = sorted[next] as AbortedTransaction;
       if (transaction.firstOffset > last) break;
       producers.add(transaction.producerId);
     }
@@ -59,19 +62,22 @@ function abortedFilter(transactions: readonly AbortedTransaction[]): (batch: Buf
 }
 
 /** A producer has one transaction at a time: its records share it until the marker that ends it. */
-function openTransactions({ topic, partition }: TopicPartition, open: OpenTransactions): TransactionOf {
+function trackOpenTransactions(
+  { topic, partition }: TopicPartition,
+  open: OpenTransactions,
+): TransactionLookup {
   return (batch) => {
     if (!isTransactional(batch, 0)) return undefined;
     const key = `${partitionKey(topic, partition)}/${readProducerId(batch, 0)}`;
-    const known = open.get(key);
+    const tracked = open.get(key);
     if (!isControl(batch, 0)) {
-      const transaction: Transaction = known ?? { outcome: 'open' };
+      const transaction: Transaction = tracked ?? { outcome: 'open' };
       open.set(key, transaction);
       return transaction;
     }
     const marker = readEndTransactionMarker(batch, 0);
-    if (marker !== undefined && known !== undefined) {
-      known.outcome = marker.type === 'abort' ? 'aborted' : 'committed';
+    if (marker !== undefined && tracked !== undefined) {
+      tracked.outcome = marker.type === 'abort' ? 'aborted' : 'committed';
       open.delete(key);
     }
     return undefined;

@@ -9,7 +9,7 @@ import { joinGroupApi } from '../../protocol/messages/joinGroup.ts';
 import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
 import { syncGroupApi } from '../../protocol/messages/syncGroup.ts';
 import type { Decoded } from '../../protocol/schema.ts';
-import { byTopic, describeCluster } from '../connection/metadata.ts';
+import { describeCluster, groupByTopic } from '../connection/metadata.ts';
 import { toKafkaError } from '../errors.ts';
 import {
   decodeAssignment,
@@ -17,16 +17,16 @@ import {
   encodeAssignment,
   encodeSubscription,
 } from './consumerProtocol.ts';
-import { Heartbeats, type MemberLink, type MemberProtocol } from './memberProtocol.ts';
+import { Heartbeats, type MemberContext, type MemberProtocol } from './memberProtocol.ts';
 import { rangeAssign } from './rangeAssignor.ts';
 
 /** Only `range`: every client that lets its users choose has it, so it can share a group with them. */
 const assignor = 'range';
 const protocolType = 'consumer';
 /** The first version in which members leave together (KIP-345). */
-const manyLeave = 3;
+const minBatchLeaveVersion = 3;
 /** Milliseconds between a leader's looks for added partitions. */
-const partitionCheckInterval = 5_000;
+const partitionCheckIntervalMs = 5_000;
 
 interface Generation {
   readonly id: number;
@@ -36,11 +36,11 @@ interface Generation {
 }
 
 export class ClassicMember implements MemberProtocol {
-  readonly #link: MemberLink;
+  readonly #context: MemberContext;
   #memberId = '';
 
-  constructor(link: MemberLink) {
-    this.#link = link;
+  constructor(context: MemberContext) {
+    this.#context = context;
   }
 
   get memberId(): string {
@@ -49,7 +49,7 @@ export class ClassicMember implements MemberProtocol {
 
   async join(): Promise<void> {
     try {
-      await this.#heartbeats(await this.#enter());
+      await this.#runHeartbeats(await this.#joinAndSync());
     } catch (error) {
       const reason = toKafkaError(error);
       if (reason.name === 'UNKNOWN_MEMBER_ID') this.#memberId = '';
@@ -62,29 +62,31 @@ export class ClassicMember implements MemberProtocol {
    * kept.
    */
   async leave(): Promise<void> {
-    const { coordinator, options } = this.#link;
+    const { coordinator, options } = this.#context;
     const memberId = this.#memberId;
     if (memberId === '' || options.instanceId !== undefined) return;
-    const many = (await coordinator.version(leaveGroupApi)) >= manyLeave;
-    const who = many ? { members: [{ memberId, reason: 'the consumer is being closed' }] } : { memberId };
-    await coordinator.request(leaveGroupApi, { groupId: options.groupId, ...who });
+    const isBatched = (await coordinator.version(leaveGroupApi)) >= minBatchLeaveVersion;
+    const identity = isBatched
+      ? { members: [{ memberId, reason: 'the consumer is being closed' }] }
+      : { memberId };
+    await coordinator.request(leaveGroupApi, { groupId: options.groupId, ...identity });
   }
 
-  async #enter(): Promise<Generation> {
-    const { coordinator, options, joinWire, own } = this.#link;
-    const { sessionTimeout, rebalanceTimeout, topics } = options;
-    const wish = {
-      ...this.#self,
-      sessionTimeoutMs: sessionTimeout,
-      rebalanceTimeoutMs: rebalanceTimeout,
+  async #joinAndSync(): Promise<Generation> {
+    const { coordinator, options, joinWire, applyAssignment } = this.#context;
+    const { sessionTimeoutMs, rebalanceTimeoutMs, topics } = options;
+    const joinRequest = {
+      ...this.#identity,
+      sessionTimeoutMs,
+      rebalanceTimeoutMs,
       protocolType,
       protocols: [{ name: assignor, metadata: encodeSubscription(topics) }],
     };
-    const joined = await coordinator.request(joinGroupApi, wish, joinWire);
+    const joined = await coordinator.request(joinGroupApi, joinRequest, joinWire);
     // KIP-394: a new member is given its id first and joins with it.
     if (joined.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
       this.#memberId = joined.memberId;
-      return await this.#enter();
+      return await this.#joinAndSync();
     }
     coordinator.check(joined.errorCode);
     this.#memberId = joined.memberId;
@@ -92,19 +94,19 @@ export class ClassicMember implements MemberProtocol {
     const { counts, assignments } = leader
       ? await this.#assign(joined)
       : { counts: new Map(), assignments: [] };
-    const plan = {
-      ...this.#self,
+    const syncRequest = {
+      ...this.#identity,
       generationId: joined.generationId,
       protocolType,
       protocolName: joined.protocolName,
       assignments,
     };
-    const synced = await coordinator.request(syncGroupApi, plan, joinWire);
+    const synced = await coordinator.request(syncGroupApi, syncRequest, joinWire);
     coordinator.check(synced.errorCode);
     const partitions = decodeAssignment(synced.assignment).flatMap(({ topic, partitions }) =>
       partitions.map((partition) => ({ topic, partition })),
     );
-    await own(joined.generationId, partitions);
+    await applyAssignment(joined.generationId, partitions);
     return { id: joined.generationId, leader, counts };
   }
 
@@ -122,7 +124,7 @@ export class ClassicMember implements MemberProtocol {
     const assignments = [...assigned].map(([memberId, partitions]) => ({
       memberId,
       assignment: encodeAssignment(
-        byTopic(partitions).map(({ topic, items }) => ({
+        groupByTopic(partitions).map(({ topic, items }) => ({
           topic,
           partitions: items.map((item) => item.partition),
         })),
@@ -132,37 +134,37 @@ export class ClassicMember implements MemberProtocol {
   }
 
   async #partitionCounts(topics: readonly string[]): Promise<ReadonlyMap<string, number>> {
-    const { cluster } = await describeCluster(this.#link.wire, [...new Set(topics)]);
+    const { cluster } = await describeCluster(this.#context.wire, [...new Set(topics)]);
     return new Map(cluster.topics.map((topic) => [topic.name, topic.partitions.length]));
   }
 
   /** Returns or throws when the member has to join again. */
-  async #heartbeats(generation: Generation): Promise<void> {
-    const { coordinator, options, end } = this.#link;
+  async #runHeartbeats(generation: Generation): Promise<void> {
+    const { coordinator, options, signal } = this.#context;
     const heartbeats = new Heartbeats(options);
-    let looked = Date.now();
+    let lastCheckMs = Date.now();
     for (;;) {
-      await pause(options.heartbeatInterval, end);
-      if (end.aborted) return;
+      await pause(options.heartbeatIntervalMs, signal);
+      if (signal.aborted) return;
       await heartbeats.beat(async () => {
-        const beat = { ...this.#self, generationId: generation.id };
-        coordinator.check((await coordinator.request(heartbeatApi, beat)).errorCode);
+        const request = { ...this.#identity, generationId: generation.id };
+        coordinator.check((await coordinator.request(heartbeatApi, request)).errorCode);
       });
-      if (generation.leader && Date.now() - looked > partitionCheckInterval) {
-        looked = Date.now();
+      if (generation.leader && Date.now() - lastCheckMs > partitionCheckIntervalMs) {
+        lastCheckMs = Date.now();
         if (await this.#partitionsChanged(generation)) return;
       }
     }
   }
 
   async #partitionsChanged(generation: Generation): Promise<boolean> {
-    const known = [...generation.counts.keys(), ...this.#link.options.topics];
+    const known = [...generation.counts.keys(), ...this.#context.options.topics];
     const counts = await this.#partitionCounts(known).catch(() => generation.counts);
     return [...counts].some(([topic, count]) => generation.counts.get(topic) !== count);
   }
 
-  get #self() {
-    const { groupId, instanceId } = this.#link.options;
+  get #identity() {
+    const { groupId, instanceId } = this.#context.options;
     return { groupId, memberId: this.#memberId, groupInstanceId: instanceId ?? null };
   }
 }

@@ -9,18 +9,18 @@ import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { Wire } from '../connection/wire.ts';
 
 /** The first version that asks for several groups (KIP-709). */
-const manyGroups = 8;
+const minBatchedGroupsVersion = 8;
 
 export type CommittedOffsets = Decoded<typeof offsetFetchApi.response>['groups'][number];
 
 /** @param broker the groups' coordinator @returns each group with its own error code */
-export async function committedOffsets(
+export async function fetchCommittedOffsets(
   wire: Wire,
   broker: BrokerAddress,
   groupIds: readonly string[],
 ): Promise<readonly CommittedOffsets[]> {
   if (groupIds.length === 0) return [];
-  if ((await wire.version(offsetFetchApi, broker)) >= manyGroups) {
+  if ((await wire.version(offsetFetchApi, broker)) >= minBatchedGroupsVersion) {
     const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
     return (await wire.request(offsetFetchApi, broker, { groups })).groups;
   }

@@ -14,16 +14,14 @@ type Assignment = Decoded<typeof consumerProtocolAssignment>['assignedPartitions
 /** Empty when the bytes are none: they are the clients' own affair, and not every client writes Kafka's. */
 export function decodeAssignment(bytes: Buffer): Assignment {
   return (
-    unlessForeign(
-      () => decodeMessage(consumerProtocolAssignment, 0, afterVersion(bytes)).assignedPartitions,
-    ) ?? []
+    tryDecode(() => decodeMessage(consumerProtocolAssignment, 0, skipVersion(bytes)).assignedPartitions) ?? []
   );
 }
 
 /** The topics, sorted; undefined when the bytes do not say. */
 export function decodeSubscription(bytes: Buffer): readonly string[] | undefined {
-  return unlessForeign(() =>
-    decodeMessage(consumerProtocolSubscription, 0, afterVersion(bytes)).topics.toSorted(),
+  return tryDecode(() =>
+    decodeMessage(consumerProtocolSubscription, 0, skipVersion(bytes)).topics.toSorted(),
   );
 }
 
@@ -37,11 +35,11 @@ export function encodeSubscription(topics: readonly string[]): Buffer {
 
 const version0 = Buffer.alloc(2);
 
-function afterVersion(bytes: Buffer): Reader {
+function skipVersion(bytes: Buffer): Reader {
   return new Reader(bytes, version0.length);
 }
 
-function unlessForeign<Value>(decode: () => Value): Value | undefined {
+function tryDecode<Value>(decode: () => Value): Value | undefined {
   try {
     return decode();
   } catch {

@@ -7,7 +7,7 @@ import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { Wire } from '../connection/wire.ts';
 import { type KafkaError, type Operation, type Permission, toKafkaError } from '../errors.ts';
-import { type CommittedOffsets, committedOffsets } from './committedOffsets.ts';
+import { type CommittedOffsets, fetchCommittedOffsets } from './committedOffsets.ts';
 
 /** The coordinator moved, is loading, or is not there yet. */
 export const coordinatorErrors: ReadonlySet<string> = new Set([
@@ -36,9 +36,9 @@ export class Coordinator {
   /** @throws {KafkaError} e.g. `COORDINATOR_NOT_AVAILABLE` while the offsets topic is being created */
   async find(): Promise<CoordinatorAddress> {
     if (this.#address === undefined) {
-      const found = await this.#wire.request(findCoordinatorApi, 'any', { key: this.#groupId });
-      this.#wire.check(found.errorCode, found.errorMessage, this.#needed());
-      this.#address = { id: found.nodeId, host: found.host, port: found.port };
+      const response = await this.#wire.request(findCoordinatorApi, 'any', { key: this.#groupId });
+      this.#wire.check(response.errorCode, response.errorMessage, this.#permission());
+      this.#address = { id: response.nodeId, host: response.host, port: response.port };
     }
     return this.#address;
   }
@@ -51,23 +51,25 @@ export class Coordinator {
     body: Encodable<A['request']>,
     wire = this.#wire,
   ): Promise<Decoded<A['response']>> {
-    return await this.#ask((address) => wire.request(api, address, body));
+    return await this.#withAddress((address) => wire.request(api, address, body));
   }
 
   /** In which version `request` would ask. */
   async version(api: Api): Promise<number> {
-    return await this.#ask((address) => this.#wire.version(api, address));
+    return await this.#withAddress((address) => this.#wire.version(api, address));
   }
 
   /** What the group has committed, whoever its members are. */
-  async committed(): Promise<CommittedOffsets | undefined> {
-    const [committed] = await this.#ask((address) => committedOffsets(this.#wire, address, [this.#groupId]));
+  async fetchCommitted(): Promise<CommittedOffsets | undefined> {
+    const [committed] = await this.#withAddress((address) =>
+      fetchCommittedOffsets(this.#wire, address, [this.#groupId]),
+    );
     return committed;
   }
 
   /** The error of a code in the coordinator's answer; undefined for 0. @param topic that it is about */
   error(code: number, topic?: string): KafkaError | undefined {
-    const error = this.#wire.error(code, undefined, this.#needed(topic));
+    const error = this.#wire.error(code, undefined, this.#permission(topic));
     if (error !== undefined && coordinatorErrors.has(error.name)) {
       this.#address = undefined;
     }
@@ -82,14 +84,14 @@ export class Coordinator {
     }
   }
 
-  #needed(topic?: string): Permission {
+  #permission(topic?: string): Permission {
     return { operation: this.#operation, group: this.#groupId, topic };
   }
 
-  async #ask<Answer>(ask: (address: BrokerAddress) => Promise<Answer>): Promise<Answer> {
+  async #withAddress<Result>(send: (address: BrokerAddress) => Promise<Result>): Promise<Result> {
     const address = await this.find();
     try {
-      return await ask(address);
+      return await send(address);
     } catch (error) {
       this.#address = undefined;
       throw toKafkaError(error);

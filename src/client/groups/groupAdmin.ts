@@ -10,8 +10,8 @@ import { leaveGroupApi } from '../../protocol/messages/leaveGroup.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
 import type { MemberIdentity, PartitionResults } from '../adminService.ts';
-import { partitionParts } from '../connection/leaders.ts';
-import { byTopic } from '../connection/metadata.ts';
+import { toPartitionResults } from '../connection/leaders.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
 import { KafkaError, type Operation, toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
@@ -27,7 +27,7 @@ export async function alterGroupOffsets(
   groupId: string,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<TopicPartition>> {
-  const topics = byTopic(offsets).map(({ topic, items }) => ({
+  const topics = groupByTopic(offsets).map(({ topic, items }) => ({
     name: topic,
     topicId: zeroUuid,
     partitions: items.map(({ partition, offset }) => ({
@@ -36,15 +36,18 @@ export async function alterGroupOffsets(
       committedMetadata: '',
     })),
   }));
-  const { items, failures } = await atCoordinator(wire, groupId, 'Read', async (coordinator) => {
+  const { items, failures } = await withCoordinator(wire, groupId, 'Read', async (coordinator) => {
     const response = await coordinator.request(offsetCommitApi, { groupId, ...noMember, topics });
-    const parts = partitionParts(wire, response.topics, 'Read', () => ({}));
+    const results = toPartitionResults(wire, response.topics, 'Read', () => ({}));
     // The coordinator answers for the whole group: where it has moved, every partition says so.
-    const moved = parts.failures.find(({ error }) => coordinatorErrors.has(error.name));
+    const moved = results.failures.find(({ error }) => coordinatorErrors.has(error.name));
     if (moved !== undefined) coordinator.check(moved.error.code);
-    return parts;
+    return results;
   });
-  return { items, failures: failures.map(({ error, ...item }) => ({ ...item, error: inWords(error) })) };
+  return {
+    items,
+    failures: failures.map(({ error, ...item }) => ({ ...item, error: explainActiveGroup(error) })),
+  };
 }
 
 export async function deleteGroupOffsets(
@@ -52,14 +55,14 @@ export async function deleteGroupOffsets(
   groupId: string,
   partitions: readonly TopicPartition[],
 ): Promise<PartitionResults<TopicPartition>> {
-  const topics = byTopic(partitions).map(({ topic, items }) => ({
+  const topics = groupByTopic(partitions).map(({ topic, items }) => ({
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition })),
   }));
-  return await atCoordinator(wire, groupId, 'Delete', async (coordinator) => {
+  return await withCoordinator(wire, groupId, 'Delete', async (coordinator) => {
     const response = await coordinator.request(offsetDeleteApi, { groupId, topics });
     coordinator.check(response.errorCode);
-    return partitionParts(wire, response.topics, 'Read', () => ({}));
+    return toPartitionResults(wire, response.topics, 'Read', () => ({}));
   });
 }
 
@@ -70,7 +73,7 @@ export async function deleteGroups(
 ): Promise<ReadonlyMap<string, KafkaError>> {
   const errors = new Map<string, KafkaError>();
   const remove = async (groupId: string): Promise<void> => {
-    await atCoordinator(wire, groupId, 'Delete', async (coordinator, mayBeDone) => {
+    await withCoordinator(wire, groupId, 'Delete', async (coordinator, mayBeDone) => {
       const response = await coordinator.request(deleteGroupsApi, { groupsNames: [groupId] });
       const errorCode = response.results[0]?.errorCode ?? -1;
       if (mayBeDone && errorCode === errorCodes.GROUP_ID_NOT_FOUND) return;
@@ -92,28 +95,30 @@ export async function removeMembers(
     groupInstanceId: groupInstanceId ?? null,
     reason: reason || null,
   }));
-  const answers = await atCoordinator(wire, groupId, 'Read', async (coordinator, mayBeDone) => {
+  const codes = await withCoordinator(wire, groupId, 'Read', async (coordinator, mayBeDone) => {
     const response = await coordinator.request(leaveGroupApi, { groupId, members: leaving });
     coordinator.check(response.errorCode);
-    const isGone = (code: number): boolean => mayBeDone && code === errorCodes.UNKNOWN_MEMBER_ID;
-    return response.members.map(({ errorCode }) => (isGone(errorCode) ? errorCodes.NONE : errorCode));
+    const isAlreadyRemoved = (code: number): boolean => mayBeDone && code === errorCodes.UNKNOWN_MEMBER_ID;
+    return response.members.map(({ errorCode }) =>
+      isAlreadyRemoved(errorCode) ? errorCodes.NONE : errorCode,
+    );
   });
   return members.flatMap((member, index) => {
-    const error = wire.error(answers[index] ?? -1);
+    const error = wire.error(codes[index] ?? -1);
     return error === undefined ? [] : [{ ...member, error }];
   });
 }
 
 /**
  * Asks again while the coordinator moves, loads, or comes into being.
- * @param ask is told whether it has asked before and only the answer may have been lost
+ * @param send is told whether it has asked before and only the answer may have been lost
  */
-export async function atCoordinator<Answer>(
+export async function withCoordinator<Result>(
   wire: Wire,
   groupId: string,
   operation: Operation,
-  ask: (coordinator: Coordinator, mayBeDone: boolean) => Promise<Answer>,
-): Promise<Answer> {
+  send: (coordinator: Coordinator, mayBeDone: boolean) => Promise<Result>,
+): Promise<Result> {
   const coordinator = new Coordinator(wire, groupId, operation);
   let mayBeDone = false;
   const isRetriable = (error: unknown): boolean => {
@@ -121,7 +126,7 @@ export async function atCoordinator<Answer>(
     mayBeDone ||= name === 'NETWORK';
     return coordinatorErrors.has(name) || name === 'NETWORK';
   };
-  return await retry(() => ask(coordinator, mayBeDone), {
+  return await retry(() => send(coordinator, mayBeDone), {
     ...retryLimits,
     signal: wire.signal,
     isRetriable,
@@ -129,7 +134,7 @@ export async function atCoordinator<Answer>(
 }
 
 /** Kafka speaks of a member id that nobody gave: it means that the group is in use. */
-function inWords(error: KafkaError): KafkaError {
+function explainActiveGroup(error: KafkaError): KafkaError {
   if (error.name !== 'UNKNOWN_MEMBER_ID') return error;
   const message = 'The group has active members. Stop its consumers or remove its members, then try again.';
   return new KafkaError({ code: error.code, name: error.name, retriable: false, message }, error);

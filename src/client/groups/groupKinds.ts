@@ -14,68 +14,69 @@ export type GroupKind = NonNullable<GroupDetail['type']>;
 export const groupKinds: readonly GroupKind[] = ['classic', 'consumer', 'share', 'streams'];
 
 /** Of a name in ListGroups, which brokers before 3.8 do not tell. */
-export function groupKind(name: string): GroupKind {
+export function parseGroupKind(name: string): GroupKind {
   return groupKinds.find((kind) => kind === name.toLowerCase()) ?? 'classic';
 }
 
 /** `memberType` in ConsumerGroupDescribe. */
 const classicMemberType = 0;
 
-type Described = Omit<GroupDetail, 'partitions'>;
+type GroupDescription = Omit<GroupDetail, 'partitions'>;
 
 /**
  * Whether a broker answers for a group. A group that is gone is described as `Dead` by some versions and by
  * an error in others.
  */
-export type Serves = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
+export type GroupErrorCheck = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
 
-interface Question {
+interface DescribeGroupsQuery {
   readonly wire: Wire;
   /** The groups' coordinator. */
   readonly broker: BrokerAddress;
   readonly coordinator: number;
   readonly groupIds: readonly string[];
-  readonly serves: Serves;
+  readonly isDescribed: GroupErrorCheck;
 }
 
-export const describers: Readonly<Record<GroupKind, (question: Question) => Promise<readonly Described[]>>> =
-  {
-    classic: describeClassic,
-    consumer: describeConsumer,
-    share: describeShare,
-    streams: describeStreams,
-  };
+export const groupDescribers: Readonly<
+  Record<GroupKind, (query: DescribeGroupsQuery) => Promise<readonly GroupDescription[]>>
+> = {
+  classic: describeClassic,
+  consumer: describeConsumer,
+  share: describeShare,
+  streams: describeStreams,
+};
 
 async function describeClassic({
   wire,
   broker,
   coordinator,
   groupIds,
-  serves,
-}: Question): Promise<readonly Described[]> {
+  isDescribed,
+}: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
   const response = await wire.request(describeGroupsApi, broker, { groups: groupIds });
-  return response.groups.filter(serves).map((group) => ({
+  return response.groups.filter(isDescribed).map((group) => ({
     groupId: group.groupId,
     state: group.groupState,
     protocolType: group.protocolType,
     protocol: group.protocolData,
     coordinator,
     type: 'classic',
-    members: group.members.map((member) => classicMember(group.protocolType, member)),
+    members: group.members.map((member) => toClassicMember(group.protocolType, member)),
   }));
 }
 
-type ClassicMember = Decoded<typeof describeGroupsApi.response>['groups'][number]['members'][number];
+type DescribedClassicMember = Decoded<typeof describeGroupsApi.response>['groups'][number]['members'][number];
 
-function classicMember(protocolType: string, member: ClassicMember): GroupMember {
-  const readable = protocolType === 'consumer';
+function toClassicMember(protocolType: string, member: DescribedClassicMember): GroupMember {
+  const isConsumer = protocolType === 'consumer';
   return {
     memberId: member.memberId,
     clientId: member.clientId,
-    host: plainHost(member.clientHost),
-    assignment: readable ? decodeAssignment(member.memberAssignment) : [],
+    host: stripHostSlash(member.clientHost),
+    assignment: isConsumer ? decodeAssignment(member.memberAssignment) : [],
     groupInstanceId: member.groupInstanceId ?? undefined,
-    subscribedTopics: readable ? decodeSubscription(member.memberMetadata) : undefined,
+    subscribedTopics: isConsumer ? decodeSubscription(member.memberMetadata) : undefined,
   };
 }
 
@@ -84,13 +85,13 @@ async function describeConsumer({
   broker,
   coordinator,
   groupIds,
-  serves,
-}: Question): Promise<readonly Described[]> {
+  isDescribed,
+}: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
   const response = await wire.request(consumerGroupDescribeApi, broker, { groupIds });
-  return response.groups.filter(serves).map((group) =>
-    newerGroup('consumer', coordinator, group, (member) => ({
-      assignment: topicsOf(member.assignment),
-      revoking: without(topicsOf(member.assignment), topicsOf(member.targetAssignment)),
+  return response.groups.filter(isDescribed).map((group) =>
+    toModernGroup('consumer', coordinator, group, (member) => ({
+      assignment: toAssignment(member.assignment),
+      revoking: subtractAssignment(toAssignment(member.assignment), toAssignment(member.targetAssignment)),
       subscribedPattern: member.subscribedTopicRegex || undefined,
       isClassic: member.memberType === classicMemberType,
     })),
@@ -102,15 +103,15 @@ async function describeShare({
   broker,
   coordinator,
   groupIds,
-  serves,
-}: Question): Promise<readonly Described[]> {
+  isDescribed,
+}: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
   const body = { groupIds, includeAuthorizedOperations: false };
   const response = await wire.request(shareGroupDescribeApi, broker, body);
-  return response.groups
-    .filter(serves)
-    .map((group) =>
-      newerGroup('share', coordinator, group, ({ assignment }) => ({ assignment: topicsOf(assignment) })),
-    );
+  return response.groups.filter(isDescribed).map((group) =>
+    toModernGroup('share', coordinator, group, ({ assignment }) => ({
+      assignment: toAssignment(assignment),
+    })),
+  );
 }
 
 async function describeStreams({
@@ -118,23 +119,23 @@ async function describeStreams({
   broker,
   coordinator,
   groupIds,
-  serves,
-}: Question): Promise<readonly Described[]> {
+  isDescribed,
+}: DescribeGroupsQuery): Promise<readonly GroupDescription[]> {
   const body = { groupIds, includeAuthorizedOperations: false };
   const response = await wire.request(streamsGroupDescribeApi, broker, body);
-  return response.groups.filter(serves).map((group) => ({
-    ...newerGroup('streams', coordinator, group, (member) => streamsPart(group, member)),
-    topology: group.topology?.subtopologies?.map((part) => ({
-      id: part.subtopologyId,
-      sourceTopics: part.sourceTopics,
-      repartitionTopics: part.repartitionSourceTopics.map(({ name }) => name),
-      changelogTopics: part.stateChangelogTopics.map(({ name }) => name),
+  return response.groups.filter(isDescribed).map((group) => ({
+    ...toModernGroup('streams', coordinator, group, (member) => streamsFields(group, member)),
+    topology: group.topology?.subtopologies?.map((subtopology) => ({
+      id: subtopology.subtopologyId,
+      sourceTopics: subtopology.sourceTopics,
+      repartitionTopics: subtopology.repartitionSourceTopics.map(({ name }) => name),
+      changelogTopics: subtopology.stateChangelogTopics.map(({ name }) => name),
     })),
   }));
 }
 
 /** What a member of every newer protocol tells of itself. */
-interface NewerMember {
+interface ModernMember {
   readonly memberId: string;
   readonly clientId: string;
   readonly clientHost: string;
@@ -144,7 +145,7 @@ interface NewerMember {
   readonly subscribedTopicNames?: readonly string[];
 }
 
-interface NewerGroup<Member> {
+interface ModernGroup<Member> {
   readonly groupId: string;
   readonly groupState: string;
   readonly groupEpoch: number;
@@ -152,12 +153,12 @@ interface NewerGroup<Member> {
   readonly members: readonly Member[];
 }
 
-function newerGroup<Member extends NewerMember>(
+function toModernGroup<Member extends ModernMember>(
   type: GroupKind,
   coordinator: number,
-  group: NewerGroup<Member>,
-  ownPart: (member: Member) => Pick<GroupMember, 'assignment'> & Partial<GroupMember>,
-): Described {
+  group: ModernGroup<Member>,
+  protocolFields: (member: Member) => Pick<GroupMember, 'assignment'> & Partial<GroupMember>,
+): GroupDescription {
   return {
     groupId: group.groupId,
     state: group.groupState,
@@ -169,31 +170,31 @@ function newerGroup<Member extends NewerMember>(
     members: group.members.map((member) => ({
       memberId: member.memberId,
       clientId: member.clientId,
-      host: plainHost(member.clientHost),
+      host: stripHostSlash(member.clientHost),
       groupInstanceId: member.instanceId ?? undefined,
       subscribedTopics: member.subscribedTopicNames,
       rackId: member.rackId ?? undefined,
       epoch: member.memberEpoch,
-      ...ownPart(member),
+      ...protocolFields(member),
     })),
   };
 }
 
-function topicsOf({
+function toAssignment({
   topicPartitions,
 }: Decoded<typeof shareGroupDescribeApi.response>['groups'][number]['members'][number]['assignment']) {
   return topicPartitions.map(({ topicName: topic, partitions }) => ({ topic, partitions }));
 }
 
 /** What is in the first and not in the second. */
-function without(
+function subtractAssignment(
   assignment: GroupMember['assignment'],
   target: GroupMember['assignment'],
 ): GroupMember['assignment'] {
   return assignment.flatMap(({ topic, partitions }) => {
-    const kept = target.find((one) => one.topic === topic)?.partitions ?? [];
-    const left = partitions.filter((partition) => !kept.includes(partition));
-    return left.length === 0 ? [] : [{ topic, partitions: left }];
+    const retained = target.find((candidate) => candidate.topic === topic)?.partitions ?? [];
+    const remaining = partitions.filter((partition) => !retained.includes(partition));
+    return remaining.length === 0 ? [] : [{ topic, partitions: remaining }];
   });
 }
 
@@ -201,7 +202,7 @@ type StreamsGroup = Decoded<typeof streamsGroupDescribeApi.response>['groups'][n
 
 type StreamsMember = StreamsGroup['members'][number];
 
-function streamsPart(
+function streamsFields(
   group: StreamsGroup,
   { assignment, userEndpoint }: StreamsMember,
 ): Pick<GroupMember, 'assignment' | 'tasks' | 'endpoint'> {
@@ -228,13 +229,18 @@ function partitionsOfTasks(
   tasks: StreamsMember['assignment']['activeTasks'],
 ): GroupMember['assignment'] {
   return tasks.flatMap(({ subtopologyId, partitions }) => {
-    const part = topology?.subtopologies?.find((one) => one.subtopologyId === subtopologyId);
-    const inner = part?.repartitionSourceTopics.map(({ name }) => name) ?? [];
-    return [...(part?.sourceTopics ?? []), ...inner].map((topic) => ({ topic, partitions }));
+    const subtopology = topology?.subtopologies?.find(
+      (candidate) => candidate.subtopologyId === subtopologyId,
+    );
+    const repartitionTopics = subtopology?.repartitionSourceTopics.map(({ name }) => name) ?? [];
+    return [...(subtopology?.sourceTopics ?? []), ...repartitionTopics].map((topic) => ({
+      topic,
+      partitions,
+    }));
   });
 }
 
 /** Brokers print Java's `/127.0.0.1`. */
-function plainHost(host: string): string {
+function stripHostSlash(host: string): string {
   return host.startsWith('/') ? host.slice(1) : host;
 }

@@ -16,9 +16,15 @@ import type {
   PartitionOffsets,
   TopicPartition,
 } from '../model.ts';
-import { committedOffsets } from './committedOffsets.ts';
-import { describers, type GroupKind, groupKind, groupKinds, type Serves } from './groupKinds.ts';
-import { lagOf, removedOf } from './lag.ts';
+import { fetchCommittedOffsets } from './committedOffsets.ts';
+import {
+  type GroupErrorCheck,
+  type GroupKind,
+  groupDescribers,
+  groupKinds,
+  parseGroupKind,
+} from './groupKinds.ts';
+import { computeLag, countRemoved } from './lag.ts';
 import { describeShareOffsets, type ShareProgress } from './shareOffsets.ts';
 
 /** A group before the ends of its partitions are known. */
@@ -38,9 +44,9 @@ export async function listGroups(
   wire: Wire,
   brokers: readonly BrokerInfo[],
 ): Promise<readonly ListedGroup[]> {
-  const settled = await Promise.allSettled(brokers.map((broker) => groupsOf(wire, broker)));
-  const lists = settled.flatMap((answer) => (answer.status === 'fulfilled' ? [answer.value] : []));
-  const failure = settled.find((answer) => answer.status === 'rejected');
+  const settled = await Promise.allSettled(brokers.map((broker) => listGroupsOnBroker(wire, broker)));
+  const lists = settled.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+  const failure = settled.find((result) => result.status === 'rejected');
   if (lists.length === 0 && failure !== undefined) {
     throw failure.reason;
   }
@@ -51,7 +57,7 @@ export async function listGroups(
  * A group that cannot be described is there as it is listed, with its `failure`; one that is gone is left
  * out.
  */
-export async function describeListed(
+export async function describeListedGroups(
   wire: Wire,
   listed: readonly ListedGroup[],
 ): Promise<readonly GroupState[]> {
@@ -63,17 +69,17 @@ export async function describeListed(
     const broker = (groups[0] as ListedGroup).coordinator;
     const failures = new Map<string, KafkaError>();
     const onError = (error: KafkaError, groupId: string) => void failures.set(groupId, error);
-    const found = await describeAt(wire, broker, id, groups, onError).catch((error: unknown) => {
+    const states = await describeAtCoordinator(wire, broker, id, groups, onError).catch((error: unknown) => {
       for (const { groupId } of groups) onError(toKafkaError(error), groupId);
       return [];
     });
-    for (const { groupId } of found) failures.delete(groupId);
-    return [...found, ...groups.flatMap((group) => asListed(group, failures.get(group.groupId)))];
+    for (const { groupId } of states) failures.delete(groupId);
+    return [...states, ...groups.flatMap((group) => toFailedGroup(group, failures.get(group.groupId)))];
   });
   return (await Promise.all(described)).flat();
 }
 
-function asListed(
+function toFailedGroup(
   { groupId, state, protocolType, type, coordinator }: ListedGroup,
   error: KafkaError | undefined,
 ): readonly GroupState[] {
@@ -87,37 +93,41 @@ function asListed(
  * Describes groups at their coordinator. Those that the broker may not speak for are left out and their
  * errors told; a group that is gone is left out, too, and is no error.
  */
-export async function describeAt(
+export async function describeAtCoordinator(
   wire: Wire,
   broker: BrokerAddress,
   coordinator: number,
   groups: readonly { readonly groupId: string; readonly type: GroupKind }[],
   onError: (error: KafkaError, groupId: string) => void,
 ): Promise<readonly GroupState[]> {
-  const serves: Serves = ({ errorCode, groupId: group }) => {
+  const isDescribed: GroupErrorCheck = ({ errorCode, groupId: group }) => {
     const error = wire.error(errorCode, undefined, { operation: 'Describe', group });
     if (error !== undefined && error.name !== 'GROUP_ID_NOT_FOUND') onError(error, group);
     return error === undefined;
   };
-  const named = (...kinds: readonly GroupKind[]): readonly string[] =>
+  const groupIdsOfKind = (...kinds: readonly GroupKind[]): readonly string[] =>
     groups.filter(({ type }) => kinds.includes(type)).map(({ groupId }) => groupId);
   const described = groupKinds.map(async (kind) => {
-    const groupIds = named(kind);
+    const groupIds = groupIdsOfKind(kind);
     if (groupIds.length === 0) return [];
     // A broker that lists groups of a kind may still be unable to describe them: the others are no worse for
     // it.
-    return await describers[kind]({ wire, broker, coordinator, groupIds, serves }).catch((error: unknown) => {
-      for (const groupId of groupIds) onError(toKafkaError(error), groupId);
-      return [];
-    });
+    return await groupDescribers[kind]({ wire, broker, coordinator, groupIds, isDescribed }).catch(
+      (error: unknown) => {
+        for (const groupId of groupIds) onError(toKafkaError(error), groupId);
+        return [];
+      },
+    );
   });
-  const [found, committed, shared] = await Promise.all([
+  const [descriptions, committed, shared] = await Promise.all([
     Promise.all(described),
-    fetchCommitted(wire, broker, named('classic', 'consumer', 'streams'), serves),
+    fetchCommitted(wire, broker, groupIdsOfKind('classic', 'consumer', 'streams'), isDescribed),
     // Early brokers with share groups cannot say how far they are.
-    describeShareOffsets(wire, broker, named('share'), serves).catch(() => new Map<string, never>()),
+    describeShareOffsets(wire, broker, groupIdsOfKind('share'), isDescribed).catch(
+      () => new Map<string, never>(),
+    ),
   ]);
-  return found.flat().map((group) => ({
+  return descriptions.flat().map((group) => ({
     ...group,
     committed: committed.get(group.groupId) ?? [],
     ...(group.type === 'share' ? { shared: shared.get(group.groupId) ?? [] } : {}),
@@ -125,17 +135,17 @@ export async function describeAt(
 }
 
 /** The partitions a group has to do with: owned, or committed once. */
-export function partitionsOf(group: GroupState): readonly TopicPartition[] {
-  const found = new Map<string, TopicPartition>();
+export function listGroupPartitions(group: GroupState): readonly TopicPartition[] {
+  const byKey = new Map<string, TopicPartition>();
   for (const { topic, partition } of [...group.committed, ...(group.shared ?? [])]) {
-    found.set(partitionKey(topic, partition), { topic, partition });
+    byKey.set(partitionKey(topic, partition), { topic, partition });
   }
   for (const { topic, partitions } of group.members.flatMap((member) => member.assignment)) {
     for (const partition of partitions) {
-      found.set(partitionKey(topic, partition), { topic, partition });
+      byKey.set(partitionKey(topic, partition), { topic, partition });
     }
   }
-  return [...found.values()].toSorted((a, b) =>
+  return [...byKey.values()].toSorted((a, b) =>
     a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1,
   );
 }
@@ -146,35 +156,35 @@ export function partitionsOf(group: GroupState): readonly TopicPartition[] {
  */
 export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]): GroupDetail {
   const { committed, shared = [], ...rest } = group;
-  const rangeOf = new Map(ranges.map((range) => [partitionKey(range.topic, range.partition), range]));
-  const committedOf = new Map(
+  const rangeByKey = new Map(ranges.map((range) => [partitionKey(range.topic, range.partition), range]));
+  const committedByKey = new Map(
     committed.map((item) => [partitionKey(item.topic, item.partition), item.offset]),
   );
-  const sharedOf = new Map(shared.map((item) => [partitionKey(item.topic, item.partition), item]));
-  const ownerOf = new Map<string, string>();
+  const sharedByKey = new Map(shared.map((item) => [partitionKey(item.topic, item.partition), item]));
+  const ownerByKey = new Map<string, string>();
   for (const { memberId, assignment } of group.members) {
     for (const { topic, partitions } of assignment) {
-      for (const partition of partitions) ownerOf.set(partitionKey(topic, partition), memberId);
+      for (const partition of partitions) ownerByKey.set(partitionKey(topic, partition), memberId);
     }
   }
-  const partitions = partitionsOf(group).map(({ topic, partition }): GroupPartition => {
+  const partitions = listGroupPartitions(group).map(({ topic, partition }): GroupPartition => {
     const key = partitionKey(topic, partition);
-    const range = rangeOf.get(key);
-    const progress = { start: range?.low, end: range?.high, committed: committedOf.get(key) };
+    const range = rangeByKey.get(key);
+    const progress = { start: range?.low, end: range?.high, committed: committedByKey.get(key) };
     return {
       topic,
       partition,
       ...progress,
-      ...(group.type === 'share' ? { startOffset: sharedOf.get(key)?.offset } : {}),
-      lag: sharedOf.get(key)?.lag ?? lagOf(progress),
-      removed: removedOf(progress),
-      memberId: ownerOf.get(key),
+      ...(group.type === 'share' ? { startOffset: sharedByKey.get(key)?.offset } : {}),
+      lag: sharedByKey.get(key)?.lag ?? computeLag(progress),
+      removed: countRemoved(progress),
+      memberId: ownerByKey.get(key),
     };
   });
   return { ...rest, partitions };
 }
 
-async function groupsOf(wire: Wire, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
+async function listGroupsOnBroker(wire: Wire, broker: BrokerInfo): Promise<readonly ListedGroup[]> {
   const response = await wire.request(listGroupsApi, broker, {});
   wire.check(response.errorCode);
   return response.groups.map((group) => ({
@@ -182,7 +192,7 @@ async function groupsOf(wire: Wire, broker: BrokerInfo): Promise<readonly Listed
     state: group.groupState,
     protocolType: group.protocolType,
     coordinator: broker,
-    type: groupKind(group.groupType),
+    type: parseGroupKind(group.groupType),
   }));
 }
 
@@ -190,11 +200,11 @@ async function fetchCommitted(
   wire: Wire,
   broker: BrokerAddress,
   groupIds: readonly string[],
-  serves: Serves,
+  isDescribed: GroupErrorCheck,
 ): Promise<ReadonlyMap<string, GroupState['committed']>> {
-  const groups = await committedOffsets(wire, broker, groupIds);
+  const groups = await fetchCommittedOffsets(wire, broker, groupIds);
   return new Map(
-    groups.filter(serves).map((group) => [
+    groups.filter(isDescribed).map((group) => [
       group.groupId,
       group.topics.flatMap((topic) =>
         topic.partitions

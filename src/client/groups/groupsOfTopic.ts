@@ -1,6 +1,6 @@
 /** Which groups have to do with a topic, from what is known of the groups already. Pure: it asks nobody. */
 
-import { byTopic } from '../connection/metadata.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../model.ts';
 import { type TotalLag, totalLag } from './lag.ts';
 
@@ -14,28 +14,28 @@ export interface GroupOfTopic extends TotalLag {
 
 /** By topic name, groups in the order given; one pass over all, for clusters with many topics. */
 export function groupsByTopic(groups: readonly GroupDetail[]): ReadonlyMap<string, readonly GroupOfTopic[]> {
-  const found = new Map<string, GroupOfTopic[]>();
+  const result = new Map<string, GroupOfTopic[]>();
   for (const group of groups) {
-    for (const { topic, items } of byTopic(group.partitions)) {
-      const list = found.get(topic) ?? [];
-      found.set(topic, list);
-      list.push(groupOfTopic(group, topic, items));
+    for (const { topic, items } of groupByTopic(group.partitions)) {
+      const list = result.get(topic) ?? [];
+      result.set(topic, list);
+      list.push(toGroupOfTopic(group, topic, items));
     }
   }
-  return found;
+  return result;
 }
 
-function groupOfTopic(
+function toGroupOfTopic(
   group: GroupDetail,
   topic: string,
   partitions: readonly GroupPartition[],
 ): GroupOfTopic {
-  const members = group.members.filter((member) => reads(member, topic)).length;
+  const members = group.members.filter((member) => consumesTopic(member, topic)).length;
   return { group, partitions, ...totalLag(partitions), members };
 }
 
 /** During a rebalance a coordinator tells neither who has what nor who asked for what: then each may. */
-function reads({ assignment, subscribedTopics }: GroupMember, topic: string): boolean {
-  if (assignment.some((one) => one.topic === topic)) return true;
+function consumesTopic({ assignment, subscribedTopics }: GroupMember, topic: string): boolean {
+  if (assignment.some((assigned) => assigned.topic === topic)) return true;
   return subscribedTopics?.includes(topic) ?? assignment.length === 0;
 }

@@ -5,7 +5,7 @@
  */
 import type { GroupPartition } from '../model.ts';
 
-export interface Progress {
+export interface ConsumerProgress {
   /** The log start offset; undefined where nobody asked. */
   readonly start: number | undefined;
   readonly end: number | undefined;
@@ -17,7 +17,7 @@ export interface Progress {
  * Where the group goes on: what lies between its commit and the log's start is gone. undefined without a
  * commit.
  */
-export function nextOffset({ start = 0, committed }: Progress): number | undefined {
+export function nextOffset({ start = 0, committed }: ConsumerProgress): number | undefined {
   return committed === undefined ? undefined : Math.max(committed, start);
 }
 
@@ -26,12 +26,12 @@ export function nextOffset({ start = 0, committed }: Progress): number | undefin
  * after a commit that was removed: `auto.offset.reset` decides, and only a commit with a leader epoch that
  * the log knows takes them to its end.
  */
-export function isBeyondEnd({ end, committed }: Progress): boolean {
+export function isBeyondEnd({ end, committed }: ConsumerProgress): boolean {
   return end !== undefined && committed !== undefined && committed > end;
 }
 
 /** undefined without a commit or an end, and beyond the end, where nobody can say what will be read. */
-export function lagOf(progress: Progress): number | undefined {
+export function computeLag(progress: ConsumerProgress): number | undefined {
   const { end } = progress;
   const next = nextOffset(progress);
   return end === undefined || next === undefined || isBeyondEnd(progress)
@@ -39,7 +39,7 @@ export function lagOf(progress: Progress): number | undefined {
     : Math.max(0, end - next);
 }
 
-export function removedOf(progress: Progress): number {
+export function countRemoved(progress: ConsumerProgress): number {
   return (nextOffset(progress) ?? 0) - (progress.committed ?? 0);
 }
 

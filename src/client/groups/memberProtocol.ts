@@ -15,26 +15,26 @@ export interface MembershipOptions {
   /**
    * Milliseconds, as Kafka's settings of these names. The new protocol has both timings from the coordinator.
    */
-  readonly sessionTimeout: number;
-  readonly rebalanceTimeout: number;
-  readonly heartbeatInterval: number;
+  readonly sessionTimeoutMs: number;
+  readonly rebalanceTimeoutMs: number;
+  readonly heartbeatIntervalMs: number;
 }
 
 /** What `membership.ts` lends to a protocol. */
-export interface MemberLink {
+export interface MemberContext {
   readonly options: MembershipOptions;
   readonly coordinator: Coordinator;
   readonly wire: Wire;
   /** For requests that wait for the other members: whatever follows on a connection waits with them. */
   readonly joinWire: Wire;
   /** Aborted when the member leaves or falls silent. */
-  readonly end: AbortSignal;
+  readonly signal: AbortSignal;
   /**
    * From now on the member has these partitions and no others, and commits in this generation or member
    * epoch. Resolves when it has given up what it lost and taken what it gained.
    * @returns whether that was anything
    */
-  own(epoch: number, partitions: readonly TopicPartition[]): Promise<boolean>;
+  applyAssignment(epoch: number, partitions: readonly TopicPartition[]): Promise<boolean>;
 }
 
 export interface MemberProtocol {
@@ -48,23 +48,23 @@ export interface MemberProtocol {
 
 /** Asks for as long as a session lasts: a coordinator that moves does not make a member join again. */
 export class Heartbeats {
-  readonly #sessionTimeout: number;
-  #heard = Date.now();
+  readonly #sessionTimeoutMs: number;
+  #lastResponseMs = Date.now();
 
-  constructor({ sessionTimeout }: MembershipOptions) {
-    this.#sessionTimeout = sessionTimeout;
+  constructor({ sessionTimeoutMs }: MembershipOptions) {
+    this.#sessionTimeoutMs = sessionTimeoutMs;
   }
 
   /** @returns undefined when nobody has answered this time */
-  async beat<Answer>(ask: () => Promise<Answer>): Promise<Answer | undefined> {
+  async beat<Response>(send: () => Promise<Response>): Promise<Response | undefined> {
     try {
-      const answer = await ask();
-      this.#heard = Date.now();
-      return answer;
+      const response = await send();
+      this.#lastResponseMs = Date.now();
+      return response;
     } catch (error) {
       const reason = toKafkaError(error);
-      const isLost = Date.now() - this.#heard > this.#sessionTimeout;
-      if (isLost || !reason.retriable) throw reason;
+      const isExpired = Date.now() - this.#lastResponseMs > this.#sessionTimeoutMs;
+      if (isExpired || !reason.retriable) throw reason;
       return undefined;
     }
   }

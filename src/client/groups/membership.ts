@@ -7,14 +7,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { pause } from '../../base/retry.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
-import { byTopic, partitionKey } from '../connection/metadata.ts';
+import { groupByTopic, partitionKey } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
 import { ClassicMember } from './classicMember.ts';
 import { ConsumerMember } from './consumerMember.ts';
 import { Coordinator } from './coordinator.ts';
-import type { MemberLink, MemberProtocol, MembershipOptions } from './memberProtocol.ts';
+import type { MemberContext, MemberProtocol, MembershipOptions } from './memberProtocol.ts';
 
 /** Kafka's `group.protocol`. */
 export type GroupProtocol = 'classic' | 'consumer';
@@ -28,16 +28,16 @@ interface MembershipHandlers {
   onError(error: KafkaError): void;
 }
 
-const protocols: Readonly<Record<GroupProtocol, new (link: MemberLink) => MemberProtocol>> = {
+const protocols: Readonly<Record<GroupProtocol, new (context: MemberContext) => MemberProtocol>> = {
   classic: ClassicMember,
   consumer: ConsumerMember,
 };
 
-const retryDelay = 500;
+const retryDelayMs = 500;
 /** Joining waits (ms) until the other members have joined, too. */
-const joinTimeout = 60_000;
+const joinTimeoutMs = 60_000;
 /** A coordinator that does not answer this soon (ms) learns by the session timeout. */
-const goodbyeTimeout = 2_000;
+const leaveTimeoutMs = 2_000;
 
 /** Answers of the coordinator that mean: join again. */
 const rejoinErrors = new Set([
@@ -54,21 +54,21 @@ export class Membership {
   readonly #handlers: MembershipHandlers;
   readonly #coordinator: Coordinator;
   readonly #protocol: MemberProtocol;
-  readonly #end = new AbortController();
+  readonly #abort = new AbortController();
   /** A generation, or a member epoch; undefined while it is no member. */
   #epoch: number | undefined;
   #partitions: readonly TopicPartition[] | undefined;
-  #ended: Promise<void> = Promise.resolve();
+  #running: Promise<void> = Promise.resolve();
 
   constructor(
     protocol: GroupProtocol,
-    openWire: (requestTimeout: number) => Wire,
+    openWire: (requestTimeoutMs: number) => Wire,
     options: MembershipOptions,
     handlers: MembershipHandlers,
   ) {
     // A coordinator that has been silent for longer knows the member no more, or is none.
-    this.#wire = openWire(options.sessionTimeout);
-    this.#joinWire = openWire(joinTimeout);
+    this.#wire = openWire(options.sessionTimeoutMs);
+    this.#joinWire = openWire(joinTimeoutMs);
     this.#options = options;
     this.#handlers = handlers;
     this.#coordinator = new Coordinator(this.#wire, options.groupId);
@@ -77,8 +77,8 @@ export class Membership {
       coordinator: this.#coordinator,
       wire: this.#wire,
       joinWire: this.#joinWire,
-      end: this.#end.signal,
-      own: (epoch, partitions) => this.#own(epoch, partitions),
+      signal: this.#abort.signal,
+      applyAssignment: (epoch, partitions) => this.#applyAssignment(epoch, partitions),
     });
   }
 
@@ -96,13 +96,13 @@ export class Membership {
   }
 
   start(): void {
-    this.#ended = this.#run();
+    this.#running = this.#run();
   }
 
   /** @throws {KafkaError} when the coordinator refuses: then nothing of it counts */
   async commit(offsets: readonly PartitionOffset[]): Promise<void> {
     if (this.#epoch === undefined || offsets.length === 0) return;
-    const topics = byTopic(offsets).map(({ topic, items }) => ({
+    const topics = groupByTopic(offsets).map(({ topic, items }) => ({
       name: topic,
       topicId: zeroUuid,
       partitions: items.map((item) => ({
@@ -127,11 +127,11 @@ export class Membership {
   /** Tells the coordinator, so that the others get its partitions at once. `onRevoked` comes before. */
   async leave(): Promise<void> {
     const joined = this.#epoch !== undefined;
-    this.#end.abort();
-    if (joined) await this.#ended;
+    this.#abort.abort();
+    if (joined) await this.#running;
     await Promise.race([
       this.#protocol.leave().catch(() => undefined),
-      sleep(goodbyeTimeout, undefined, { ref: false }),
+      sleep(leaveTimeoutMs, undefined, { ref: false }),
     ]);
     await this.#close();
   }
@@ -139,22 +139,22 @@ export class Membership {
   /** Falls silent, as a process that crashed: the coordinator finds out by the session timeout. */
   async abandon(): Promise<void> {
     this.#epoch = undefined;
-    this.#end.abort();
+    this.#abort.abort();
     await this.#close();
   }
 
   async #close(): Promise<void> {
     await Promise.all([this.#wire.close(), this.#joinWire.close()]);
-    await this.#ended;
+    await this.#running;
   }
 
   async #run(): Promise<void> {
-    while (!this.#end.signal.aborted) {
+    while (!this.#abort.signal.aborted) {
       try {
         await this.#protocol.join();
       } catch (error) {
         const reason = toKafkaError(error);
-        if (this.#end.signal.aborted) {
+        if (this.#abort.signal.aborted) {
           break;
         }
         if (!rejoinErrors.has(reason.name)) {
@@ -162,18 +162,18 @@ export class Membership {
           if (!reason.retriable) {
             break;
           }
-          await pause(retryDelay, this.#end.signal);
+          await pause(retryDelayMs, this.#abort.signal);
         }
       }
-      await this.#loseAll();
+      await this.#revokeAll();
     }
-    await this.#loseAll();
+    await this.#revokeAll();
   }
 
-  async #own(epoch: number, next: readonly TopicPartition[]): Promise<boolean> {
+  async #applyAssignment(epoch: number, next: readonly TopicPartition[]): Promise<boolean> {
     const before = this.#partitions;
-    const lost = without(before ?? [], next);
-    const gained = without(next, before ?? []);
+    const lost = subtractPartitions(before ?? [], next);
+    const gained = subtractPartitions(next, before ?? []);
     this.#epoch = epoch;
     this.#partitions = next;
     if (lost.length > 0) await this.#handlers.onRevoked(lost);
@@ -181,7 +181,7 @@ export class Membership {
     return lost.length + gained.length > 0;
   }
 
-  async #loseAll(): Promise<void> {
+  async #revokeAll(): Promise<void> {
     const lost = this.#partitions;
     this.#partitions = undefined;
     // What was silenced by `abandon` commits nothing more.
@@ -192,7 +192,7 @@ export class Membership {
   }
 }
 
-function without(
+function subtractPartitions(
   partitions: readonly TopicPartition[],
   others: readonly TopicPartition[],
 ): readonly TopicPartition[] {

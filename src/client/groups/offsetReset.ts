@@ -35,23 +35,21 @@ export interface ResetRow {
 export function planReset(partitions: readonly ResetPartition[], target: ResetTarget): readonly ResetRow[] {
   return partitions
     .map((item) => {
-      const wanted = wantedOffset(item, target);
-      const to = Math.min(Math.max(wanted, item.low), item.high);
+      const requested = resolveTargetOffset(item, target);
+      const to = Math.min(Math.max(requested, item.low), item.high);
       return {
         topic: item.topic,
         partition: item.partition,
         from: item.committed,
         to,
         lag: item.high - to,
-        clamped: to !== wanted,
+        clamped: to !== requested,
       };
     })
-    .sort((one, other) =>
-      one.topic === other.topic ? one.partition - other.partition : one.topic < other.topic ? -1 : 1,
-    );
+    .sort((a, b) => (a.topic === b.topic ? a.partition - b.partition : a.topic < b.topic ? -1 : 1));
 }
 
-function wantedOffset({ low, high, committed, atTime }: ResetPartition, target: ResetTarget): number {
+function resolveTargetOffset({ low, high, committed, atTime }: ResetPartition, target: ResetTarget): number {
   switch (target.kind) {
     case 'earliest':
       return low;

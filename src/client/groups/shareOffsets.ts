@@ -8,12 +8,12 @@ import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareG
 import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
 import type { PartitionResults } from '../adminService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
-import { partitionParts } from '../connection/leaders.ts';
-import { byTopic } from '../connection/metadata.ts';
+import { toPartitionResults } from '../connection/leaders.ts';
+import { groupByTopic } from '../connection/metadata.ts';
 import type { Wire } from '../connection/wire.ts';
 import type { PartitionOffset, TopicPartition } from '../model.ts';
-import { atCoordinator } from './groupAdmin.ts';
-import type { Serves } from './groupKinds.ts';
+import { withCoordinator } from './groupAdmin.ts';
+import type { GroupErrorCheck } from './groupKinds.ts';
 
 export interface ShareProgress extends PartitionOffset {
   /** Records that are not done with; undefined before Kafka 4.2. */
@@ -28,7 +28,7 @@ export async function describeShareOffsets(
   wire: Wire,
   broker: BrokerAddress,
   groupIds: readonly string[],
-  serves: Serves,
+  serves: GroupErrorCheck,
 ): Promise<ReadonlyMap<string, readonly ShareProgress[]>> {
   if (groupIds.length === 0) return new Map();
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
@@ -53,15 +53,15 @@ export async function alterShareOffsets(
   groupId: string,
   offsets: readonly PartitionOffset[],
 ): Promise<PartitionResults<TopicPartition>> {
-  const topics = byTopic(offsets).map(({ topic, items }) => ({
+  const topics = groupByTopic(offsets).map(({ topic, items }) => ({
     topicName: topic,
     partitions: items.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
   }));
-  return await atCoordinator(wire, groupId, 'Read', async (coordinator) => {
+  return await withCoordinator(wire, groupId, 'Read', async (coordinator) => {
     const answer = await coordinator.request(alterShareGroupOffsetsApi, { groupId, topics });
     coordinator.check(answer.errorCode);
     const responses = answer.responses.map(({ topicName: name, partitions }) => ({ name, partitions }));
-    return partitionParts(wire, responses, 'Read', () => ({}));
+    return toPartitionResults(wire, responses, 'Read', () => ({}));
   });
 }
 
@@ -71,7 +71,7 @@ export async function deleteShareOffsets(
   groupId: string,
   topics: readonly string[],
 ): Promise<void> {
-  await atCoordinator(wire, groupId, 'Delete', async (coordinator) => {
+  await withCoordinator(wire, groupId, 'Delete', async (coordinator) => {
     const body = { groupId, topics: topics.map((topicName) => ({ topicName })) };
     const answer = await coordinator.request(deleteShareGroupOffsetsApi, body);
     coordinator.check(answer.errorCode);

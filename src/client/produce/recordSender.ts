@@ -12,11 +12,11 @@ import { encodeBatch } from '../../protocol/records.ts';
 import type { ProduceOptions } from '../clusterService.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import {
-  byBroker,
-  byTopic,
   describeCluster,
-  leaderOf,
-  partitionInfo,
+  findPartitionInfo,
+  findPartitionLeader,
+  groupByBroker,
+  groupByTopic,
   partitionKey,
   topicError,
 } from '../connection/metadata.ts';
@@ -103,7 +103,7 @@ export class RecordSender {
     const patience = new SendPatience({
       signal: options.signal,
       hasMajority: this.#hasMajority,
-      giveUp: (reason) => this.#wire.hangUp(reason),
+      giveUp: (reason) => this.#wire.disconnect(reason),
     });
     try {
       return await this.#send(records, { ...options, patience });
@@ -270,14 +270,16 @@ export class RecordSender {
       if (lostState.has(reason.name)) this.#forgetWriter(batch);
       error = error === undefined || error.retriable ? reason : error;
     };
-    const byLeader = byBroker(batches, (batch) => leaderOf(cluster, batch.topic, batch.partition));
+    const byLeader = groupByBroker(batches, (batch) =>
+      findPartitionLeader(cluster, batch.topic, batch.partition),
+    );
     const led = new Set(byLeader.flatMap((group) => group.items));
     for (const batch of batches.filter((candidate) => !led.has(candidate))) {
       fail(batch, this.#wire.error(5) as KafkaError);
     }
     const acknowledge = (batch: Batch, base: number): void => {
       const { topic, partition } = batch;
-      const known = partitionInfo(cluster, topic, partition);
+      const known = findPartitionInfo(cluster, topic, partition);
       const inSync = known?.isr.length ?? 0;
       const replicas = known?.replicas.length ?? 0;
       for (const [at, index] of batch.indexes.entries()) {
@@ -307,7 +309,7 @@ export class RecordSender {
     const body = {
       acks: acksInRequest[acks],
       timeoutMs: deliveryTimeout,
-      topicData: byTopic(batches).map(({ topic, items }) => ({
+      topicData: groupByTopic(batches).map(({ topic, items }) => ({
         name: topic,
         topicId: zeroUuid,
         partitionData: items.map((batch) => ({
@@ -317,7 +319,7 @@ export class RecordSender {
       })),
     };
     if (acks === '0') {
-      await this.#wire.tell(produceApi, broker, body);
+      await this.#wire.sendWithoutResponse(produceApi, broker, body);
       for (const batch of batches) acknowledge(batch, -1);
       return;
     }

@@ -4,8 +4,8 @@
  */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
-import { tokenOf } from '../auth/tokens.ts';
-import { tlsOptions } from '../connection/tlsOptions.ts';
+import { getBearerToken } from '../auth/tokens.ts';
+import { toNodeTlsOptions } from '../connection/tlsOptions.ts';
 import { toKafkaError } from '../errors.ts';
 import type { RegistryProfile } from '../model.ts';
 import { RegistryError } from './registryService.ts';
@@ -49,7 +49,7 @@ export async function send(
     const isSecure = protocol === 'https:';
     const { request } = isSecure ? await import('node:https') : await import('node:http');
     const address = { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || (isSecure ? 443 : 80)) };
-    const where = isSecure ? tlsOptions(profile.tls ?? {}, address) : address;
+    const where = isSecure ? toNodeTlsOptions(profile.tls ?? {}, address) : address;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       request({ ...where, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
         .on('error', reject)
@@ -114,7 +114,7 @@ async function loginHeaders({
     return {
       authorization: `Basic ${Buffer.from(`${login.username}:${login.password}`).toString('base64')}`,
     };
-  const token = await tokenOf(login).catch((error: unknown) => {
+  const token = await getBearerToken(login).catch((error: unknown) => {
     const { retriable, message } = toKafkaError(error);
     throw new RegistryError(retriable ? 'unreachable' : 'unauthorized', message);
   });

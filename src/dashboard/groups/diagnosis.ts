@@ -2,11 +2,11 @@
  * Diagnoses a group from its numbers. Rules are checked from the most to the least severe. The webview turns
  * the result into a sentence.
  */
-import { isBeyondEnd, type Progress } from '../../client/groups/lag.ts';
+import { type ConsumerProgress, isBeyondEnd } from '../../client/groups/lag.ts';
 import type { GroupDiagnosis } from '../dashboardProtocol.ts';
 import { computeLagTrend, type PartitionRates, sumRates } from './rates.ts';
 
-export interface DiagnosisPartition extends PartitionRates, Progress {
+export interface DiagnosisPartition extends PartitionRates, ConsumerProgress {
   readonly partition: number;
   /**
    * undefined if the committed or the end offset is missing, or if the committed offset is beyond the end.

@@ -2,9 +2,9 @@
  * Builds the snapshot of one group on one topic from the group's description and its lag history. Rows are
  * sorted by partition number and by name, so that a rebalance changes only the links between them.
  */
-import { usualSessionTimeout } from '../../client/consume/groupReader.ts';
-import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
-import { removedOf } from '../../client/groups/lag.ts';
+import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
+import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
+import { countRemoved } from '../../client/groups/lag.ts';
 import { isRemovable, shortClientId } from '../../client/groups/members.ts';
 import type { GroupDetail, GroupMember, TopicInfo } from '../../client/model.ts';
 import type { ConsumerRow, GroupEvent, GroupSnapshot, PartitionRow } from '../dashboardProtocol.ts';
@@ -116,7 +116,7 @@ export function buildGroupSnapshot(input: SnapshotInput): GroupSnapshot {
         : diagnoseGroup({
             state: detail.state,
             members: detail.members.length,
-            sessionTimeoutMs: input.sessionTimeoutMs ?? usualSessionTimeout,
+            sessionTimeoutMs: input.sessionTimeoutMs ?? defaultSessionTimeoutMs,
             killed: consumers.find((consumer) => consumer.killed && consumer.partitions.length > 0)?.name,
             idleConsumers: consumers.filter(
               (consumer) => consumer.partitions.length + consumer.otherTopicPartitions === 0,
@@ -229,7 +229,7 @@ function buildPartitionRow(
     committed: isShare ? null : position,
     startOffset: isShare ? position : null,
     lag: lag ?? null,
-    removed: latest === undefined ? 0 : removedOf(getPartitionProgress(latest, partition)),
+    removed: latest === undefined ? 0 : countRemoved(getPartitionProgress(latest, partition)),
     timeLag: estimateTimeLag(samples, partition) ?? null,
     trend: computeLagTrend(rates, lag),
     consumer: consumer ?? null,
@@ -250,7 +250,7 @@ function buildConsumerRows(
     const handled = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).consumedPerSecond;
     return {
       name: names.get(member.memberId) ?? member.clientId,
-      practice: isPracticeName(member.clientId),
+      practice: isPracticeClientId(member.clientId),
       host: member.host.replace(/^\//, ''),
       partitions,
       ...getTypeSpecificFields(member, topic),

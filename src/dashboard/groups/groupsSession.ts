@@ -1,7 +1,7 @@
 /** The host side of the Groups view. Samples the watched group and controls the practice consumers. */
 import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { isPracticeName } from '../../client/consume/practiceConsumer.ts';
+import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
@@ -178,7 +178,7 @@ export class GroupsSession implements ViewSession {
     const { members, partitions } = await service.describeGroup(group);
     const isUnused = isPracticeGroup || (members.length === 0 && partitions.length === 0);
     const hasOnlyPracticeMembers =
-      members.length > 0 && members.every(({ clientId }) => isPracticeName(clientId));
+      members.length > 0 && members.every(({ clientId }) => isPracticeClientId(clientId));
     const totalLag = partitions.reduce((sum, { lag }) => sum + (lag ?? 0), 0);
     // If a practice group has only practice consumers from another window, no application is using it.
     const isSafe = (isPracticeGroup && hasOnlyPracticeMembers) || (isUnused && isEmbedded);

@@ -2,7 +2,7 @@
  * The last 15 minutes of samples for one group on one topic. Samples store offsets instead of lag, so that
  * every number in the dashboard derives from the same data. This module never reads the clock.
  */
-import { lagOf, nextOffset, type Progress } from '../../client/groups/lag.ts';
+import { type ConsumerProgress, computeLag, nextOffset } from '../../client/groups/lag.ts';
 
 /** The retention time of samples, and the largest gap across which the chart connects two samples. */
 export const historySpanMs = 15 * 60_000;
@@ -51,12 +51,17 @@ export class LagHistory {
 }
 
 /** Returns the offsets of one partition in a sample. */
-export function getPartitionProgress({ starts, ends, committed }: LagSample, partition: number): Progress {
+export function getPartitionProgress(
+  { starts, ends, committed }: LagSample,
+  partition: number,
+): ConsumerProgress {
   return { start: starts[partition], end: ends[partition], committed: committed[partition] };
 }
 
 export function getPartitionLag(sample: LagSample, partition: number): number | undefined {
-  return sample.lags === undefined ? lagOf(getPartitionProgress(sample, partition)) : sample.lags[partition];
+  return sample.lags === undefined
+    ? computeLag(getPartitionProgress(sample, partition))
+    : sample.lags[partition];
 }
 
 /** Returns the group's progress as an offset. For a share group, this is the end offset minus the lag. */

@@ -6,8 +6,8 @@
 import { Emitter } from '../../base/emitter.ts';
 import {
   type PracticeConsumer,
-  practiceName,
-  type ReadRange,
+  type ProcessedRange,
+  practiceClientId,
   type StartPracticeConsumer,
 } from '../../client/consume/practiceConsumer.ts';
 import type { ClusterProfile } from '../../client/model.ts';
@@ -25,7 +25,7 @@ export interface PracticeStarter {
 export interface ConsumerProgress {
   readonly name: string;
   readonly isKilled: boolean;
-  readonly read: readonly ReadRange[];
+  readonly read: readonly ProcessedRange[];
 }
 
 /** The group of the example's consumer. It is deleted together with the example. */
@@ -205,10 +205,10 @@ export class PracticePool {
       ...this.#listForeignClientIds(),
     ]);
     let number = 1;
-    while (taken.has(practiceName(number))) {
+    while (taken.has(practiceClientId(number))) {
       number++;
     }
-    return practiceName(number);
+    return practiceClientId(number);
   }
 
   /** Returns the client IDs of the members that this pool did not start, such as those of other windows. */

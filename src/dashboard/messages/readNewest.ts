@@ -3,7 +3,7 @@
  * time, until it has enough.
  */
 import type { OpenTransactions } from '../../client/clusterService.ts';
-import { NewestPlan, type RecordMark, type Stretch } from '../../client/consume/newestPlan.ts';
+import { NewestPlan, type PlannedRange, type RecordMark } from '../../client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import {
   type ReadPosition,
@@ -44,10 +44,10 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
     const result = await readRanges(options, ranges, isFirst);
     if (result === 'over') return false;
     if (result === 'enough') {
-      plan.tooLong();
+      plan.shrink();
       continue;
     }
-    plan.found(result);
+    plan.addResults(result);
     for (const { partition, offset } of ranges) starts.set(partition, offset);
     if (store.isFullOfBytes) break;
     isFirst = false;
@@ -66,7 +66,7 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
  */
 async function readRanges(
   { topic, store, positions, transactions, read }: ReadNewestOptions,
-  ranges: readonly Stretch[],
+  ranges: readonly PlannedRange[],
   isFirst: boolean,
 ): Promise<readonly RecordMark[] | Exclude<ReadStepResult, 'read'>> {
   const { records: maxRecords, bytes: maxBytes } = store.bounds;

@@ -1,7 +1,7 @@
 /** Splits offset ranges into read steps, each with one isolation level. */
 import type { Isolation } from '../../client/adminService.ts';
 import type { OpenTransactions, ReadRange } from '../../client/clusterService.ts';
-import type { Stretch } from '../../client/consume/newestPlan.ts';
+import type { PlannedRange } from '../../client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 
 export interface ReadPosition {
@@ -43,7 +43,7 @@ export type RunReadStep = (
  */
 export function splitByIsolation(
   topic: string,
-  offsetRanges: readonly Stretch[],
+  offsetRanges: readonly PlannedRange[],
   positions: readonly ReadPosition[],
 ): readonly ReadStep[] {
   const stableOffsets = new Map(positions.map(({ partition, stable }) => [partition, stable]));
@@ -54,7 +54,7 @@ export function splitByIsolation(
       open: { topic, partition, offset: boundary, until },
     };
   });
-  const isNonEmpty = ({ offset, until }: Stretch): boolean => offset < until;
+  const isNonEmpty = ({ offset, until }: PlannedRange): boolean => offset < until;
   const steps: readonly ReadStep[] = [
     { isolation: 'read_committed', ranges: split.map(({ settled }) => settled).filter(isNonEmpty) },
     { isolation: 'read_uncommitted', ranges: split.map(({ open }) => open).filter(isNonEmpty) },

@@ -1,7 +1,7 @@
 /** Lesson 4: the members of a group share the partitions, and one partition has one reader. */
 
 import type { Localizer } from '../../base/localizer.ts';
-import { usualSessionTimeout } from '../../client/consume/groupReader.ts';
+import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
 import { groupOf, killedSince, type Member, memberOf, partitionsOf, stableMembers } from '../facts.ts';
 import { type Act, type Check, type Facts, type Lesson, learnTopic, type Run, type Step } from '../lesson.ts';
 
@@ -108,7 +108,7 @@ function checkHandOver(run: Run, l10n: Localizer): Check {
     return { kind: 'seen', text };
   }
   const text = l10n.t('{0} sends no heartbeats.', killed.name);
-  const of = usualSessionTimeout / 1_000;
+  const of = defaultSessionTimeoutMs / 1_000;
   return { kind: 'waiting', meter: { text, passed: Math.min(seconds, of), of } };
 }
 

@@ -2,7 +2,7 @@
  * Reads committed records, as consumers with `isolation.level=read_committed` do: up to the first open
  * transaction, without aborted ones.
  */
-import { transactionReader } from '../../../src/client/consume/transactionReader.ts';
+import { createTransactionLookup } from '../../../src/client/consume/transactionReader.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { batchPositions, batchView, isControl, readLastOffset } from '../../../src/protocol/recordBatch.ts';
@@ -74,7 +74,7 @@ export class CommittedReader {
         nothing();
         return;
       }
-      const transactionOf = transactionReader(
+      const transactionOf = createTransactionLookup(
         { topic, partition },
         { isolation: 'read_committed', aborted: answer.abortedTransactions ?? [] },
       );

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createServer as createTlsServer } from 'node:tls';
 import {
-  offeredMechanisms,
-  readFrame,
+  readOfferedMechanisms,
+  readProbeFrame,
   saslHandshakeRequest,
 } from '../../../src/client/connection/probeFrames.ts';
 import { diagnose } from '../../../src/client/doctor.ts';
@@ -72,7 +72,7 @@ describe('the connection doctor', () => {
 
   it('tells a name that does not exist from a DNS server that does not answer', async () => {
     const ask = (lookup: () => Promise<unknown>) =>
-      diagnose({ id: 'x', name: 'x', bootstrapServers: ['kafka.internal:9092'] }, { lookup, patience: 50 });
+      diagnose({ id: 'x', name: 'x', bootstrapServers: ['kafka.internal:9092'] }, { lookup, timeoutMs: 50 });
     const fails = (code: string) => () => Promise.reject(Object.assign(new Error(`${code} here`), { code }));
     const server = 'kafka.internal:9092';
     assert.deepEqual(await ask(fails('ENOTFOUND')), [{ kind: 'noSuchHost', server }]);
@@ -168,10 +168,10 @@ describe('the connection doctor', () => {
 
 describe('the frames of the doctor', () => {
   it('are told from what is no frame', () => {
-    assert.equal(readFrame(Buffer.from('HTTP/1.1')), 'none');
-    assert.equal(readFrame(Buffer.from([0, 0])), 'more');
-    assert.equal(readFrame(Buffer.from([0, 0, 0, 9, 1])), 'more');
-    assert.deepEqual(readFrame(Buffer.from([0, 0, 0, 4, 1, 2, 3, 4])), Buffer.from([1, 2, 3, 4]));
+    assert.equal(readProbeFrame(Buffer.from('HTTP/1.1')), 'none');
+    assert.equal(readProbeFrame(Buffer.from([0, 0])), 'more');
+    assert.equal(readProbeFrame(Buffer.from([0, 0, 0, 9, 1])), 'more');
+    assert.deepEqual(readProbeFrame(Buffer.from([0, 0, 0, 4, 1, 2, 3, 4])), Buffer.from([1, 2, 3, 4]));
   });
 
   it('ask for a mechanism and read the offered ones', () => {
@@ -182,6 +182,6 @@ describe('the frames of the doctor', () => {
       Buffer.from([0, 13]),
       Buffer.from('SCRAM-SHA-256'),
     ]);
-    assert.deepEqual(offeredMechanisms(answer), ['PLAIN', 'SCRAM-SHA-256']);
+    assert.deepEqual(readOfferedMechanisms(answer), ['PLAIN', 'SCRAM-SHA-256']);
   });
 });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createSecretKey, generateKeyPairSync, type KeyObject } from 'node:crypto';
 import { checkToken, type TokenRules } from '../../../src/broker/sasl/tokenRules.ts';
 import { signToken } from '../../../src/client/auth/signToken.ts';
-import { tokenKeysIn } from '../../../src/client/auth/tokenKeys.ts';
+import { parseTokenKeys } from '../../../src/client/auth/tokenKeys.ts';
 import { signatureCheck } from '../../../src/server/tokenKeys.ts';
 
 const now = Date.parse('2026-05-04T10:00:00Z');
@@ -80,7 +80,7 @@ describe('signed tokens', () => {
     kid,
   }));
   const check = signatureCheck([
-    ...tokenKeysIn(JSON.stringify({ keys: [...jwks, { kty: 'RSA', use: 'enc' }] })),
+    ...parseTokenKeys(JSON.stringify({ keys: [...jwks, { kty: 'RSA', use: 'enc' }] })),
     { kty: 'oct', k: Buffer.from('a secret').toString('base64url') },
   ]);
   const reasonOf = (token: string, rules: TokenRules = {}, at = now) => {
@@ -109,7 +109,7 @@ describe('signed tokens', () => {
 
   it('are never checked with a public key as if it were a secret', () => {
     const pem = pairs.RS256.publicKey.export({ type: 'spki', format: 'pem' });
-    const onlyPublic = signatureCheck(tokenKeysIn(String(pem)));
+    const onlyPublic = signatureCheck(parseTokenKeys(String(pem)));
     const forged = tokenOf({ sub: 'root' }, createSecretKey(Buffer.from(pem)));
     const outcome = checkToken(forged, {}, now, onlyPublic);
     assert.match('reason' in outcome ? outcome.reason : '', /kind HS256/);
@@ -122,8 +122,8 @@ describe('signed tokens', () => {
   });
 
   it('need keys that are some', () => {
-    assert.throws(() => tokenKeysIn('{"keys":[]}'), /no public key/);
-    assert.throws(() => tokenKeysIn('nonsense'));
-    assert.throws(() => tokenKeysIn('{"keys":[{"kty":"RSA"}]}'));
+    assert.throws(() => parseTokenKeys('{"keys":[]}'), /no public key/);
+    assert.throws(() => parseTokenKeys('nonsense'));
+    assert.throws(() => parseTokenKeys('{"keys":[{"kty":"RSA"}]}'));
   });
 });

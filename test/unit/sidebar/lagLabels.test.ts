@@ -1,6 +1,6 @@
 /** Lag in words, and numbers of messages that nobody has counted. */
 import assert from 'node:assert/strict';
-import { lagOf, removedOf, totalLag } from '../../../src/client/groups/lag.ts';
+import { computeLag, countRemoved, totalLag } from '../../../src/client/groups/lag.ts';
 import type { GroupPartition } from '../../../src/client/model.ts';
 import { messagesText } from '../../../src/sidebar/labels.ts';
 import { lagText, lagTooltipLines } from '../../../src/sidebar/lagLabels.ts';
@@ -8,7 +8,7 @@ import { words } from './support.ts';
 
 function partition(start: number, end: number, committed: number | undefined): GroupPartition {
   const progress = { start, end, committed };
-  const counted = { lag: lagOf(progress), removed: removedOf(progress) };
+  const counted = { lag: computeLag(progress), removed: countRemoved(progress) };
   return { topic: 't', partition: 0, memberId: undefined, ...progress, ...counted };
 }
 

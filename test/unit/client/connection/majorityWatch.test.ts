@@ -42,8 +42,8 @@ describe('a majority, as a cluster tells of it', () => {
     await describeCluster(wire, []);
     isSilent = tells.anything === false;
     const watch = new MajorityWatch(wire, quorumWire);
-    for (let polls = 0; polls < maxPolls && watch.look(); polls++) await sleep(100);
-    return watch.look();
+    for (let polls = 0; polls < maxPolls && watch.hasMajority(); polls++) await sleep(100);
+    return watch.hasMajority();
   }
 
   it('is missing when brokers answer, and do not say who leads', async () => {

@@ -42,7 +42,7 @@ function newest(wanted: number, logs: readonly Log[], stable?: number) {
     );
     read.push(...found);
     rounds.push(found.length);
-    plan.found(found);
+    plan.addResults(found);
   }
   return { read, rounds, kept: byAge(read).slice(-wanted) };
 }
@@ -85,17 +85,17 @@ describe('the newest records', () => {
     assert.deepEqual(plan.next(), [{ partition: 0, offset: 90, until: 100 }]);
     const long = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 50 }]);
     assert.deepEqual(long.next(), [{ partition: 0, offset: 90, until: 100 }]);
-    long.found([]);
+    long.addResults([]);
     assert.deepEqual(long.next(), []);
   });
 
   it('are looked for in shorter stretches where there is too much', () => {
     const plan = new NewestPlan(100, [{ partition: 0, low: 0, end: 100_000, stable: 100_000 }]);
     plan.next();
-    plan.found([]);
+    plan.addResults([]);
     const [long] = plan.next();
     assert.deepEqual(long, { partition: 0, offset: 99_100, until: 99_900 });
-    plan.tooLong();
+    plan.shrink();
     const [short] = plan.next();
     assert.equal(short?.until, 99_900);
     assert.ok((short?.offset ?? 0) > 99_800);

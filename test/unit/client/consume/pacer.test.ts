@@ -33,7 +33,7 @@ function worker(pacer: Pacer): { done: number } {
   const work = { done: 0 };
   const run = (): void => {
     for (;;) {
-      const turn = pacer.turn();
+      const turn = pacer.acquire();
       if (turn !== undefined) {
         void turn.then(() => {
           work.done++;
@@ -87,10 +87,10 @@ describe('pacer', () => {
   it('does not catch up for a long pause', async () => {
     const clock = new TestClock();
     const pacer = new Pacer(100, clock);
-    pacer.turn();
+    pacer.acquire();
     clock.time += 60_000;
     let burst = 0;
-    while (pacer.turn() === undefined) {
+    while (pacer.acquire() === undefined) {
       burst++;
     }
     assert.ok(burst <= 12, `${burst} at once`);
@@ -98,9 +98,9 @@ describe('pacer', () => {
 
   it('lets everybody go when it is stopped', async () => {
     const pacer = new Pacer(0, new TestClock());
-    const waiting = Promise.all([pacer.turn(), pacer.turn()]);
+    const waiting = Promise.all([pacer.acquire(), pacer.acquire()]);
     pacer.stop();
     await waiting;
-    assert.equal(pacer.turn(), undefined);
+    assert.equal(pacer.acquire(), undefined);
   });
 });

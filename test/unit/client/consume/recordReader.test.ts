@@ -1,6 +1,6 @@
 /** What a reader sees of a batch, and where it stands afterwards. */
 import assert from 'node:assert/strict';
-import { readableRecords } from '../../../../src/client/consume/recordReader.ts';
+import { readFetchedRecords } from '../../../../src/client/consume/recordReader.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { controlRecordType, encodeControlKey } from '../../../../src/protocol/controlRecords.ts';
@@ -26,10 +26,10 @@ function batch(change: Partial<NewBatch>, deltas: readonly number[]): Buffer {
 function read(
   position: { offset: number; until?: number },
   batches: readonly Buffer[],
-  transactions: Parameters<typeof readableRecords>[2] = {},
+  transactions: Parameters<typeof readFetchedRecords>[2] = {},
 ): { records: readonly StoredRecord[]; offsets: readonly number[]; next: number } {
   const place = { topic: 't', partition: 0, ...position };
-  const found = readableRecords(place, Buffer.concat(batches), transactions);
+  const found = readFetchedRecords(place, Buffer.concat(batches), transactions);
   const records = [...{ [Symbol.iterator]: () => found }];
   return { records, offsets: records.map(({ offset }) => offset), next: place.offset };
 }
@@ -80,7 +80,7 @@ describe('readableRecords', () => {
     const position = { topic: 't', partition: 0, offset: 10 };
     const broken = batch({ codec: 1, compression: codecs }, all);
     broken.fill(0xff, 70);
-    assert.throws(() => readableRecords(position, broken).next(), /cannot be decompressed/);
+    assert.throws(() => readFetchedRecords(position, broken).next(), /cannot be decompressed/);
     assert.equal(position.offset, 15);
   });
 });

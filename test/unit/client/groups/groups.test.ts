@@ -1,6 +1,6 @@
 /** What the coordinator knows of a group, joined with what the leaders know of its partitions. */
 import assert from 'node:assert/strict';
-import { type GroupState, partitionsOf, withLag } from '../../../../src/client/groups/groups.ts';
+import { type GroupState, listGroupPartitions, withLag } from '../../../../src/client/groups/groups.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
 const group: GroupState = {
@@ -24,7 +24,7 @@ describe('group lag', () => {
 
   it('covers partitions that are owned or were committed, in order', () => {
     assert.deepEqual(
-      partitionsOf(group).map((item) => item.partition),
+      listGroupPartitions(group).map((item) => item.partition),
       [0, 1, 2],
     );
   });
